@@ -8,6 +8,7 @@ introduction: |
 
   Look up the reason of a [condition](status.md#conditions), a warning, an event or a chaos run here. `kubectl scalableapp status NAME`
   prints the remedy that fits your case, with the names filled in. Below, `TIER` stands for the tier's field in the spec, such as `web`.
+  Add `-n NAMESPACE` to the commands.
 sections:
   - title: Pods
     text: "Any tier can report these. The message names the pod and, if it has several, the container."
@@ -20,14 +21,14 @@ sections:
       FailedAttachVolume: "A volume cannot be attached to the node."
       FailedCreatePodSandBox: "The node cannot set up the pod."
       FailedPostStartHook: "A container's `postStart` hook failed."
-      CreateContainerConfigError: "A Secret, ConfigMap or key is missing, or the image's user is root or not numeric."
+      CreateContainerConfigError: ["A Secret, ConfigMap or key is missing, or the image's user is root or not numeric.", "create what the message names, correct `env`, or set `spec.runAsUser`"]
       CreateContainerError: "The container runtime cannot create the container."
       RunContainerError: ["The container's program cannot be started.", "check that the image has the program, that it is executable, and that it is built for the node's CPU"]
       CrashLoopBackOff: ["The program keeps exiting.", "read its log: `kubectl logs POD --previous`"]
       OOMKilled: "A container exceeded its memory limit."
       NotReady: ["The pod runs, but fails its health check.", "check `web.port` and `web.health` against the response in the message"]
       Unschedulable: ["No node can take the pod.", "add nodes, request less, or correct the selector, toleration or volume that the message names"]
-      Evicted: "A node that was short of memory, disk or CPU removed the pod."
+      Evicted: ["A node that was short of memory, disk or CPU removed the pod.", "request the memory that the program uses, free the node's disk, or add nodes"]
       NodeNotReady: "The pod's node does not respond."
       NodeUnreachable: "The operator marked the pod as unready, because neither the pod nor its node responds. This reason is on the pod."
       QuotaExceeded: "A ResourceQuota is used up, or demands a request or limit that the pod lacks."
@@ -42,6 +43,7 @@ sections:
       InvalidSpec: "A field has a value that the operator cannot use."
       InvalidPatch: "A pod template patch cannot be applied. Running pods are not changed."
       ObjectConflict: "An object with a name that the application needs already exists."
+      RestoredFromOtherNamespace: "The objects were restored from another namespace, and may still lead to its servers."
       Forbidden: "The operator lacks a permission."
       ApplyFailed: "The API server did not accept an object."
       ClaimPending: "The StorageClass does not provision a PVC."
@@ -100,9 +102,10 @@ sections:
   - title: Failing requests
     text: "The condition [`HighErrorRate`](releases.md#errors-after-a-release) has the first of these reasons that fits."
     reasons:
-      ErrorsFromPod: "One pod causes the errors."
+      ErrorsFromPod: ["One pod causes the errors.", "read the log of the pod in the message, and then delete that pod"]
       ErrorsFromDependency: "A data tier has a fault."
       ErrorsAfterRelease: "The errors began during a rollout, or within 15 minutes after it."
+      PodsOverloaded: "The web pods are [overloaded](load-balancer.md#overload): requests queue, or health checks are slow."
       ServerErrors: "The cause is unknown."
   - title: Load balancer, exposure and CDN
     text: "An application can also have the reason with which a Gateway controller rejects its Gateway or HTTPRoute."
@@ -132,6 +135,7 @@ sections:
       TooManyConnections: "Open connections work, but new ones are refused. `Ready` stays True."
       DataMissing: "Every member's volume is empty, although the database had data."
       DiskFull: "Less than 32 MiB of a volume is free."
+      Wraparound: "PostgreSQL [refuses new transaction IDs or multixacts](database.md#ids-and-keys-that-run-out)."
       PostgreSQLDown: "A member's pod runs, but PostgreSQL does not. Corrected `parameters` are applied even without a primary."
       InvalidParameter: "A parameter is out of range or not in PostgreSQL's units (`64MB`, not `64Mi`). No change is applied until it is corrected, except that an unknown `timezone` blocks nothing."
       ExtensionMissing: "The image lacks an extension. Meanwhile no extension, database or role is created."
@@ -161,7 +165,7 @@ sections:
       WaitingForFirstBackup: "There is no backup yet. The message says what it waits for."
       RepositoryUnavailable: "The backup storage is unreachable, or refuses the keys."
       WrongPassphrase: "The repository was encrypted with another passphrase."
-      BackupFailed: "The last backup failed. The pod tries again. If its PVC is full, raise `backup.storage.sizeGiB`."
+      BackupFailed: "The last backup failed. The pod tries again. If its PVC is full, raise `backup.storage.sizeGiB` or lower `retentionDays`."
       BackupOverdue: "A scheduled backup has not started within ten minutes, or the last one is older than `retentionDays`."
       NotArchivingYet: "No primary archives to this repository yet."
       ArchiveStalled: "WAL has waited for 90 s to be archived."
@@ -216,9 +220,9 @@ sections:
     reasons:
       MemoryAlarm: "A broker is short of memory, and blocks publishers."
       DiskAlarm: "A broker is short of disk space, and blocks publishers."
-      QueueNotReplicated: "A client declared a classic queue before it was added to `queues`. Stop that client first."
-      PolicyOverridden: "One of your policies overrides the queue's, and lacks `dead-letter-exchange` or `delivery-limit`."
-      TooManyPolicies: "The list of policies is larger than 1 MiB."
+      QueueNotReplicated: ["A client declared a classic queue before it was added to `queues`. Stop that client first.", "move its messages, and run `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl delete_queue QUEUE`"]
+      PolicyOverridden: ["One of your policies overrides the queue's, and lacks `dead-letter-exchange` or `delivery-limit`.", "add the key, or run `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl clear_policy POLICY`"]
+      TooManyPolicies: ["The list of policies is larger than 1 MiB.", "remove unused ones with `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl clear_policy POLICY`"]
       UnsupportedUpgrade: "RabbitMQ cannot go directly to the version of the new image."
       LoginRefused: "The brokers reject the operator's password."
       BrokersHaveData: "`queue.replicas` is 1, but the volumes of three brokers exist."
@@ -295,6 +299,8 @@ sections:
       ScalingHeld: "Requests pile up, but [more web pods would not help](#held-scaling)."
       BalancerConfigOutdated: "The load balancers keep the configuration of an [earlier operator](upgrading.md#what-an-upgrade-restarts)."
       EdgeConfigOutdated: "The edges keep the configuration of an earlier operator."
+      BalancerNearlyFull: "A load balancer uses 80 % of a [limit](load-balancer.md#connection-limits), or refuses requests."
+      EdgeNearlyFull: "An edge uses 80 % of a [limit](cdn.md#connection-limits), or refuses requests."
       OutlierPod: "A web pod or a load balancer [serves far worse than its peers](load-balancer.md#outlier-detection)."
       OutlierReplaced: "Such a pod was replaced in the last ten minutes."
       PartiallyEnforced: "`web.canary` does not test `web.ports`, or `migration.guard` [checked less than it should](migrations.md#what-the-guard-cannot-see)."
@@ -320,12 +326,16 @@ sections:
       ForwardedInClearText: "Requests are forwarded to the other region without TLS."
       ImportNeedsAttention: "An [import](moving.md#import) found a difference after the cutover, or has kept an earlier copy."
       EarlierDatabase: "The repository has [backups of an earlier database](backup.md#an-earlier-database-of-the-same-name)."
+      EarlierRepository: "The database started empty beside [earlier backups in the bucket](backup.md#an-earlier-database-of-the-same-name). `check` fails until you decide."
+      TransactionIdsRunningOut: "VACUUM has not frozen [old rows](database.md#ids-and-keys-that-run-out) for a billion transactions."
+      MultixactsRunningOut: "[Multixacts](database.md#ids-and-keys-that-run-out), or the space for their members, are running out."
+      SequenceRunningOut: "A sequence has used 75 % of [its range or its column's type](database.md#ids-and-keys-that-run-out)."
       WhenStalledNotInForce: "The primary needs a restart for `whenStalled: KeepServing`."
       RestoreUnfinished: "The bucket [lacks files of a restore](backup.md#an-unfinished-restore)."
       ManyFiles: "The bucket nears [the limit of its backups](backup.md#many-files)."
       NoFilesRestored: "A restore found no [snapshot of the uploaded files](backup.md#uploaded-files)."
       EarlierFiles: "The repository has snapshots of a volume that was lost."
-      VolumeAlmostFull: "The bucket has used 80 % of its bytes or inodes."
+      VolumeAlmostFull: "The PVC of the bucket or of the backups has used 80 % of its bytes or inodes."
       UploadsNotSynced: "The bucket's file system cannot write synchronously, so a power failure may lose the latest uploads. Use ext4 or XFS."
       BucketNotServed: "Browsers cannot reach the bucket, because there is a host but no load balancer, or `publicEndpoint` but no host."
       SchemasDiffer: "A column, an index or a constraint is not in every shard."
