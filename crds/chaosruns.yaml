@@ -1642,6 +1642,28 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+                  loadStep:
+                    description: "What was served during a `LoadStep`, and how long errors outlasted it."
+                    type: object
+                    properties:
+                      sentPerSecond:
+                        description: Requests a second during the step, including the steady load.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      servedPerSecond:
+                        description: Successful responses a second during the step.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      errorsAfterMilliseconds:
+                        description: Time from the end of the step to the last failed request.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      errorsEnded:
+                        description: False if requests still failed in the last five seconds of the run.
+                        type: boolean
                   undecided:
                     description: "Requests in `during` that may have been sent after the fault, because it ended in an observation gap."
                     type: object

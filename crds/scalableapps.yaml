@@ -1663,6 +1663,11 @@ spec:
                         minimum: 0
                         maximum: 100000
                         default: 100
+                      maxWaitMilliseconds:
+                        description: Longest wait for a web pod, after which a request is rejected.
+                        type: integer
+                        minimum: 10
+                        maximum: 3600000
                       order:
                         description: Which waiting request is served next.
                         type: string
@@ -5774,6 +5779,14 @@ spec:
                     description: "Edges and load balancers give each request the header `X-Request-Id`, and log one line of JSON for it."
                     type: boolean
                     default: false
+                  availabilityTarget:
+                    description: "Percentage of the requests that should succeed, as a string such as \"99.9\"."
+                    type: string
+                    minLength: 2
+                    maxLength: 7
+                    x-kubernetes-validations:
+                    - rule: "self.matches('^9[0-9]([.][0-9]{1,4})?$')"
+                      message: "`availabilityTarget` must be a percentage from 90 to 99.9999, without the percent sign"
               copy:
                 description: "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it."
                 type: object
@@ -6513,6 +6526,34 @@ spec:
                           maxLength: 64
                         replaced:
                           type: boolean
+                  otherRepositories:
+                    type: array
+                    maxItems: 8
+                    items:
+                      description: One folder.
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          type: string
+                          maxLength: 64
+                        lastBackupAt:
+                          type: string
+                          maxLength: 64
+                        databaseBytes:
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        database:
+                          type: string
+                          maxLength: 64
+                  decisionNeeded:
+                    type: boolean
+                  usedPercent:
+                    type: integer
+                    format: int64
+                    minimum: 0
                   rehearsal:
                     type: object
                     properties:
@@ -6977,6 +7018,34 @@ spec:
                                     maxLength: 64
                                   replaced:
                                     type: boolean
+                            otherRepositories:
+                              type: array
+                              maxItems: 8
+                              items:
+                                description: One folder.
+                                type: object
+                                required:
+                                - name
+                                properties:
+                                  name:
+                                    type: string
+                                    maxLength: 64
+                                  lastBackupAt:
+                                    type: string
+                                    maxLength: 64
+                                  databaseBytes:
+                                    type: integer
+                                    format: int64
+                                    minimum: 0
+                                  database:
+                                    type: string
+                                    maxLength: 64
+                            decisionNeeded:
+                              type: boolean
+                            usedPercent:
+                              type: integer
+                              format: int64
+                              minimum: 0
                             rehearsal:
                               type: object
                               properties:

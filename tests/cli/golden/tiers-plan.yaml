@@ -372,7 +372,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: c4a7e93bbf5d3f66
-    scalableapp.dev/template-hash: 879bc28ea0806d32
+    scalableapp.dev/template-hash: 5189b51b641ac903
 spec:
   selector:
     matchLabels:
@@ -401,11 +401,20 @@ spec:
           global
               log stdout format raw local0 notice
               nbthread 1
-              fd-hard-limit 40000
               tune.bufsize 40960
+          .if version_atleast(3.4)
+              tune.bufsize.small 4096
+          .endif
               tune.http.maxhdr 500
               hard-stop-after 30s
               set-var proc.seen int(0)
+              fd-hard-limit 42708
+              presetenv MAX_CLIENTS 10619
+              presetenv FILES_PER_CLIENT 4
+              presetenv RESERVED_FILES 232
+              set-var proc.refused int(0)
+              set-var proc.abandoned int(0)
+              set-var proc.shed int(0)
               setenv OUTLIERS remove
               set-var proc.sample_at int(0)
           .if feature(LUA)
@@ -455,6 +464,9 @@ spec:
               log global
               option dontlog-normal
               log-format -
+          .if version_atleast(3.4)
+              option use-small-buffers queue l7-retries
+          .endif
               option redispatch 1
           .if version_atleast(3.1)
               option accept-unsafe-violations-in-http-request
@@ -482,10 +494,26 @@ spec:
           .if defined(WITH_IPV6)
               bind :::8080 v6only
           .endif
+          .if !version_atleast(3.4)
               http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }
+          .endif
               http-request set-src req.hdr(x-real-ip) if { req.hdr(x-edge-key) -m str "${EDGE_KEY}" }
               http-request set-header x-real-ip %[src]
               http-request del-header x-edge-key
+              maxconn "$MAX_CLIENTS"
+              acl stream req.hdr(upgrade) -m found
+              acl stream req.fhdr(accept) -m str text/event-stream
+              http-request track-sc2 int(1) table admitted.requests unless stream
+              acl beyond_limit sc_conn_cur(2) gt 9381
+              http-request set-var(proc.refused) var(proc.refused),add(1) if beyond_limit
+              http-request return status 503 content-type "text/plain; charset=utf-8" string "The service is not available at the moment." hdr Cache-Control no-store hdr Retry-After 1 if beyond_limit
+          .if feature(LUA)
+              http-after-response set-var(proc.shed) var(proc.shed),add(1) if { status 503 504 } { lua.overloaded -m int gt 0 }
+          .if version_atleast(3.3)
+              http-after-response set-var(txn.asked_at) request_date(ms) if { status 400 } { txn.sess_term_state -m beg C }
+              http-after-response set-var(proc.abandoned) var(proc.abandoned),add(1) if { status 400 } { date(0,ms),sub(txn.asked_at) -m int ge 1000 } { lua.overloaded -m int gt 0 }
+          .endif
+          .endif
               http-request set-var(txn.now) date(0,ms)
               acl tripped var(proc.open_until) -m int gt 0
               acl open var(proc.open_until),sub(txn.now) -m int gt 0
@@ -564,7 +592,6 @@ spec:
               http-request set-var(txn.place) var(txn.place),sub(200) if !{ var(txn.zone) -m found } { nbsrv(zone-z1) gt 0 }
               http-request set-var(txn.zone) str(zone-z2) if !{ var(txn.zone) -m found } { nbsrv(zone-z2) gt 0 } { var(txn.place) -m int lt 100 }
               http-request set-var(txn.place) var(txn.place),sub(100) if !{ var(txn.zone) -m found } { nbsrv(zone-z2) gt 0 }
-              maxconn 9900
               option forwardfor
               use_backend retry unless { stopping }
           .if feature(LUA)
@@ -693,6 +720,9 @@ spec:
               server zone-z2:7 127.0.0.1:1 disabled
               server zone-z2:8 127.0.0.1:1 disabled
 
+          backend admitted.requests
+              stick-table type integer size 16 store conn_cur
+
           frontend admin
               bind :8404
           .if defined(WITH_IPV6)
@@ -717,7 +747,15 @@ spec:
               http-request set-var(txn.now) date(0,ms)
               http-request set-var(txn.state) int(2) if { var(proc.open_until),sub(txn.now) -m int gt 0 }
               http-request return status 200 content-type "text/plain; version=0.0.4" lf-string "scalableapp_circuit_state %[var(txn.state)]\nscalableapp_circuit_opened_total %[var(proc.opened)]\n" if { path /circuit }
+              http-request set-var(txn.crowded) int(0)
+              http-request set-var(txn.crowded) int(1) if { int(1),table_conn_cur(admitted.requests) ge 7504 }
+              http-request set-var(txn.abandoned) var(proc.abandoned)
+          .if feature(LUA)
+              http-request set-var(txn.abandoned) lua.left_queue,add(proc.abandoned)
+          .endif
+              http-request return status 200 content-type application/json lf-string '{"connections":%[fe_conn(public)],"maxConnections":%[env(MAX_CLIENTS)],"maxStreams":%[env(MAX_CLIENTS)],"maxRequests":9381,"crowded":%[var(txn.crowded)],"refused":%[var(proc.refused)],"abandoned":%[var(txn.abandoned)],"shed":%[var(proc.shed)]}' if { path /usage }
               http-request return status 404
+        scalableapp.dev/reports-usage: "true"
         scalableapp.dev/web-pods.lua: |
           -- Rendered by the ScalableApp operator; a change here does not last.
           local file_name = "/etc/scalableapp/web-pods"
@@ -1316,6 +1354,76 @@ spec:
               end)
               repeat_task("outliers", 1000, compare)
           end
+
+          -- Decides whether the web pods are overloaded. This continues pods.lua, in the same file.
+          --
+          -- A visitor who leaves a long poll looks like one who gives up, so that counts as an error only during an overload.
+          local overload = {
+              seconds_needed = 3,  -- of the last `seconds_kept`, so that a burst is none
+              seconds_kept = 8,
+              slower_ms = 1000,  -- than the fastest check, because a health path may always be slow
+              most_pods = 16,  -- that are looked at
+              fastest_ms = math.huge,
+              signs = {},
+              holds = false,
+              answered = 0, unanswered = 0, left_queue = 0,
+          }
+
+          local function has_slow_check(stats)
+              local status, took = stats.check_status or "", stats.check_duration or 0
+              if status:find("L7OK", 1, true) then
+                  overload.fastest_ms = math.min(overload.fastest_ms, took)
+                  return took >= overload.fastest_ms + overload.slower_ms
+              end
+              return status:find("L7TOUT", 1, true) ~= nil
+          end
+
+          -- Returns the number of queued requests, and whether most health checks are slow.
+          local function look_at_pods()
+              local seen, slow, queued, backends = 0, 0, 0, {}
+              each_web_server(function(backend, _, server)
+                  backends[backend] = true
+                  local stats = seen < overload.most_pods and server:get_stats()
+                  if stats and stats.status:sub(1, 5) ~= "MAINT" then
+                      seen, slow, queued = seen + 1, slow + (has_slow_check(stats) and 1 or 0), queued + stats.qcur
+                  end
+              end)
+              for backend in pairs(backends) do
+                  queued = queued + core.backends[backend]:get_stats().qcur
+              end
+              return queued, 2 * slow > seen
+          end
+
+          -- A request that is abandoned in the queue passes no rule, and has no status. The wait is long if the queue holds more than a
+          -- second's responses.
+          local function count_left_queue(queued)
+              local stats = core.frontends.public:get_stats()
+              local answered = stats.hrsp_2xx + stats.hrsp_3xx
+              if overload.holds and queued > answered - overload.answered then
+                  overload.left_queue = overload.left_queue + stats.hrsp_other - overload.unanswered
+              end
+              overload.answered, overload.unanswered = answered, stats.hrsp_other
+          end
+
+          repeat_task("overload", 1000, function()
+              local queued, slow = look_at_pods()
+              table.insert(overload.signs, 1, (queued > 0 or slow) and 1 or 0)
+              overload.signs[overload.seconds_kept + 1] = nil
+              local seconds = 0
+              for _, sign in ipairs(overload.signs) do
+                  seconds = seconds + sign
+              end
+              overload.holds = seconds >= overload.seconds_needed
+              count_left_queue(queued)
+          end)
+
+          core.register_fetches("overloaded", function()
+              return overload.holds and 1 or 0
+          end)
+
+          core.register_fetches("left_queue", function()
+              return overload.left_queue
+          end)
         scalableapp.dev/retry.lua: |
           -- Rendered by the ScalableApp operator; a change here does not last.
           local names = {}  -- by backend: those of its servers, in any order
@@ -1434,6 +1542,16 @@ spec:
               fi
           done </etc/resolv.conf
           if [ -e /proc/net/if_inet6 ]; then export WITH_IPV6=1; fi
+          # Clients must leave files for the probes and the health checks.
+          while read -r word name value; do
+              case $word in
+                  presetenv) export "$name=$value" ;;
+                  defaults) break ;;
+              esac
+          done <"/etc/scalableapp/haproxy.cfg"
+          # shellcheck disable=SC3045  # dash and BusyBox have these options
+          room=$((($(ulimit -Hn) - ${RESERVED_FILES:-0}) / ${FILES_PER_CLIENT:-1}))
+          if [ "$room" -gt 0 ] && [ "$room" -lt "${MAX_CLIENTS:-0}" ]; then MAX_CLIENTS=$room; fi
           exec haproxy -db -f "/etc/scalableapp/haproxy.cfg"
         ports:
         - name: http
@@ -1448,7 +1566,7 @@ spec:
             memory: 64Mi
           limits:
             cpu: "2"
-            memory: 512Mi
+            memory: 4Gi
         startupProbe:
           httpGet:
             path: /healthz
@@ -1587,7 +1705,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: 075ebfdb3bcd2d51
+    scalableapp.dev/template-hash: 1d6a3a197f34f898
 spec:
   selector:
     matchLabels:
@@ -1613,15 +1731,19 @@ spec:
         scalableapp.dev/tier: cdn
         scalableapp.dev/zone: z1
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: cache,tmp
         scalableapp.dev/nginx.conf: |
           # shop: rendered by the ScalableApp operator; a change here does not last.
           worker_processes 2;
-          worker_rlimit_nofile 65536;
+          worker_rlimit_nofile 55250;
           worker_shutdown_timeout 60s;
           pid /tmp/nginx.pid;
           error_log stderr warn;
+          pcre_jit on;
           events {
-              worker_connections 16384;
+              worker_connections 44381;
+              epoll_events 16384;
+              multi_accept on;
           }
           http {
               include /tmp/resolver.conf;
@@ -1648,8 +1770,8 @@ spec:
               scgi_temp_path /tmp/scgi;
               proxy_http_version 1.1;
               proxy_buffer_size 40k;
-              proxy_buffers 8 32k;
-              proxy_busy_buffers_size 64k;
+              proxy_buffers 4 16k;
+              proxy_busy_buffers_size 48k;
               proxy_connect_timeout 2s;
               proxy_read_timeout 3600s;
               proxy_send_timeout 1h;
@@ -1696,16 +1818,22 @@ spec:
                   default 0;
               }
               map $upstream_cache_status $edge_hit {
-                  "~^(HIT|REVALIDATED)$" 1;
+                  HIT 1;
+                  REVALIDATED 1;
                   default 0;
               }
               map $upstream_cache_status $edge_stale {
-                  "~^(STALE|UPDATING)$" 1;
+                  STALE 1;
+                  UPDATING 1;
                   default 0;
               }
               map $edge_hit$edge_stale $edge_miss {
                   00 1;
                   default 0;
+              }
+              map $connection $edge_lane {
+                  ~[02468]$ "";
+                  default .b;
               }
               map $http_x_forwarded_for $edge_last_hop {
                   "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
@@ -1748,6 +1876,40 @@ spec:
                   "~^([8-9][0-9]{7}|[0-9]{9,})$" yes;
                   default "";
               }
+              map $http_accept $edge_events {
+                  text/event-stream 1;
+                  default "";
+              }
+              map $http_upgrade $edge_stream {
+                  "" $edge_events;
+                  default 1;
+              }
+              map $edge_stream $edge_request {
+                  "" 1;
+                  default "";
+              }
+              map $http_x_real_ip $edge_relayed {
+                  "" "";
+                  default $edge_request;
+              }
+              limit_conn_zone $edge_stream zone=streams:512k;
+              limit_conn_zone $edge_request zone=requests:512k;
+              limit_conn_zone $edge_relayed zone=relayed:512k;
+              limit_conn_zone $edge_relayed zone=fetches:512k;
+              limit_conn fetches 3891;
+              limit_conn_log_level info;
+              map $limit_conn_status $edge_refused {
+                  REJECTED 1;
+                  default 0;
+              }
+              map $connections_active $edge_full {
+                  "~^([0-9]{6,}|[4-9][0-9]{4}|3[6-9][0-9]{3}|35[7-9][0-9]{2}|356[2-9][0-9]{1}|3561[8-9][0-9]{0})$" 1;
+                  default 0;
+              }
+              map $connection_requests $edge_surplus {
+                  1 $edge_full;
+                  default 0;
+              }
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
@@ -1769,8 +1931,12 @@ spec:
               upstream path-0 {
                   server unix:/tmp/path-0.sock max_fails=0;
               }
+              upstream path-0.b {
+                  server unix:/tmp/path-0.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/path-0.sock;
+                  listen unix:/tmp/path-0.sock backlog=4096;
+                  listen unix:/tmp/path-0.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
@@ -1791,16 +1957,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_0 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
@@ -1810,16 +1978,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_0 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -1848,8 +2018,12 @@ spec:
               upstream path-1 {
                   server unix:/tmp/path-1.sock max_fails=0;
               }
+              upstream path-1.b {
+                  server unix:/tmp/path-1.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/path-1.sock;
+                  listen unix:/tmp/path-1.sock backlog=4096;
+                  listen unix:/tmp/path-1.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
@@ -1870,16 +2044,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_1 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
@@ -1889,16 +2065,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_1 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -1910,8 +2088,13 @@ spec:
                   server unix:/tmp/origin-web.sock max_fails=0;
                   server unix:/tmp/origins-1.sock max_fails=0 backup;
               }
+              upstream origins-0.b {
+                  server unix:/tmp/origin-web.b.sock max_fails=0;
+                  server unix:/tmp/origins-1.b.sock max_fails=0 backup;
+              }
               server {
-                  listen unix:/tmp/origin-web.sock;
+                  listen unix:/tmp/origin-web.sock backlog=4096;
+                  listen unix:/tmp/origin-web.b.sock backlog=4096;
                       set $edge_origin shop-origin.here.svc.cluster.local;
                       proxy_buffering off;
                       proxy_request_buffering off;
@@ -1932,6 +2115,8 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                      limit_conn relayed 7782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   recursive_error_pages on;
                   location / {
                       error_page 463 = @attempt-1;
@@ -1951,7 +2136,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -1964,7 +2149,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -1977,7 +2162,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -1990,7 +2175,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       proxy_connect_timeout 1500ms;
@@ -2001,18 +2186,23 @@ spec:
               upstream origins-1 {
                   server unix:/tmp/origin-spare.sock max_fails=0;
               }
+              upstream origins-1.b {
+                  server unix:/tmp/origin-spare.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/origins-1.sock;
+                  listen unix:/tmp/origins-1.sock backlog=4096;
+                  listen unix:/tmp/origins-1.b.sock backlog=4096;
                   location / {
                       proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_pass_header X-Accel-Redirect;
                       proxy_pass_header X-Accel-Buffering;
-                      proxy_pass http://origins-1;
+                      proxy_pass http://origins-1$edge_lane;
                   }
               }
               server {
-                  listen unix:/tmp/origin-spare.sock;
+                  listen unix:/tmp/origin-spare.sock backlog=4096;
+                  listen unix:/tmp/origin-spare.b.sock backlog=4096;
                   location / {
                       set $edge_origin spare.example;
                       proxy_buffering off;
@@ -2033,6 +2223,8 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                      limit_conn relayed 7782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_ssl_server_name on;
                       proxy_ssl_name spare.example;
                       proxy_ssl_verify on;
@@ -2042,7 +2234,7 @@ spec:
                   }
               }
               server {
-                  listen 8080 backlog=4096;
+                  listen 8080 backlog=4096 reuseport;
                   include /tmp/ipv6-8080.conf;
                       root /etc/scalableapp/epoch/..data;
                       proxy_hide_header Cache-Control;
@@ -2087,9 +2279,15 @@ spec:
                       access_log /tmp/tally/hit tally buffer=4k flush=1s if=$edge_hit;
                       access_log /tmp/tally/stale tally buffer=4k flush=1s if=$edge_stale;
                       access_log /tmp/tally/miss tally buffer=4k flush=1s if=$edge_miss;
+                      limit_conn streams 8904;
+                      limit_conn requests 10869;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   keepalive_requests 100000;
                   keepalive_timeout 650s;
                   if (-f /tmp/leaving) {
+                      rewrite ^ /.edge-leaving$uri last;
+                  }
+                  if ($edge_surplus) {
                       rewrite ^ /.edge-leaving$uri last;
                   }
                   location ^~ /.edge-leaving/ {
@@ -2124,7 +2322,7 @@ spec:
                       proxy_cache_lock_age 60s;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location @unkept-0 {
                       proxy_cache edge;
@@ -2134,7 +2332,7 @@ spec:
                       proxy_cache_lock_age 5s;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location @own-0 {
                       proxy_cache edge;
@@ -2143,7 +2341,7 @@ spec:
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location ~ ^/api/.*$ {
                       error_page 418 = @unkept-1;
@@ -2172,7 +2370,7 @@ spec:
                       proxy_cache_lock_age 60s;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location @unkept-1 {
                       proxy_cache edge;
@@ -2182,7 +2380,7 @@ spec:
                       proxy_cache_lock_age 5s;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location @own-1 {
                       proxy_cache edge;
@@ -2191,41 +2389,31 @@ spec:
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location / {
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $edge_asked_host;
-                      proxy_set_header X-Real-IP $edge_visitor;
-                      proxy_set_header Upgrade $http_upgrade;
-                      proxy_set_header Connection $edge_connection;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_intercept_errors off;
-                      proxy_hide_header X-Edge-Cache-Control;
-                      add_header X-Cache PASS always;
-                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
-                      proxy_pass http://origins-0$request_uri;
+                      return 461;
                   }
                   location @whole {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
-                      proxy_set_header Upgrade $http_upgrade;
-                      proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
-                      proxy_request_buffering off;
                       proxy_intercept_errors off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Cache PASS always;
                       access_log /tmp/tally/pass tally buffer=4k flush=1s;
-                      proxy_pass http://origins-0$request_uri;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_pass http://origins-0$edge_lane$request_uri;
                   }
               }
               server {
-                  listen 8405 backlog=4096;
+                  listen 8405 backlog=4096 reuseport;
                   include /tmp/ipv6-8405.conf;
                   default_type text/plain;
                   location = /healthz {
@@ -2238,6 +2426,21 @@ spec:
                       alias /tmp/tally/;
                       autoindex on;
                       autoindex_format json;
+                  }
+                  location = /usage {
+                      set $edge_stream 1;
+                      set $edge_request 1;
+                      set $edge_relayed 1;
+                      limit_conn streams 7123;
+                      limit_conn requests 7825;
+                      limit_conn relayed 6225;
+                      limit_conn fetches 3112;
+                      error_page 503 = @usage;
+                      root /tmp;
+                      try_files /none @usage;
+                  }
+                  location @usage {
+                      return 200 '{"connections":$connections_active,"maxConnections":35617,"maxStreams":8904,"maxRequests":10869,"crowded":$edge_refused}';
                   }
                   location = /origin/0 {
                       proxy_set_header Host $host;
@@ -2265,6 +2468,7 @@ spec:
                   }
               }
           }
+        scalableapp.dev/reports-usage: "true"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -2327,7 +2531,7 @@ spec:
               if [ -r "$bundle" ]; then ln -sf "$bundle" /tmp/ca.crt; fi
           done
           for port in "8080" "8405"; do
-              if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096;"; fi >"/tmp/ipv6-$port.conf"
+              if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
           done
           # DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
           if [ "$address" = "shop-origin.here.svc.cluster.local" ]; then
@@ -2345,6 +2549,9 @@ spec:
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
               find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
           done &
+          # nginx keeps this limit if it may not have the one that it asks for.
+          # shellcheck disable=SC3045  # dash and BusyBox have these options
+          ulimit -n "$(ulimit -Hn)" || true
           exec nginx -e stderr -c "/etc/scalableapp/config/nginx.conf" -g 'daemon off;'
         env:
         - name: EDGE_KEY
@@ -2365,7 +2572,7 @@ spec:
             memory: 64Mi
           limits:
             cpu: "2"
-            memory: 512Mi
+            memory: 3Gi
         startupProbe:
           httpGet:
             path: /origins
@@ -2463,7 +2670,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: 087784897187ba55
+    scalableapp.dev/template-hash: fb27c1933847a8f4
 spec:
   selector:
     matchLabels:
@@ -2489,15 +2696,19 @@ spec:
         scalableapp.dev/tier: cdn
         scalableapp.dev/zone: z2
       annotations:
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: cache,tmp
         scalableapp.dev/nginx.conf: |
           # shop: rendered by the ScalableApp operator; a change here does not last.
           worker_processes 2;
-          worker_rlimit_nofile 65536;
+          worker_rlimit_nofile 55250;
           worker_shutdown_timeout 60s;
           pid /tmp/nginx.pid;
           error_log stderr warn;
+          pcre_jit on;
           events {
-              worker_connections 16384;
+              worker_connections 44381;
+              epoll_events 16384;
+              multi_accept on;
           }
           http {
               include /tmp/resolver.conf;
@@ -2524,8 +2735,8 @@ spec:
               scgi_temp_path /tmp/scgi;
               proxy_http_version 1.1;
               proxy_buffer_size 40k;
-              proxy_buffers 8 32k;
-              proxy_busy_buffers_size 64k;
+              proxy_buffers 4 16k;
+              proxy_busy_buffers_size 48k;
               proxy_connect_timeout 2s;
               proxy_read_timeout 3600s;
               proxy_send_timeout 1h;
@@ -2572,16 +2783,22 @@ spec:
                   default 0;
               }
               map $upstream_cache_status $edge_hit {
-                  "~^(HIT|REVALIDATED)$" 1;
+                  HIT 1;
+                  REVALIDATED 1;
                   default 0;
               }
               map $upstream_cache_status $edge_stale {
-                  "~^(STALE|UPDATING)$" 1;
+                  STALE 1;
+                  UPDATING 1;
                   default 0;
               }
               map $edge_hit$edge_stale $edge_miss {
                   00 1;
                   default 0;
+              }
+              map $connection $edge_lane {
+                  ~[02468]$ "";
+                  default .b;
               }
               map $http_x_forwarded_for $edge_last_hop {
                   "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
@@ -2624,6 +2841,40 @@ spec:
                   "~^([8-9][0-9]{7}|[0-9]{9,})$" yes;
                   default "";
               }
+              map $http_accept $edge_events {
+                  text/event-stream 1;
+                  default "";
+              }
+              map $http_upgrade $edge_stream {
+                  "" $edge_events;
+                  default 1;
+              }
+              map $edge_stream $edge_request {
+                  "" 1;
+                  default "";
+              }
+              map $http_x_real_ip $edge_relayed {
+                  "" "";
+                  default $edge_request;
+              }
+              limit_conn_zone $edge_stream zone=streams:512k;
+              limit_conn_zone $edge_request zone=requests:512k;
+              limit_conn_zone $edge_relayed zone=relayed:512k;
+              limit_conn_zone $edge_relayed zone=fetches:512k;
+              limit_conn fetches 3891;
+              limit_conn_log_level info;
+              map $limit_conn_status $edge_refused {
+                  REJECTED 1;
+                  default 0;
+              }
+              map $connections_active $edge_full {
+                  "~^([0-9]{6,}|[4-9][0-9]{4}|3[6-9][0-9]{3}|35[7-9][0-9]{2}|356[2-9][0-9]{1}|3561[8-9][0-9]{0})$" 1;
+                  default 0;
+              }
+              map $connection_requests $edge_surplus {
+                  1 $edge_full;
+                  default 0;
+              }
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
@@ -2645,8 +2896,12 @@ spec:
               upstream path-0 {
                   server unix:/tmp/path-0.sock max_fails=0;
               }
+              upstream path-0.b {
+                  server unix:/tmp/path-0.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/path-0.sock;
+                  listen unix:/tmp/path-0.sock backlog=4096;
+                  listen unix:/tmp/path-0.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
@@ -2667,16 +2922,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_0 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
@@ -2686,16 +2943,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_0 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -2724,8 +2983,12 @@ spec:
               upstream path-1 {
                   server unix:/tmp/path-1.sock max_fails=0;
               }
+              upstream path-1.b {
+                  server unix:/tmp/path-1.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/path-1.sock;
+                  listen unix:/tmp/path-1.sock backlog=4096;
+                  listen unix:/tmp/path-1.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
@@ -2746,16 +3009,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_1 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
@@ -2765,16 +3030,18 @@ spec:
                       proxy_set_header X-Edge-Cache "";
                       proxy_read_timeout 60s;
                       proxy_send_timeout 60s;
+                      proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_hide_header Cache-Control;
                       proxy_hide_header Expires;
                       proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
                       add_header Cache-Control $edge_keep_1 always;
                       access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      proxy_pass http://origins-0;
+                      proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
@@ -2786,8 +3053,13 @@ spec:
                   server unix:/tmp/origin-web.sock max_fails=0;
                   server unix:/tmp/origins-1.sock max_fails=0 backup;
               }
+              upstream origins-0.b {
+                  server unix:/tmp/origin-web.b.sock max_fails=0;
+                  server unix:/tmp/origins-1.b.sock max_fails=0 backup;
+              }
               server {
-                  listen unix:/tmp/origin-web.sock;
+                  listen unix:/tmp/origin-web.sock backlog=4096;
+                  listen unix:/tmp/origin-web.b.sock backlog=4096;
                       set $edge_origin shop-origin.here.svc.cluster.local;
                       proxy_buffering off;
                       proxy_request_buffering off;
@@ -2808,6 +3080,8 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                      limit_conn relayed 7782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   recursive_error_pages on;
                   location / {
                       error_page 463 = @attempt-1;
@@ -2827,7 +3101,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -2840,7 +3114,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -2853,7 +3127,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       resolver_timeout 500ms;
@@ -2866,7 +3140,7 @@ spec:
                       if ($upstream_connect_time ~ "[0-9]$") {
                           return 502;
                       }
-                      if ($upstream_connect_time = "") {
+                      if ($upstream_connect_time ~ "^$|: $") {
                           set $edge_origin $edge_web_address;
                       }
                       proxy_connect_timeout 1500ms;
@@ -2877,18 +3151,23 @@ spec:
               upstream origins-1 {
                   server unix:/tmp/origin-spare.sock max_fails=0;
               }
+              upstream origins-1.b {
+                  server unix:/tmp/origin-spare.b.sock max_fails=0;
+              }
               server {
-                  listen unix:/tmp/origins-1.sock;
+                  listen unix:/tmp/origins-1.sock backlog=4096;
+                  listen unix:/tmp/origins-1.b.sock backlog=4096;
                   location / {
                       proxy_buffering off;
                       proxy_request_buffering off;
                       proxy_pass_header X-Accel-Redirect;
                       proxy_pass_header X-Accel-Buffering;
-                      proxy_pass http://origins-1;
+                      proxy_pass http://origins-1$edge_lane;
                   }
               }
               server {
-                  listen unix:/tmp/origin-spare.sock;
+                  listen unix:/tmp/origin-spare.sock backlog=4096;
+                  listen unix:/tmp/origin-spare.b.sock backlog=4096;
                   location / {
                       set $edge_origin spare.example;
                       proxy_buffering off;
@@ -2909,6 +3188,8 @@ spec:
                       proxy_set_header X_Forwarded_Host "";
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
+                      limit_conn relayed 7782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_ssl_server_name on;
                       proxy_ssl_name spare.example;
                       proxy_ssl_verify on;
@@ -2918,7 +3199,7 @@ spec:
                   }
               }
               server {
-                  listen 8080 backlog=4096;
+                  listen 8080 backlog=4096 reuseport;
                   include /tmp/ipv6-8080.conf;
                       root /etc/scalableapp/epoch/..data;
                       proxy_hide_header Cache-Control;
@@ -2963,9 +3244,15 @@ spec:
                       access_log /tmp/tally/hit tally buffer=4k flush=1s if=$edge_hit;
                       access_log /tmp/tally/stale tally buffer=4k flush=1s if=$edge_stale;
                       access_log /tmp/tally/miss tally buffer=4k flush=1s if=$edge_miss;
+                      limit_conn streams 8904;
+                      limit_conn requests 10869;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   keepalive_requests 100000;
                   keepalive_timeout 650s;
                   if (-f /tmp/leaving) {
+                      rewrite ^ /.edge-leaving$uri last;
+                  }
+                  if ($edge_surplus) {
                       rewrite ^ /.edge-leaving$uri last;
                   }
                   location ^~ /.edge-leaving/ {
@@ -3000,7 +3287,7 @@ spec:
                       proxy_cache_lock_age 60s;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location @unkept-0 {
                       proxy_cache edge;
@@ -3010,7 +3297,7 @@ spec:
                       proxy_cache_lock_age 5s;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location @own-0 {
                       proxy_cache edge;
@@ -3019,7 +3306,7 @@ spec:
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_0 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-0$request_uri;
+                      proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location ~ ^/api/.*$ {
                       error_page 418 = @unkept-1;
@@ -3048,7 +3335,7 @@ spec:
                       proxy_cache_lock_age 60s;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location @unkept-1 {
                       proxy_cache edge;
@@ -3058,7 +3345,7 @@ spec:
                       proxy_cache_lock_age 5s;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location @own-1 {
                       proxy_cache edge;
@@ -3067,41 +3354,31 @@ spec:
                       proxy_cache_lock off;
                       add_header Cache-Control $edge_client_1 always;
                       add_header X-Cache $edge_cache always;
-                      proxy_pass http://path-1$request_uri;
+                      proxy_pass http://path-1$edge_lane$request_uri;
                   }
                   location / {
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
-                      proxy_set_header X-Forwarded-Host $edge_asked_host;
-                      proxy_set_header X-Real-IP $edge_visitor;
-                      proxy_set_header Upgrade $http_upgrade;
-                      proxy_set_header Connection $edge_connection;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_intercept_errors off;
-                      proxy_hide_header X-Edge-Cache-Control;
-                      add_header X-Cache PASS always;
-                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
-                      proxy_pass http://origins-0$request_uri;
+                      return 461;
                   }
                   location @whole {
                       proxy_set_header Host $edge_host;
                       proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
-                      proxy_set_header Upgrade $http_upgrade;
-                      proxy_set_header Connection $edge_connection;
                       proxy_buffering off;
-                      proxy_request_buffering off;
                       proxy_intercept_errors off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Cache PASS always;
                       access_log /tmp/tally/pass tally buffer=4k flush=1s;
-                      proxy_pass http://origins-0$request_uri;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_pass http://origins-0$edge_lane$request_uri;
                   }
               }
               server {
-                  listen 8405 backlog=4096;
+                  listen 8405 backlog=4096 reuseport;
                   include /tmp/ipv6-8405.conf;
                   default_type text/plain;
                   location = /healthz {
@@ -3114,6 +3391,21 @@ spec:
                       alias /tmp/tally/;
                       autoindex on;
                       autoindex_format json;
+                  }
+                  location = /usage {
+                      set $edge_stream 1;
+                      set $edge_request 1;
+                      set $edge_relayed 1;
+                      limit_conn streams 7123;
+                      limit_conn requests 7825;
+                      limit_conn relayed 6225;
+                      limit_conn fetches 3112;
+                      error_page 503 = @usage;
+                      root /tmp;
+                      try_files /none @usage;
+                  }
+                  location @usage {
+                      return 200 '{"connections":$connections_active,"maxConnections":35617,"maxStreams":8904,"maxRequests":10869,"crowded":$edge_refused}';
                   }
                   location = /origin/0 {
                       proxy_set_header Host $host;
@@ -3141,6 +3433,7 @@ spec:
                   }
               }
           }
+        scalableapp.dev/reports-usage: "true"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -3203,7 +3496,7 @@ spec:
               if [ -r "$bundle" ]; then ln -sf "$bundle" /tmp/ca.crt; fi
           done
           for port in "8080" "8405"; do
-              if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096;"; fi >"/tmp/ipv6-$port.conf"
+              if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
           done
           # DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
           if [ "$address" = "shop-origin.here.svc.cluster.local" ]; then
@@ -3221,6 +3514,9 @@ spec:
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
               find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
           done &
+          # nginx keeps this limit if it may not have the one that it asks for.
+          # shellcheck disable=SC3045  # dash and BusyBox have these options
+          ulimit -n "$(ulimit -Hn)" || true
           exec nginx -e stderr -c "/etc/scalableapp/config/nginx.conf" -g 'daemon off;'
         env:
         - name: EDGE_KEY
@@ -3241,7 +3537,7 @@ spec:
             memory: 64Mi
           limits:
             cpu: "2"
-            memory: 512Mi
+            memory: 3Gi
         startupProbe:
           httpGet:
             path: /origins
