@@ -123,7 +123,7 @@ std::vector<FailureCase> failureCases() {
         {"NoCommand",
          pod(waiting("CreateContainerError",
                      "failed to generate container spec: no command specified")),
-         "no command specified", "name the program"},
+         "no command specified", "set `command`"},
         {"NoImage", pod(waiting("ImagePullBackOff", pull("shop:1: not found"))),
          "ImagePullBackOff \"shop:1\": not found (1 pod", "correct `web.image` or push it"},
         {"Processor", pod(waiting("ErrImagePull", "no match for platform in manifest: not found")),

@@ -433,7 +433,8 @@ bool isOfRunningJob(const SpecField& field) {
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
            !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
-           field.path != "loadBalancer.externalTLS" &&  // without a bucket, only in the status
+           field.path != "loadBalancer.externalTLS" &&       // without a bucket, only in the status
+           field.path != "monitoring.availabilityTarget" &&  // only a metric
            !field.path.starts_with("cdn.providers") && !field.path.starts_with("web.canary.");
 }
 
