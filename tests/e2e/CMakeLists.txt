@@ -40,11 +40,12 @@ target_compile_definitions(
                     E2E_PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(e2e_alone scalableapp-probe)
 
-# Databases, caches and queues take a CPU each while they start. Their tests start first, and lanes.cmake says how many at a time.
-set(with_servers TIMEOUT 1200 COST 200 PROCESSORS 2)
+# Databases, caches and queues take a CPU each while they start. Their tests run first, one at a time, with one small test beside
+# them. Two at a time starve each other on two slow CPUs.
+set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 2 RESOURCE_LOCK servers)
 file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
 sa_test(e2e_servers LABEL e2e SOURCES ${servers} regions/regions_test.cpp queue/queue_test.cpp LINK e2e_support
-        PROPERTIES ${with_servers})
+        PROPERTIES ${one_at_a_time})
 target_compile_definitions(e2e_servers PRIVATE E2E_S3_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server"
                                                E2E_UPLOADS="${CMAKE_CURRENT_SOURCE_DIR}/support/uploads.py"
                                                E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
@@ -56,13 +57,13 @@ function(shared_application name)
   foreach(step SETUP CLEANUP)
     string(TOLOWER cleanup.${name}.${step} test)
     add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/support/remove-namespace e2e-shared-${name})
-    set_tests_properties(${test} PROPERTIES FIXTURES_${step} ${name} ${with_servers} COST 300 RESOURCE_LOCK "lane1;lane2")
+    set_tests_properties(${test} PROPERTIES FIXTURES_${step} ${name} ${one_at_a_time} COST 300)
   endforeach()
 endfunction()
 
 shared_application(all-tiers)
 file(GLOB all_tiers CONFIGURE_DEPENDS all_tiers/*_test.cpp)
-sa_test(e2e_all_tiers LABEL e2e SOURCES ${all_tiers} LINK e2e_support PROPERTIES ${with_servers} FIXTURES_REQUIRED all-tiers)
+sa_test(e2e_all_tiers LABEL e2e SOURCES ${all_tiers} LINK e2e_support PROPERTIES ${one_at_a_time} FIXTURES_REQUIRED all-tiers)
 
 shared_application(pooled)
 set_tests_properties(cleanup.pooled.setup PROPERTIES DEPENDS cleanup.all-tiers.cleanup)  # never both at once
@@ -75,7 +76,7 @@ sa_test(e2e_region_faults LABEL e2e SOURCES regions/faults_test.cpp regions/ever
 
 # A run's probe that gets no processor proves nothing, so none runs beside servers that start. They follow the
 # servers at once, while other tests are left to run beside them.
-sa_test(e2e_chaos LABEL e2e SOURCES shared/chaos_test.cpp LINK e2e_support PROPERTIES TIMEOUT 420 COST 150)
+sa_test(e2e_chaos LABEL e2e SOURCES shared/chaos_test.cpp LINK e2e_support PROPERTIES TIMEOUT 420 COST 150 RESOURCE_LOCK servers)
 
 # The message queue has a client of its own: publishers and workers are programs that people write.
 add_executable(queue-client queue/main.cpp queue/client.cpp)
@@ -93,6 +94,3 @@ target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_
                                                      E2E_NETBOX_CLIENT="${CMAKE_CURRENT_SOURCE_DIR}/examples/netbox_client.py")
 add_test(NAME e2e.BuiltImages.ThePluginAndTheTestsRun COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/images/build tools)
 set_tests_properties(e2e.BuiltImages.ThePluginAndTheTestsRun PROPERTIES LABELS e2e TIMEOUT 3600 RUN_SERIAL TRUE)
-
-# Last, because it names the tests that ctest has discovered above.
-set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/lanes.cmake)

@@ -187,7 +187,7 @@ testsOf() {
 jobsOf() {
     case $1 in
         cluster) echo 1 ;;  # its tests raise and take down the one cluster of this machine
-        e2e) echo "${jobs:-$((2 * $(nproc) - 1))}" ;;  # on 2 CPUs: two lanes of servers, and one small test
+        e2e) echo "${jobs:-$((2 * $(nproc) - 1))}" ;;  # on 2 CPUs: one test with servers, and one small test
         *) echo "${jobs:-$((2 * $(nproc)))}" ;;  # about half of them wait for a server at any time
     esac
 }
