@@ -200,6 +200,7 @@ TEST(CdnEpoch, AnEdgeOnALostNodeStartsNoPurge) {
     const auto ready = [&] {
         const auto planned = plan::planApp(shop, seen);
         shop.remember(planned.status);
+        shop.conditions = api::parseConditions(base::arrayAt(planned.status, "/conditions"));
         return *condition(planned, "CDNReady");
     };
     auto& pod = seen.children.emplace_back(edgePod("a", epochIn(cluster.last)));

@@ -8,7 +8,7 @@
 
 #include <optional>
 
-#include "plan/database/cluster.h"
+#include "plan/database/for_backups.h"
 #include "plan/tier.h"
 
 namespace plan {

@@ -76,11 +76,10 @@ struct Purge {
     bool done() const { return epoch.settled && onEpoch == all; }
 };
 
-bool allEdgesWereOn(const ScalableApp& app, const std::string& epoch) {
-    const auto count = base::textAt(app.lastStatus, "/cdn/edgesOnEpoch");
-    const auto slash = count.find('/');
-    return base::viewAt(app.lastStatus, "/cdn/epoch") == epoch && !count.starts_with("0") &&
-           count.substr(0, slash) == count.substr(slash + 1);
+// The condition is False from a change of the epoch until every edge has confirmed it.
+bool lastPurgeHasEnded(const ScalableApp& app) {
+    const auto* ready = api::findCondition(app.conditions, "CDNReady");
+    return ready != nullptr && ready->status == api::kTrue;
 }
 
 // An edge does not leave its epoch by falling silent, so a lost node starts no purge.
@@ -93,7 +92,7 @@ void addSilentEdge(const ScalableApp& app, const Observed& observed, const Json&
     const auto since = edgeSilentSince(observed, edgeObjectName(pod));
     const bool brief = since && observed.now < *since + kEdgeMayBeSilent;
     if ((lost || brief) && annotationOf(pod, kEpochAnnotation) == out.epoch.value &&
-        allEdgesWereOn(app, out.epoch.value)) {
+        lastPurgeHasEnded(app)) {
         ++out.onEpoch;
         if (brief) {
             sooner(out.changesAfter, untilAfter(*since + kEdgeMayBeSilent, observed.now));
