@@ -44,7 +44,7 @@ TEST_F(CacheMembers, HealthyClientsFareNoWorseThanWithoutFailover) {
     ASSERT_THAT(unchecked, testing::EndsWith("first-connection\n"));
     members_.reset();
 
-    ASSERT_NO_FATAL_FAILURE(begin());
+    ASSERT_NO_FATAL_FAILURE(begin({.environment = {"FAILOVER_SECONDS=3", "CHECK_TIMEOUT=1000ms"}}));
     const size_t primary = leader();
     members_->startProxy(0);
     ASSERT_TRUE(eventually([&] {
