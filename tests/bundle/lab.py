@@ -1,12 +1,15 @@
 """Stand-ins for pods: each has a loopback address, a host name and folders of its own, and runs as a user without rights."""
+import contextlib
 import glob
 import json
 import os
 import pickle
 import re
 import shutil
+import socket
 import subprocess
 import tempfile
+import threading
 import time
 import unittest
 import urllib.request
@@ -44,6 +47,32 @@ def eventually(what: str, check: Callable[[], Any], seconds: float = 120) -> Any
 def get(host: str, path: str) -> Any:
     with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{host}:8008{path}", timeout=10) as answer:
         return json.load(answer)
+
+
+def serve_as_service(lab: "Lab", address: str, endpoint: Callable[[], str]) -> None:
+    """Relays each connection to PostgreSQL's port to the address that `endpoint` returns for it. A LookupError refuses it."""
+    def relay(source: socket.socket, target: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65536):
+                target.sendall(data)
+        with contextlib.suppress(OSError):
+            target.shutdown(socket.SHUT_WR)
+
+    def connect(client: socket.socket) -> None:
+        with contextlib.suppress(OSError, LookupError), client, socket.create_connection((endpoint(), 5432)) as server:
+            answers = threading.Thread(target=relay, args=(server, client), daemon=True)
+            answers.start()
+            relay(client, server)
+            answers.join()
+
+    def accept(listener: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                threading.Thread(target=connect, args=(listener.accept()[0],), daemon=True).start()
+
+    listener = lab.enterContext(socket.create_server((address, 5432)))
+    lab.addCleanup(listener.shutdown, socket.SHUT_RDWR)  # ends the wait in accept
+    threading.Thread(target=accept, args=(listener,), daemon=True).start()
 
 
 class Pod:

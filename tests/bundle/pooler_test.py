@@ -1,19 +1,18 @@
 """A real PgBouncer in front of a PostgreSQL that restarts, with pgbench as the client."""
-import contextlib
 import itertools
 import json
 import os
 import pathlib
+import re
 import signal
 import socket
 import subprocess
 import sys
-import threading
 import time
 import unittest
 from typing import Any
 
-from lab import HOSTS, Lab, Pod, eventually, get, sh
+from lab import HOSTS, Lab, Pod, eventually, get, serve_as_service, sh
 
 URL = "postgresql://app:of-clients@pooler/app"
 
@@ -63,24 +62,10 @@ class Freshness(TwoPoolers):
                                                                     "result = pgbouncer.show('PEERS')")
                                                        for pod in self.poolers))
         turns = itertools.cycle(pod.address for pod in self.poolers)
-        service = self.enterContext(socket.create_server((HOSTS["source"], 5432)))
-
-        def relay(source: socket.socket, target: socket.socket) -> None:
-            with contextlib.suppress(OSError):
-                while data := source.recv(4096):
-                    target.sendall(data)
-                target.shutdown(socket.SHUT_WR)
-
-        def connect_next() -> None:
-            ends = self.enterContext(service.accept()[0]), self.enterContext(socket.create_connection((next(turns), 5432)))
-            for pair in (ends, ends[::-1]):
-                threading.Thread(target=relay, args=pair, daemon=True).start()
-
+        serve_as_service(self, HOSTS["source"], lambda: next(turns))
         client = self.primary.start("psql", URL.replace("@pooler", "@source"), "-c", "SELECT pg_sleep(600)")
-        connect_next()
         eventually("it runs", lambda: self.primary.sql("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'"))
         client.send_signal(signal.SIGINT)
-        connect_next()
         self.assertEqual(client.wait(30), 1)
 
     def test_one_caller_cannot_lock_out_the_probes(self) -> None:
@@ -123,25 +108,27 @@ class Failover(TwoPoolers):
         following.create_database()
         following.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
         following.sql("CREATE TABLE place AS SELECT 'next' AS name", user="app")
+        # From the start: a connection that is first tracked after the Service has changed would be led to the next primary.
+        self.addCleanup(sh, "nft", "flush", "ruleset")
+        sh("nft", "-f", "-", input="""table ip node {
+            chain services { type nat hook output priority -100; }
+            chain power { type filter hook input priority 0; }
+            chain tracking { type filter hook output priority 0; ct state new accept; }
+        }""")
         idle = self.primary.session(URL, "SELECT 1;")
         sleepers = [self.primary.start("psql", URL, "-Atqc", f"SELECT pg_sleep({seconds})") for seconds in (600, 4, 4, 4)]
         # Slow queries are no reason to close anything, and they leave idle server connections.
         self.assertEqual([one.wait(60) for one in sleepers[1:]], [0] * 3)
         self.assertIsNone(sleepers[0].poll())
 
-        self.addCleanup(sh, "nft", "flush", "ruleset")
-        sh("nft", "-f", "-", input=f"""table ip node {{
-            chain services {{ type nat hook output priority -100; }}
-            chain power {{ type filter hook input priority 0; ip daddr {HOSTS["pg"]} tcp dport 5432 drop; }}
-            chain tracking {{ type filter hook output priority 0; ct state new accept; }}
-        }}""")
+        sh("nft", "add", "rule", "ip", "node", "power", "ip", "daddr", HOSTS["pg"], "tcp", "dport", "5432", "drop")
         time.sleep(5)  # the lock expires
         self.assertIsNone(sleepers[0].poll())
         sh("nft", "add", "rule", "ip", "node", "services", "ip", "daddr", HOSTS["pg"], "tcp", "dport", "5432", "dnat", "to", HOSTS["pg-s1"])
         switched = time.monotonic()
         self.assertEqual(sleepers[0].wait(60), 2)
         print(f"SCENE lost node: the query ended {time.monotonic() - switched:.1f} s after the Service changed", file=sys.stderr)
-        self.assertRegex(self.poolers[0].read("log"), "disconnected [1-9] clients of the former one")
+        eventually("it is logged", lambda: re.search("disconnected [1-9] clients of the former one", self.poolers[0].read("log")))
         eventually("queries reach the next primary", lambda: self.primary.run("psql", URL, "-Atc", "TABLE place").stdout == "next\n")
         self.assertEqual(idle.communicate(b"TABLE place;\n", 60)[0], b"next\n")
 
