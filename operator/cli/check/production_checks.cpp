@@ -5,6 +5,7 @@
 
 #include "cli/advice/bulkhead.h"
 #include "cli/plan/ceilings.h"
+#include "plan/cache/clients.h"
 #include "plan/common/proxy_limits.h"
 
 namespace cli {
@@ -106,6 +107,14 @@ class Checklist {
         }
         for (const auto& risk : plan::proxyMemoryRisks(app_)) {
             checks_.push_back({Verdict::Warning, risk.what, risk.remedy});
+        }
+        if (app_.cache && app_.cache->memoryMiB < plan::redisSafeMiB()) {
+            checks_.push_back({Verdict::Warning,
+                               "Redis admits more clients than the " +
+                                   std::to_string(plan::redisClientRoom(app_.cache->memoryMiB)) +
+                                   " that can be active at once, and may then disconnect some",
+                               "if you expect thousands of clients, raise `cache.memoryMiB` to " +
+                                   std::to_string(plan::redisSafeMiB())});
         }
         for (const auto& ceiling : passedCeilings(app_)) {
             checks_.push_back({Verdict::Warning, ceiling.what, ceiling.remedy});

@@ -11,6 +11,8 @@ namespace plan {
 namespace {
 
 constexpr int64_t kRedisProxies = 3;
+// Client buffers may take 15 % of the memory (redis.sh), and an active client has 22 KiB of them.
+constexpr int64_t kRedisClientsPerMiB = 6;
 // A proxy has two buffers for each client.
 constexpr int64_t kUsualProxyClients = 4000;
 constexpr int64_t kUsualRedisProxyMiB = 256;
@@ -46,10 +48,12 @@ std::string redisClientsFinding(const CacheSet& set, const Observed& observed) {
 
 }  // namespace
 
-// Client buffers may take 15 % of the memory (redis.sh), and an active client has 22 KiB of them.
 int64_t redisClientRoom(int64_t memoryMiB) {
-    constexpr int64_t kClientsPerMiB = 6;
-    return std::min(memoryMiB * kClientsPerMiB, kMostRedisClients);
+    return std::min(memoryMiB * kRedisClientsPerMiB, kMostRedisClients);
+}
+
+int64_t redisSafeMiB() {
+    return kRedisProxies * kUsualProxyClients / kRedisClientsPerMiB;
 }
 
 int64_t redisProxyMiB(int64_t memoryMiB) {
@@ -80,7 +84,7 @@ bool redisIsNearClientLimit(const PodAnswer& answer, int64_t memoryMiB) {
     const int64_t room =
         std::min(redisClientRoom(memoryMiB), infoNumber(answer.body, "maxclients:"));
     return answer.status == kRefused ||
-           (room > 0 && infoNumber(answer.body, "connected_clients:") >= room * 4 / 5);
+           (room > 0 && infoNumber(answer.body, "connected_clients:") >= nearlyFullAt(room));
 }
 
 void warnOfRedisClients(const CacheSet& set, const Observed& observed, std::vector<Warning>& out) {

@@ -17,6 +17,9 @@ inline constexpr int64_t kMostRedisClients = 48'000;
 // The clients that can be active at once. Idle ones take far less memory, so more are admitted.
 int64_t redisClientRoom(int64_t memoryMiB);
 
+// The `memoryMiB` from which all the clients that the proxies admit can be active at once.
+int64_t redisSafeMiB();
+
 // The default memory limit of each member's proxy.
 int64_t redisProxyMiB(int64_t memoryMiB);
 

@@ -49,7 +49,7 @@ std::string admissionMaps(const ProxyLimits& limits) {
 }
 
 std::string usageLocations(const ProxyLimits& limits) {
-    const auto crowded = [](int64_t most) { return number(most * kProxyNearlyFullPercent / 100); };
+    const auto crowded = [](int64_t most) { return number(nearlyFullAt(most)); };
     return filled(withoutComments(kCdnUsageConf),
                   {{"crowdedStreams", crowded(limits.streams)},
                    {"crowdedRequests", crowded(mostPassed(limits))},

@@ -1,4 +1,5 @@
-// Reads memory limits. The result is empty if there is none.
+// Reads memory limits, which decide how many clients a server has room for. The result is empty if
+// there is none.
 //
 // Thread safety: pure functions.
 #pragma once
@@ -11,6 +12,13 @@
 #include "base/quantity.h"
 
 namespace plan {
+
+inline constexpr int64_t kNearlyFullPercent = 80;
+
+// The number of clients from which the status warns.
+constexpr int64_t nearlyFullAt(int64_t room) {
+    return room * kNearlyFullPercent / 100;
+}
 
 inline std::optional<int64_t> resourcesMemoryMiB(const base::Json& resources) {
     const auto limit = base::Quantity::parse(base::textAt(resources, "/limits/memory"));

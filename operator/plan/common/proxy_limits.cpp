@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/quantity.h"
+#include "plan/common/memory_limit.h"
 #include "plan/pod/pod_template.h"
 
 namespace plan {
@@ -40,14 +40,9 @@ ProxyLimits limitsWithin(int64_t memoryMiB, const ProxyBudget& budget) {
             .safeMiB = (budget.baseMiB + neededKiB / 1024 + kStepMiB) / kStepMiB * kStepMiB};
 }
 
-int64_t memoryLimitMiBIn(const base::Json& resources, int64_t otherwise) {
-    const auto limit = base::Quantity::parse(base::textAt(resources, "/limits/memory"));
-    return limit ? static_cast<int64_t>((limit->nanos() / 1'000'000'000) >> 20) : otherwise;
-}
-
 base::Json withDefaultProxyMemory(const api::Resources& given, int64_t defaultMiB) {
     auto out = proxyResources(given);
-    if (!given.limits.contains("memory") && memoryLimitMiBIn(out, 0) < defaultMiB) {
+    if (!given.limits.contains("memory") && resourcesMemoryMiB(out).value_or(0) < defaultMiB) {
         out["limits"]["memory"] = std::to_string(defaultMiB / 1024) + "Gi";
     }
     return out;
@@ -55,7 +50,7 @@ base::Json withDefaultProxyMemory(const api::Resources& given, int64_t defaultMi
 
 int64_t patchedProxyMiB(const base::Json& resources, const api::Overrides& overrides,
                         const char* container) {
-    const int64_t given = memoryLimitMiBIn(resources, kDefaultProxyMiB);
+    const int64_t given = resourcesMemoryMiB(resources).value_or(kDefaultProxyMiB);
     if (overrides.podTemplatePatch.empty()) {
         return given;
     }
@@ -63,12 +58,7 @@ int64_t patchedProxyMiB(const base::Json& resources, const api::Overrides& overr
     outline["metadata"]["labels"] = base::Json::object();
     outline["spec"]["containers"].push_back({{"name", container}, {"resources", resources}});
     const auto pod = withOverrides(outline, overrides, base::Json::object());
-    for (const auto& patched : base::arrayAt(pod ? *pod : outline, "/spec/containers")) {
-        if (base::viewAt(patched, "/name") == container && patched.contains("resources")) {
-            return memoryLimitMiBIn(patched["resources"], given);
-        }
-    }
-    return given;
+    return containerMemoryMiB(pod ? *pod : outline, container).value_or(given);
 }
 
 bool retriesWithBackoff(const api::ScalableApp& app) {

@@ -39,8 +39,7 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
                    .refused = figure("/refused"),
                    .abandoned = figure("/abandoned"),
                    .shed = figure("/shed")};
-    out.nearlyFull = figure("/crowded") > 0 ||
-                     100 * out.connections >= kProxyNearlyFullPercent * out.maxConnections;
+    out.nearlyFull = figure("/crowded") > 0 || out.connections >= nearlyFullAt(out.maxConnections);
     return out;
 }
 
@@ -86,7 +85,7 @@ void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, Ti
             break;
         }
         if (usage.nearlyFull && finding.empty()) {
-            finding = pod + " uses " + std::to_string(kProxyNearlyFullPercent) + " % or more of";
+            finding = pod + " uses " + std::to_string(kNearlyFullPercent) + " % or more of";
             limits = usage;
         }
     }

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "plan/common/memory_limit.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -21,7 +22,6 @@ inline constexpr const char* kProxyUsagePath = "/usage";
 inline constexpr const char* kReportsUsageAnnotation = "scalableapp.dev/reports-usage";
 inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
 inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
-inline constexpr int64_t kProxyNearlyFullPercent = 80;
 
 struct ProxyUsage {
     int64_t connections = 0;

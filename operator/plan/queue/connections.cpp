@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "plan/common/memory_limit.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/topology.h"
@@ -25,7 +26,7 @@ int64_t roomOfAllBrokers(const api::Queue& queue) {
 
 bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
     const auto overview = base::parseJson(answer.body);
-    return overview && base::intAt(*overview, "/object_totals/connections") >= room - room / 5;
+    return overview && base::intAt(*overview, "/object_totals/connections") >= nearlyFullAt(room);
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ std::string usageReportRules(const HaproxyModel& model) {
     const int64_t requests = admissionLimits(model).requests;
     return filled(kLoadbalancerHaproxyUsageCfg,
                   {{"requests", std::to_string(requests)},
-                   {"crowded", std::to_string(requests * kProxyNearlyFullPercent / 100)}});
+                   {"crowded", std::to_string(nearlyFullAt(requests))}});
 }
 
 }  // namespace plan

@@ -1,0 +1,55 @@
+// What `plan` and `check` say about a spec that asks more of a server than it has room for.
+#include "cli/plan/ceilings.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "cli/check/production_checks.h"
+
+namespace ceilings_test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+api::ScalableApp appWith(const std::string& fields, int webPods = 3) {
+    const auto object = base::parseJson(
+        R"({"apiVersion":"scalableapp.dev/v1alpha1","kind":"ScalableApp","metadata":{"name":"shop"},
+            "spec":{"web":{"image":"shop:1","replicas":)" +
+        std::to_string(webPods) + "}," + fields + "}}");
+    return *api::parseScalableApp(*object, api::UnknownFields::Ignore);
+}
+
+std::string remediesOfPlan(const std::string& fields, int webPods) {
+    std::string out;
+    for (const auto& ceiling : cli::passedCeilings(appWith(fields, webPods))) {
+        out += ceiling.remedy + "\n";
+    }
+    return out;
+}
+
+std::string adviceOfCheck(const std::string& fields) {
+    std::string out;
+    for (const auto& check : cli::productionChecks(appWith(fields))) {
+        out += check.remedy + "\n";
+    }
+    return out;
+}
+
+TEST(Ceilings, PlanNamesTheFieldOnlyPastOne) {
+    for (const auto& [fields, field] :
+         {std::pair(R"("loadBalancer":{"algorithm":"RoundRobin"})", "`zones`"),
+          std::pair(R"("database":{"pooler":{}})", "`database.pooler.maxClientConnections`"),
+          std::pair(R"("cache":{})", "`cache.memoryMiB`")}) {
+        EXPECT_EQ(remediesOfPlan(fields, 30), "");
+        EXPECT_THAT(remediesOfPlan(fields, 600), HasSubstr(field));
+    }
+}
+
+TEST(Ceilings, CheckSaysWhenAServerAdmitsMoreClientsThanAreSafe) {
+    EXPECT_THAT(adviceOfCheck(R"("cache":{})"), HasSubstr("`cache.memoryMiB` to 2000"));
+    EXPECT_THAT(adviceOfCheck(R"("cache":{"memoryMiB":2048})"), Not(HasSubstr("memoryMiB")));
+}
+
+}  // namespace
+}  // namespace ceilings_test
