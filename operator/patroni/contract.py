@@ -16,6 +16,7 @@ from typing import Any, NoReturn, TypeVar
 
 # Rises when the other side has to know that this one can do something new. Release 0.2 and older ones send none, which counts as 0.
 PROTOCOL = 1
+STOPPING_HEADER = "Scalableapp-Stopping"  # in the requests of the preStop hook
 
 Block = TypeVar("Block")
 
@@ -299,6 +300,7 @@ class ImportTag:
     tables: int | None = None
     copied_tables: int | None = None
     lag_mib: int | None = None
+    estimate: str | None = None  # of the copy's time and space, in words
 
 
 @dataclass(frozen=True)
@@ -468,6 +470,8 @@ class Tags:
     masking: str | None = None
     age: tuple[Finding, ...] | None = None  # IDs and keys that are running out
     restoring: str | None = None  # how far this member's restore has got
+    preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
+    completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
 
 
 # From JSON and to it.

@@ -5,7 +5,7 @@ import os
 import unittest
 from typing import Any
 
-from lab import Lab, Pod, sh
+from lab import USER, Lab, Pod, sh
 
 LEAD = "from scalableapp import collation\nkeeper = collation.Keeper(values[0])\nkeeper.lead(1)\nresult = keeper.tags()"
 
@@ -60,8 +60,18 @@ class Collation(Lab):
 class Upgrade(Lab):
     """From OLD_POSTGRESQL, which has to be 17 or later, to POSTGRESQL."""
 
+    def mount_volume(self, pod: Pod) -> None:
+        sh("mount", "-t", "tmpfs", "-o", f"uid={USER}", "none", pod.folder)
+        self.addCleanup(sh, "umount", "--lazy", pod.folder)
+        self.assertEqual(self.mode_on(pod), "--copy")
+
+    @staticmethod
+    def mode_on(pod: Pod) -> str:
+        return str(pod.evaluate("from scalableapp.upgrade import convert\nresult = convert.copying_mode('.')"))
+
     def test_the_builtin_locale_is_kept_and_only_indexes_at_risk_are_rebuilt(self) -> None:
         pod = Pod(self, "pg")
+        self.mount_volume(pod)
         old_programs, path = f"/usr/lib/postgresql/{os.environ['OLD_POSTGRESQL']}/bin", pod.environment["PATH"]
         pod.environment["PATH"] = f"{old_programs}:{path}"
         sh("initdb", "-U", "postgres", "--no-sync", "--locale-provider=builtin", "--builtin-locale=C.UTF-8", pod.data, **pod.options())
@@ -72,12 +82,23 @@ class Upgrade(Lab):
         pod.environment["PATH"] = path
         old, pod.data = pod.data, pod.path("upgraded")
         pod.evaluate("from scalableapp.upgrade import convert\nconvert.convert(*values)", old, pod.data,
-                     {"programs": old_programs, "system": "Debian 11", "libraries": {"libc": "glibc 2.31"}}, "--copy")
+                     {"programs": old_programs, "system": "Debian 11", "libraries": {"libc": "glibc 2.31"}}, self.mode_on(pod))
         pod.write("upgraded/pg_hba.conf", "local all all trust\n")
         pod.start_postgres()
         self.assertEqual(pod.sql("SELECT DISTINCT datlocprovider FROM pg_database",
                                  "SELECT relname FROM pg_class WHERE relname ~ '^names_' AND relfilenode <> oid", database="postgres"),
                          "b\nnames_other_key")
+
+
+class UpgradeOnXfs(Upgrade):
+    def mount_volume(self, pod: Pod) -> None:
+        disk = os.path.join(self.folder, "disk")
+        sh("truncate", "--size=500M", disk)
+        sh("mkfs.xfs", "-q", disk)
+        sh("mount", "-o", "loop", disk, pod.folder)
+        self.addCleanup(sh, "umount", "--lazy", pod.folder)
+        os.chown(pod.folder, USER, USER)
+        self.assertEqual(self.mode_on(pod), "--clone")
 
 
 if __name__ == "__main__":

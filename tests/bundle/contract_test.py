@@ -33,7 +33,7 @@ TAGS = {
                                       target_time="2027-01-31T09:30:00Z", finished_at="2027-01-31T10:00:42Z", seconds=42)),
     "standby": dataclasses.replace(
         MEMBER, login="Checking", waiting="waiting for leader to bootstrap", no_data=True, stalled=True, disk_full=True,
-        restoring="replaying WAL, 40 % of 1200 files",
+        restoring="replaying WAL, 40 % of 1200 files", preparing="Checkpoint", completes_archive=True,
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(
@@ -43,7 +43,7 @@ TAGS = {
     "import": dataclasses.replace(MEMBER, import_=contract.ImportTag(
         copies=2, request="Cutover 1", refusal="the copy does not follow the source yet", source_lost=True, step="Copying",
         problem="cannot connect to the source", warning="the source lost its replication slot", slot="scalableapp_0123456789ab",
-        tables=12, copied_tables=7, lag_mib=16)),
+        tables=12, copied_tables=7, lag_mib=16, estimate="the source has 1.0 GiB")),
     "shards": dataclasses.replace(
         MEMBER, shard_load=contract.ShardLoadTag(size_mib={"shard_0": 120, "shard_1": 80}, rate={"shard_0": 35, "shard_1": 12}),
         shards=contract.ShardsTag(

@@ -52,6 +52,7 @@ class ImportLab(Lab):
 
 class Import(ImportLab):
     def test_no_acknowledged_write_is_lost(self) -> None:
+        self.assertRegex(self.follow()["estimate"], r"the source has \d+ MiB, .* about 1 min")
         self.until_following()
         self.at_source("CREATE TABLE later (n int PRIMARY KEY)", "INSERT INTO later VALUES (7)")
         writer = self.start("sh", "-c", 'while psql "$0" -Atqc "SET synchronous_commit = off" -c "INSERT INTO orders DEFAULT VALUES '

@@ -118,6 +118,7 @@ class InASplit(SmallShardLab):
         found = self.request("check")
         self.assertRegex(" ".join(found["warnings"]), "public.loose will give the same values.*'42' of notes are in different shards")
         self.assertEqual((found["objections"], self.leftovers()), ([], []))
+        self.assertRegex(found["estimate"], f"reads 1 MiB {2 * self.shards + 1} times .* about 1 min")
 
     def test_a_long_write_of_another_shard_pauses_nobody_for_long(self) -> None:
         self.name_shards()

@@ -195,6 +195,9 @@ std::string checkText(const base::Json& answer) {
             out += "  - " + cellOf(line) + "\n";
         }
     }
+    if (!base::viewAt(answer, "/estimate").empty()) {
+        out += cellOf(answer.at("estimate")) + "\n";
+    }
     return out;
 }
 

@@ -14,7 +14,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, declared_objects, paths, sql
+from .. import contract, declared_objects, estimates, paths, sql
 from . import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
@@ -88,7 +88,8 @@ class Importer:
         tag = contract.ImportTag(copies=state.get("copies"), request=state.get("request"), refusal=state.get("refusal"),
                                  source_lost=state.get("sourceLost"), step=SHOWN_AS.get(state["step"], state["step"]),
                                  problem=self._problem[:400], warning=self._warning()[:400] or None,
-                                 slot=None if state["step"] == "Done" else state.get("slot"))
+                                 slot=None if state["step"] == "Done" else state.get("slot"),
+                                 estimate=state.get("estimate") if state["step"] in ("Preparing", "Copying") else None)
         if progress and state["step"] in ("Copying", "Following"):
             return dataclasses.replace(tag, tables=progress.tables, copied_tables=progress.copied,
                                        lag_mib=1 << (progress.lag_bytes >> 20).bit_length() >> 1)
@@ -151,10 +152,10 @@ class Importer:
     def _check(self) -> None:
         mover = self._move()
         mover.check_empty()
-        mover.check()
+        size = mover.check()
         self._pause = RETRY_COPY_SECONDS
         mover.try_out()
-        self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0)
+        self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0, estimate=estimates.of_import(size))
 
     def _loss_of_source(self) -> str:
         """Why the copy may be the only one. Empty: the source has its data."""

@@ -65,8 +65,8 @@ class Move:
                 raise Problem(f"the database already has {some(['.'.join(name) for name in found])}, and an import overwrites nothing: "
                               "drop the tables, or import under another name")
 
-    def check(self) -> None:
-        """Changes nothing on either side."""
+    def check(self) -> int:
+        """Changes nothing on either side. Returns the source's size."""
         with self.source.connect() as cursor, sql.superuser() as target, self.source.connect_beside():
             if cursor.connection.server_version // 10000 > target.connection.server_version // 10000:
                 raise Problem(f"the source has PostgreSQL {cursor.connection.server_version // 10000}: use an image of that or a "
@@ -92,6 +92,7 @@ class Move:
         except psycopg2.Error as error:
             raise Problem("the login may not replicate, so give it the REPLICATION attribute (on Amazon RDS: the role "
                           "rds_replication): " + source.first_line(error)) from None
+        return int(size)
 
     def _copy_schema(self, cursor: Any, into: access.Database) -> schema.Objects:
         copied = schema.copy(cursor, self.source, into, with_pg_cron=into == self.target)

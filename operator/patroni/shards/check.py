@@ -3,7 +3,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from .. import contract, sql
+from .. import contract, estimates, sql
 from ..mover import Problem, catalog, some
 from . import sequences, tables
 from .tables import Table
@@ -144,3 +144,10 @@ def warnings(cursor: Any, wanted: contract.Tables, count: int) -> Iterator[str]:
                "type if they mean the same")
     for trigger, name in uses_of_unsharded(cursor, sharded, tables.copied(cursor, wanted), "from|join"):
         yield f"{trigger} reads {name}, which will be empty in the shards: add it to `sharding.copiedTables` if it never changes"
+
+
+def estimate(cursor: Any, wanted: contract.Tables, count: int) -> str:
+    sharded = [oid for table in tables.with_key(cursor, wanted.sharded) for oid in table.leaves]
+    copied = [oid for table in tables.copied(cursor, wanted) for oid in table.leaves]
+    heap = sql.rows(cursor, "SELECT coalesce(sum(pg_relation_size(o)), 0) FROM unnest(%s::oid[]) o", sharded)[0][0]
+    return estimates.of_split(int(heap), tables.total_bytes(cursor, sharded), tables.total_bytes(cursor, copied), count)

@@ -31,7 +31,8 @@ def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_s
         raise Problem("no shard is in the database `app`, so there is nothing to split")
     with clusters[0].connect(APPLICATION) as cursor:
         objections = check.objections(cursor, tables, count, reads_rows=True) or rehearsal.objections(clusters[0], cursor, tables, count)
-        found = {"objections": objections, "warnings": list(check.warnings(cursor, tables, count))}
+        found = {"objections": objections, "warnings": list(check.warnings(cursor, tables, count)),
+                 "estimate": "" if objections else check.estimate(cursor, tables, count)}
     if then_split and not found["objections"]:
         clusters[0].cursor.execute("SET synchronous_commit = on; UPDATE public.scalableapp_sharding SET split = coalesce(split, tables)")
     return found

@@ -1,5 +1,6 @@
 """Makes a data directory of this image's version from an older one, with pg_upgrade."""
 import contextlib
+import fcntl
 import glob
 import logging
 import os
@@ -7,6 +8,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import tempfile
 from collections.abc import Iterator
 from typing import Any
 
@@ -19,6 +21,7 @@ from . import job, old_programs
 CARRIED_SETTINGS = ("shared_preload_libraries", "max_locks_per_transaction", "max_prepared_transactions", "wal_level",
                     "max_replication_slots")
 LONGEST_DETAIL = 450
+FICLONE = 0x40049409  # Linux's ioctl, which `pg_upgrade --clone` uses
 
 logger = logging.getLogger("upgrade")
 
@@ -113,8 +116,19 @@ def sorts_differently(about: dict[str, Any]) -> set[str]:
     return {collation.LIBC, collation.ICU, *(() if all(map(collation.sorts_by_code_point, both)) else (collation.C_UTF8,))}
 
 
+def copying_mode(folder: str) -> str:
+    """--clone takes seconds at any size, and leaves the old data usable as --copy does. XFS and Btrfs have it, and ext4 does not."""
+    with tempfile.TemporaryFile(dir=folder) as source, tempfile.TemporaryFile(dir=folder) as target:
+        os.write(source.fileno(), bytes(8192))
+        try:
+            fcntl.ioctl(target, FICLONE, source.fileno())
+        except OSError:
+            return "--copy"
+    return "--clone"
+
+
 def convert(old: str, new: str, about: dict[str, Any], mode: str) -> None:
-    """about: old_programs.activate(). mode: --copy leaves `old` usable, --link does not."""
+    """about: old_programs.activate(). mode: --copy and --clone leave `old` usable, --link does not."""
     if shutil.which("pg_upgrade") is None:
         raise job.Refusal("`database.image` has no pg_upgrade")
     settings, template = describe(old, about["programs"])

@@ -59,7 +59,7 @@ def make_newer(data: str, target: str) -> None:
         shutil.rmtree(new, ignore_errors=True)
         data_directory.remove_lock_files(data, new)
         with time_limit(LEAST_SECONDS + (SECONDS_PER_GIB * data_directory.size_of(data) >> 30)):
-            convert.convert(data, new, old_programs.activate(), "--copy")
+            convert.convert(data, new, old_programs.activate(), convert.copying_mode(os.path.dirname(data)))
     except (job.Refusal, OSError, psycopg2.Error) as error:
         shutil.rmtree(new, ignore_errors=True)
         data_directory.remove_marker(attempts)

@@ -507,6 +507,7 @@ struct ImportTag {
     std::optional<int64_t> copiedTables = {};
     std::optional<int64_t> lagMiB = {};
     std::optional<int64_t> copies = {};
+    std::string estimate = {};  // of the copy's time and space
 
     static void keys(auto& self, auto& key) {
         key("step", self.step);
@@ -520,6 +521,7 @@ struct ImportTag {
         key("copiedTables", self.copiedTables);
         key("lagMiB", self.lagMiB);
         key("copies", self.copies);
+        key("estimate", self.estimate);
     }
 };
 
@@ -757,6 +759,7 @@ struct Tags {
 
     std::vector<Finding> age = {};  // of a primary: IDs and keys that are running out
     std::string restoring = {};     // how far its restore has got
+    std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -775,6 +778,7 @@ struct Tags {
         key("lostStatements", self.lostStatements);
         key("age", self.age);
         key("restoring", self.restoring);
+        key("preparing", self.preparing);
         key("noData", self.noData);
         key("waiting", self.waiting);
         key("tls", self.tls);

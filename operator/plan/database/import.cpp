@@ -210,6 +210,9 @@ void reportImport(const Cluster& db, const DatabaseCluster& cluster, TierState& 
                                        : checks              ? "CheckingSource"
                                                              : "CuttingOver",
                              .message = progressOf(db.app, status)};
+    if (tag != nullptr && !tag->estimate.empty()) {
+        condition.message += "; " + lineOf(tag->estimate, kLongestImportMessage);
+    }
     if (auto why = tag == nullptr ? "" : lineOf(tag->problem, kLongestImportMessage);
         !why.empty()) {
         condition.reason = "ImportBlocked";

@@ -68,6 +68,19 @@ bool isWithdrawn(const Cluster& db, const Operation& operation) {
            db.spec.image != operation.parameter("toImage");
 }
 
+// From the size of the last backup, at the speed of a common cloud volume.
+std::string upgradeEstimate(const Cluster& db) {
+    constexpr int64_t kBytesPerMinute = int64_t{125'000'000} * 60;
+    const auto bytes = base::intAt(db.remembered.backup.summary, "/last/databaseBytes").value_or(0);
+    if (bytes <= 0) {
+        return "";
+    }
+    return "; it needs " + std::to_string((bytes >> 30) + 1) +
+           " GiB more, and the database will be down for about " +
+           std::to_string(bytes / kBytesPerMinute + 1) +
+           " min at 125 MB/s, or less on a volume that can clone files";
+}
+
 Operation withdrawn(const Operation& operation) {
     return operation.at(kFailed, "`database.upgradeTo` or `database.image` was changed");
 }
@@ -449,6 +462,8 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
             upgrade.awaited.empty() ? "a backup and for the members" : upgrade.awaited;
         out.progress += "; upgrade: " + (upgrade.progress ? upgrade.progress->operation->message
                                                           : "waiting for " + awaited);
+        const bool isAhead = !upgrade.progress || upgrade.progress->operation->step == kChecking;
+        out.progress += isAhead && to > upgrade.major ? upgradeEstimate(db) : "";
     }
 }
 

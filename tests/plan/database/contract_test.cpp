@@ -103,8 +103,9 @@ TEST(Contract, TheBundlePublishesEveryTagThatTheOperatorReads) {
 
 TEST(Contract, EveryTagIsReadWithItsValueInEachRelease) {
     // Members say these only to each other, or to a person who asks Patroni.
-    const std::vector<std::string> unread{"/collation", "/backupServer", "/divergedWal/timeline",
-                                          "/divergedWal/forkLsn", "/guard/recorder"};
+    const std::vector<std::string> unread{
+        "/collation",           "/backupServer",   "/divergedWal/timeline",
+        "/divergedWal/forkLsn", "/guard/recorder", "/completesArchive"};
     for (const std::string release : {"current", "0.4", "0.3", "0.2"}) {
         const auto fixtures = fixturesIn(release + "/tags");
         ASSERT_FALSE(fixtures.empty());

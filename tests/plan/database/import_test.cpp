@@ -92,6 +92,12 @@ TEST_F(Import, ARefusedCutoverIsNotRepeated) {
     EXPECT_EQ(secretOf(plan, "DATABASE_URL"), "rds");
 }
 
+TEST_F(Import, ShowsItsEstimate) {
+    const auto plan = reconcile(R"({"step":"Copying","estimate":"about 9 min"})");
+    EXPECT_THAT(database_test::conditionOf(plan, "DatabaseImported", "message"),
+                HasSubstr("tables are copied; about 9 min"));
+}
+
 TEST_F(Import, NamesWhatBlocksIt) {
     const auto plan = reconcile(R"({"step":"Checking","problem":"public.notes has no key"})");
     EXPECT_EQ(database_test::conditionOf(plan, "DatabaseImported"), "ImportBlocked");

@@ -31,6 +31,7 @@ class Upgrade : public testing::Test {
         auto spec = app(spec_);
         spec.remember(last_.status);
         spec.remembered.clusters[0].backup.exists = true;
+        spec.remembered.clusters[0].backup.summary["last"]["databaseBytes"] = int64_t{100} << 30;
         last_ = plan::planApp(spec, seen);
         for (const auto& intent : last_.intents) {
             if (textAt(intent.object, "/kind") == "Job") {
@@ -94,6 +95,12 @@ TEST_F(Upgrade, StopsTheMembersOneByOneAfterTheCheck) {
     EXPECT_THAT(state(), HasSubstr("Checking")) << "the way back, although no member has started";
     endJob("Complete");
     EXPECT_EQ(state(), "Upgrading postgres:17 0");
+}
+
+TEST_F(Upgrade, SaysItsTimeAndSpaceBeforeTheDatabaseStops) {
+    settle();
+    EXPECT_THAT(database_test::conditionOf(last_, "DatabaseReady", "message"),
+                HasSubstr("needs 101 GiB more, and the database will be down for about 15 min"));
 }
 
 TEST_F(Upgrade, AFailureLeavesTheOldVersionAndIsNotRepeated) {
