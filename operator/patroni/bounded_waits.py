@@ -2,17 +2,22 @@
 is the primary, or the only standby that can acknowledge commits."""
 import contextlib
 import logging
+import math
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
+import patroni.global_config as global_config
 import psutil
 
-from .patching import Method, patch
+from .patching import Method, after_start, patch
 
-ARCHIVER_SECONDS = 5  # after a clean shutdown
-SEGMENT_SECONDS, BACKLOG_SECONDS = 10, 60  # for archiving before a rewind or a crash recovery
+ARCHIVER_SECONDS = 1  # after a clean shutdown; the member sends the rest after its next start
+REGION_ARCHIVER_SECONDS = 5  # a region that follows sends nothing
+POD_ARCHIVER_SECONDS = 30  # a terminating pod may never return
+# For archiving before a rewind or a crash recovery. The second applies only if commits wait for this member.
+SEGMENT_SECONDS, BACKLOG_SECONDS = 10, 60
 POLL_SECONDS = 0.25
 # A source that is cut off is noticed after 20 s. A copy that makes progress may take any time.
 TO_SOURCE = {"keepalives_idle": 5, "keepalives_interval": 5, "keepalives_count": 3, "tcp_user_timeout": 20000}
@@ -31,15 +36,15 @@ def only_archives(server: Any, postmaster: Any) -> bool:
 
 
 @contextlib.contextmanager
-def archiver_limited(server: Any, stops_writes: Callable[[], bool]) -> Iterator[None]:
+def archiver_limited(server: Any, seconds: float) -> Iterator[None]:
     """PostgreSQL exits only after its archiver, which retries for minutes. The remaining segments stay marked as ready."""
     postmaster, done = server.is_running(), threading.Event()
 
     def watch() -> None:
         while not done.wait(POLL_SECONDS) and postmaster.is_running():
             if only_archives(server, postmaster):
-                if not done.wait(ARCHIVER_SECONDS) and postmaster.is_running() and stops_writes():
-                    logger.warning("the last WAL was not archived within %s s of the shutdown: stopping the archiver", ARCHIVER_SECONDS)
+                if not done.wait(seconds) and postmaster.is_running():
+                    logger.warning("the last WAL was not archived within %s s of the shutdown: stopping the archiver", seconds)
                     postmaster.signal_stop("immediate")
                 return
 
@@ -52,27 +57,34 @@ def archiver_limited(server: Any, stops_writes: Callable[[], bool]) -> Iterator[
 
 
 def limit_shutdown(ha_class: Any, postgresql_class: Any, rewind_class: Any) -> None:
-    """A terminating pod is left to its grace period, because it may never get another chance to archive."""
     def demote(previous: Method, ha: Any, mode: str) -> Any:
-        with archiver_limited(ha.state_handler, ha.is_leader):
+        with archiver_limited(ha.state_handler, REGION_ARCHIVER_SECONDS if mode == "demote-cluster" else ARCHIVER_SECONDS):
             return previous(ha, mode)
 
     def restart(previous: Method, server: Any, *arguments: Any, **options: Any) -> Any:
-        with archiver_limited(server, lambda: True):
+        with archiver_limited(server, ARCHIVER_SECONDS):
             return previous(server, *arguments, **options)
 
+    def shutdown(previous: Method, ha: Any) -> None:
+        with archiver_limited(ha.state_handler, POD_ARCHIVER_SECONDS):
+            previous(ha)
+
     patch(ha_class, "demote", demote)
+    patch(ha_class, "shutdown", shutdown)
     patch(postgresql_class, "restart", restart)
     # The other region streams the shutdown checkpoint, and never reads this archive.
     patch(rewind_class, "archive_shutdown_checkpoint_wal", lambda *_: None)
 
 
-def limit_backlog(rewind_class: Any, subprocess_class: Any) -> None:
+def limit_backlog(ha_class: Any, rewind_class: Any, subprocess_class: Any) -> None:
     """Patroni runs archive_command for every waiting segment, even if each attempt takes a minute to fail."""
-    archiving = threading.local()
+    archiving, started_ha = threading.local(), list[Any]()
+
+    def commits_wait() -> bool:
+        return global_config.is_synchronous_mode_strict and any(ha.cluster and len(ha.cluster.members) <= 2 for ha in started_ha)
 
     def archive(previous: Method, rewind: Any) -> None:
-        archiving.deadline = time.monotonic() + BACKLOG_SECONDS
+        archiving.deadline = time.monotonic() + (BACKLOG_SECONDS if commits_wait() else math.inf)
         try:
             previous(rewind)
         finally:
@@ -93,6 +105,7 @@ def limit_backlog(rewind_class: Any, subprocess_class: Any) -> None:
             if time.monotonic() - started >= SEGMENT_SECONDS:
                 archiving.deadline = started
 
+    after_start(ha_class, started_ha.append)
     patch(rewind_class, "_archive_ready_wals", archive)
     patch(subprocess_class, "call", call)
 

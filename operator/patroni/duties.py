@@ -17,7 +17,7 @@ import psycopg2
 from psycopg2 import errors
 
 from . import age, certificates, collation, contract, declared_objects, login_check, logins
-from .backup import archiver, progress, restore
+from .backup import archiver, leftover, progress, restore
 from .copies.mask import Masking
 from .guard.member import Guard
 from .mover import importer
@@ -72,6 +72,7 @@ class Duties:
         self._certificates = own
         self._serves_tls = serves_tls
         self._archiver = archiver.Archiver(data)
+        self.leftover = leftover.Leftover(data)
         self._logins = logins.Follower(login_check.BINDING)
         self._collation = collation.Keeper(data)
         self._importer = importer.Importer()
@@ -103,7 +104,7 @@ class Duties:
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
                             shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag())
-        return [own, kept.tags(self._data), self._collation.tags()]
+        return [own, kept.tags(self._data), self._collation.tags(), self.leftover.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
         if self._certificates is None or time.monotonic() < self._next_certificates:
@@ -251,9 +252,11 @@ class Duties:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
-                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,), (self.watch_age,)):
+                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,), (self.watch_age,),
+                           (self.leftover.follow,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)
+        add_route(api_class, "do_GET_archived", archiver.report_archived)
         add_route(api_class, "do_POST_password", self.set_password)
         add_route(api_class, "do_POST_statements", self.list_statements)

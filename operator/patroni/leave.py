@@ -9,25 +9,27 @@ import time
 
 from scalableapp import contract
 
-# The pod's grace period of 60 s also has to cover the last request and PostgreSQL's shutdown.
-RETRY_SECONDS = 15
+RETRY_SECONDS = 15  # of refusals
 ENDPOINTS_SECONDS = 2  # until no node routes new connections to a terminating pod
+CONFLICT = 409
 
 
 def ask(method: str, path: str, body: dict[str, str] | None = None) -> tuple[int, str]:
+    """A switchover has no timeout: the member ends its preparation within the pod's grace period."""
     login = os.environ["PATRONI_RESTAPI_USERNAME"] + ":" + os.environ["PATRONI_RESTAPI_PASSWORD"]
-    connection = http.client.HTTPConnection("127.0.0.1", 8008, timeout=30)
+    connection = http.client.HTTPConnection(os.environ.get("SCALABLEAPP_LISTEN", "127.0.0.1"), 8008,
+                                            timeout=None if path == "/switchover" else 30)
     connection.request(method, path, json.dumps(body) if body else None,
-                       {"Authorization": "Basic " + base64.b64encode(login.encode()).decode()})
+                       {"Authorization": "Basic " + base64.b64encode(login.encode()).decode(), contract.STOPPING_HEADER: "1"})
     answer = connection.getresponse()
     return answer.status, answer.read().decode(errors="replace")
 
 
 def hand_over(name: str) -> None:
     """A drain evicts the primary as soon as the standby's pod is ready. Patroni refuses a switchover until it has made that
-    standby synchronous, some seconds later, so retry while a standby is connected."""
-    deadline = time.monotonic() + RETRY_SECONDS
-    while time.monotonic() < deadline:
+    standby synchronous, some seconds later, so retry while a standby is connected. Only the time between requests counts."""
+    waited = 0.0
+    while waited < RETRY_SECONDS:
         status, member = ask("GET", "/primary")
         if status != 200:
             return
@@ -36,6 +38,7 @@ def hand_over(name: str) -> None:
         if status == 200 or not json.loads(member).get("replication"):
             return
         time.sleep(0.5)
+        waited += 0 if status == CONFLICT else 0.5  # another caller's change is being prepared
 
 
 def release_poolers() -> None:

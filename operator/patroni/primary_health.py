@@ -1,5 +1,6 @@
 """Judges a primary and its synchronous standby by what the primary's statistics show. No check writes, so an idle database stays
 idle. primary_watch.py takes the samples and acts on the results."""
+import math
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
@@ -13,9 +14,15 @@ LIMITS = {COMMITS_STALLED: (8, 15), CONNECTIONS_HANG: (4, 10), ISOLATED: (1, 7)}
 LONGEST_STEP_SECONDS = 1.5
 HEARD_SECONDS = 2  # a standby replies every second
 SENDER_TIMEOUT_SECONDS = 5  # wal_sender_timeout
+PATIENT_SENDER_SECONDS = 20  # while every standby's replay is behind (patient_streams.py)
+PATIENT_KEPT_SECONDS = 30  # so that a lag which comes and goes causes few reloads
 SLOW_SECONDS = 8
 SLOW_DECAY = 0.25  # a standby that trails for less than a fifth of the time never becomes slow
 AVOID_SECONDS = 60
+# A position in the middle of a record cannot be replayed until the rest of the record is written.
+REPLAY_SLACK_BYTES = 1 << 20
+REPLAY_BEHIND_SECONDS = 3  # a standby reports its replay once a second
+REPLAY_SWAP_SECONDS = 10
 
 
 @dataclass(frozen=True)
@@ -23,6 +30,7 @@ class Sender:
     flushed: int  # by its standby
     replied: str | None  # by the standby's clock, so only a change counts
     is_synchronous: bool
+    replayed: int
 
 
 @dataclass(frozen=True)
@@ -34,6 +42,20 @@ class Sample:
     newest_session: float  # when it started
     commits_wait: bool
     senders: Mapping[str, Sender]  # by the name of the member that each streams to
+
+
+@dataclass(frozen=True)
+class ReplayRound:
+    """A standby's replay of what it had at one moment. The age of its last replayed commit would also grow on an idle database."""
+    target: int
+    began: float
+    previous_seconds: float = 0
+
+    def after(self, now: float, sender: Sender) -> "ReplayRound":
+        return ReplayRound(sender.flushed, now, now - self.began) if sender.replayed + REPLAY_SLACK_BYTES >= self.target else self
+
+    def lag(self, now: float) -> float:
+        return max(now - self.began, self.previous_seconds)
 
 
 def is_outvoted(primary: str, unreachable: Mapping[str, Collection[str]]) -> bool:
@@ -51,11 +73,16 @@ class Health:
     def __init__(self) -> None:
         self.sample: Sample | None = None
         self.slow_standby: str | None = None
+        self.lagging_standby: str | None = None  # by its replay
+        self.all_replays_behind = False
         self._sampled_at = 0.0
         self._lasted = dict.fromkeys(LIMITS, 0.0)
         self._heard_at: dict[str, float] = {}
         self._trailed: dict[str, float] = {}
         self._avoid_until = 0.0
+        self._rounds: dict[str, ReplayRound] = {}
+        self._lagging_until = 0.0
+        self._all_behind_at = -math.inf
 
     def update(self, now: float, sample: Sample, connections_hang: bool = False, outvoted: bool = False) -> None:
         before, step = self.sample, min(now - self._sampled_at, LONGEST_STEP_SECONDS)
@@ -63,11 +90,13 @@ class Health:
         earlier = before.senders if before else {}
         self._heard_at = {name: self._heard_at[name] if name in earlier and earlier[name].replied == sender.replied else now
                           for name, sender in sample.senders.items()}
+        self._compare_replays(now, sample)
         if before is None:
             return
         wal_hangs = sample.waiting_for_wal > 0 and (sample.written, sample.flushed) == (before.written, before.flushed)
         # A sender that works ends when its standby is silent.
-        senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, SENDER_TIMEOUT_SECONDS)
+        timeout = PATIENT_SENDER_SECONDS if now - self._all_behind_at < PATIENT_KEPT_SECONDS else SENDER_TIMEOUT_SECONDS
+        senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, timeout)
         signs = {COMMITS_STALLED: wal_hangs or senders_hang,
                  CONNECTIONS_HANG: connections_hang and sample.newest_session <= before.newest_session,
                  ISOLATED: outvoted and not sample.senders}
@@ -86,6 +115,21 @@ class Health:
         elif self.slow_standby is None or now >= self._avoid_until:
             self.slow_standby = next((name for name, seconds in self._trailed.items() if seconds >= SLOW_SECONDS), None)
             self._avoid_until = now + AVOID_SECONDS
+
+    def _compare_replays(self, now: float, sample: Sample) -> None:
+        """A promotion waits for the replay. A swap leaves no successor for 2 s, so there is at most one in AVOID_SECONDS."""
+        self._rounds = {name: self._rounds.get(name, ReplayRound(sender.flushed, now)).after(now, sender)
+                        for name, sender in sample.senders.items()}
+        behind = {name for name, one in self._rounds.items() if one.lag(now) >= REPLAY_BEHIND_SECONDS and
+                  sample.senders[name].replayed + REPLAY_SLACK_BYTES < sample.senders[name].flushed}
+        self.all_replays_behind = bool(behind) and behind == sample.senders.keys()
+        self._all_behind_at = now if self.all_replays_behind else self._all_behind_at
+        if now < self._lagging_until:
+            return
+        best = max((sender.replayed for name, sender in sample.senders.items() if name not in behind), default=0)
+        self.lagging_standby = next((name for name in behind if sample.senders[name].is_synchronous and
+                                     self._rounds[name].lag(now) >= REPLAY_SWAP_SECONDS and sample.senders[name].replayed < best), None)
+        self._lagging_until = now + AVOID_SECONDS if self.lagging_standby else 0.0
 
     def heard(self, now: float, within: float = HEARD_SECONDS) -> set[str]:
         return {name for name, at in self._heard_at.items() if now - at < within}

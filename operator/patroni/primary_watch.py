@@ -22,7 +22,8 @@ SAMPLE = """SELECT (pg_current_wal_lsn() - '0/0')::bigint, (pg_current_wal_flush
     count(*) FILTER (WHERE lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping')),
     count(*) FILTER (WHERE wait_event = 'SyncRep'), extract(epoch FROM max(backend_start))::float8,
     current_setting('synchronous_commit') NOT IN ('local', 'off'),
-    (SELECT json_object_agg(application_name, json_build_array(flush_lsn - '0/0', reply_time, sync_state = 'sync'))
+    (SELECT json_object_agg(application_name, json_build_array(flush_lsn - '0/0', reply_time, sync_state = 'sync',
+                                                               coalesce(replay_lsn, flush_lsn) - '0/0'))
        FROM pg_stat_get_wal_senders() sender, pg_stat_get_activity(sender.pid) WHERE sender.state = 'streaming' AND flush_lsn IS NOT NULL)
     FROM pg_stat_get_activity(NULL::int)"""
 
@@ -70,6 +71,12 @@ class Watch:
 
     def tags(self) -> contract.Tags:
         return contract.Tags(fault=self._fault, stepped_down=self._stepped_down, slow_standby=self._health.slow_standby)
+
+    def has_fault(self) -> bool:
+        return self._fault is not None
+
+    def all_replays_are_behind(self) -> bool:
+        return self._health.all_replays_behind
 
     def is_requested(self, ha: Any) -> bool:
         """Whether a person has asked for another primary, and this one cannot hand over in order."""
@@ -129,7 +136,7 @@ class Watch:
 
     def avoid_slow_standby(self, current_state: Method, handler: Any, cluster: Any) -> Any:
         """Hides it from Patroni's choice, which then changes the synchronous standby in its usual, safe order."""
-        if slow := self._health.slow_standby:
+        if slow := self._health.slow_standby or self._health.lagging_standby:
             others = [member for member in cluster.members if member.name != slow]
             fit = {member.name for member in others if member.is_running and not member.nosync and not member.nofailover}
             if len(fit & self._answering(handler._postgresql)) >= global_config.synchronous_node_count:

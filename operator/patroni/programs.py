@@ -9,10 +9,10 @@ NEEDED = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_ba
 
 
 def find() -> list[str]:
-    """Extends the PATH, outside of which Debian's packages leave them. Returns the missing ones."""
-    if shutil.which("postgres") is None:
-        folders = glob.glob("/usr/lib/postgresql/*/bin") + ["/usr/local/pgsql/bin"]
-        os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
+    """Puts them first in the PATH, where Debian has at most slow wrappers in Perl. Returns the missing ones."""
+    server = shutil.which("postgres")
+    folders = [os.path.dirname(server)] if server else glob.glob("/usr/lib/postgresql/*/bin") + ["/usr/local/pgsql/bin"]
+    os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
     return [name for name in NEEDED if shutil.which(name) is None]
 
 

@@ -1,8 +1,10 @@
 """Shortens the waits of Patroni that fall into a pause of the writes. Patroni polls once a second, and sleeps for fixed times. These
 patches test the same conditions more often, and change none of them."""
 import contextlib
+import copy
 import json
 import multiprocessing
+import socket
 import subprocess
 import threading
 import time
@@ -13,6 +15,7 @@ from typing import Any
 import psutil
 import urllib3
 
+from .duties import settings_of
 from .patching import Method, after_start, patch
 from .regions.state import CLAIM
 
@@ -66,6 +69,23 @@ def rejoin_at_once(demote: Method, ha: Any, mode: str) -> Any:
         return demote(ha, mode)
 
 
+def route_ahead(ha: Any, set_addresses: Method, store: Any, endpoints: dict[str, Any], addresses: list[str]) -> None:
+    """A switchover leaves the write Service with the only member that may take over, because kube-proxy delays a second change by a
+    second or more. Not where the Service is a gate (key_gate.py) or evidence for another region."""
+    set_addresses(store, endpoints, addresses)
+    is_release = not addresses and ha._async_executor.scheduled_action == "switchover: demote"
+    if is_release and not (settings_of(ha).sharding or settings_of(ha).regions) and (sync := store._kinds.get(store.sync_path)):
+        successor = copy.copy(store)
+        successor._name = (sync.metadata.annotations or {}).get("sync_standby")
+        if (pod := store._pods.get(successor._name)) and pod.status:  # with several synchronous standbys, that is no pod's name
+            set_addresses(successor, endpoints, [""])
+
+
+def send_at_once(configure: Method, api: Any, *times: Any) -> None:
+    configure(api, *times)
+    api._api_client.pool_manager.connection_pool_kw["socket_options"].append((socket.IPPROTO_TCP, socket.TCP_NODELAY, 1))
+
+
 def skip_sleep_for_claim(config_class: Any) -> None:
     """After a reload, Patroni sleeps before it looks for parameters that need a restart. A handover changes the claim three times."""
     last = ""
@@ -114,13 +134,17 @@ def limit_connecting_to_lost_leader(ha_class: Any, request_class: Any) -> None:
     patch(request_class, "__call__", request)
 
 
-def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_class: Any) -> None:
+def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_class: Any, api_class: Any) -> None:
     """All are Patroni's classes."""
     patch(time, "sleep", sleep_until_ended)
     for name in ("wait_for_port_open", "wait_for_startup", "_wait_promote"):
         patch(postgresql_class, name, poll_quickly)
     patch(postgresql_class, "_wait_for_connection_close", await_exit)
     patch(ha_class, "demote", rejoin_at_once)
+    after_start(ha_class, lambda ha: patch(type(ha.dcs), "_map_subsets", lambda *arguments: route_ahead(ha, *arguments)))
+    # A promotion starts only when the cycle has ended, and the next cycle updates the pod anyway.
+    patch(ha_class, "touch_member", lambda touch, ha: ha._async_executor.scheduled_action == "promote" or touch(ha))
+    patch(api_class, "configure_timeouts", send_at_once)
     skip_sleep_for_claim(config_class)
     patch(multiprocessing.get_context("spawn"), "Process", start_directly)
     limit_connecting_to_lost_leader(ha_class, request_class)

@@ -9,12 +9,10 @@ import psycopg2
 from psycopg2 import errorcodes, extras
 
 from . import network
-from .primary_health import LONGEST_STEP_SECONDS
+from .primary_health import LONGEST_STEP_SECONDS, REPLAY_SLACK_BYTES
 
 # Longer than the leader lock's 10 s: a standby that only lacks the last WAL of a dead primary keeps serving.
 STALLED_SECONDS = 12
-# A position in the middle of a record cannot be replayed until the rest of the record is written.
-REPLAY_SLACK_BYTES = 1 << 20
 WAL_PAGE_BYTES = 8192
 REPLAY_STALLED_SECONDS = 15
 LEAST_LAG_SECONDS = 60  # that is published; above the default of max_standby_streaming_delay

@@ -7,7 +7,7 @@ from typing import Any
 
 from patroni.api import RestApiHandler
 from patroni.dcs import RemoteMember
-from patroni.dcs.kubernetes import Kubernetes, KubernetesError, ObjectCache
+from patroni.dcs.kubernetes import CoreV1ApiProxy, Kubernetes, KubernetesError, ObjectCache
 from patroni.ha import Ha
 from patroni.postgresql import Postgresql
 from patroni.postgresql.bootstrap import Bootstrap
@@ -18,7 +18,8 @@ from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               late_renewal, logins, missed_reload, paths, primary_watch, quiet_lock, release, server_log, short_waits, time_zone)
+               late_renewal, logins, missed_reload, paths, patient_streams, preparation, primary_health, primary_watch, quiet_lock, release,
+               server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -33,7 +34,7 @@ DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 
 def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
-                 watch: primary_watch.Watch, region: Member | None) -> None:
+                 watch: primary_watch.Watch, planned: preparation.Preparation, region: Member | None) -> None:
     """Patroni's tags reach the operator, which cannot see how full a volume is."""
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
         tags = dict(configured(ha))
@@ -41,7 +42,7 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
                             region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
                             disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None,
                             lost_statements=server_log.lost_statements_lately() or None)
-        for part in (own, checks.tags(), watch.tags(), *own_duties.tags()):
+        for part in (own, checks.tags(), watch.tags(), planned.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
         if checks.replay.stalled:  # its promotion would hang, so Patroni should make another standby synchronous
             tags["nofailover"] = True
@@ -79,9 +80,9 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
     handover.guard(Ha)
     limit_shutdown(Ha, Postgresql, Rewind)
-    limit_backlog(Rewind, CancellableSubprocess)
+    limit_backlog(Ha, Rewind, CancellableSubprocess)
     limit_silence(Rewind, ConfigHandler)
-    short_waits.install(Ha, Postgresql, ConfigHandler, PatroniRequest)
+    short_waits.install(Ha, Postgresql, ConfigHandler, PatroniRequest, CoreV1ApiProxy)
     key_gate.install(Ha, Kubernetes, duties.settings_of)
     missed_reload.guard(Ha, ConfigHandler)
     logins.guard(Postgresql)
@@ -92,11 +93,14 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     if ours.restore:
         restore.install(Bootstrap, ours.restore, data)  # replaces initdb, so it follows the other patch of that method
     image_support.guard(ConfigHandler, data, serves_tls)
-    poolers.install(RestApiHandler, namespace, duties.settings_of)
+    poolers.install(Ha, Postgresql, RestApiHandler, namespace, duties.settings_of)
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
+    own_duties.leftover.install(Postgresql, Rewind)
     checks = agent.install(Ha, RestApiHandler)
     watch = primary_watch.install(Ha, SyncHandler, checks)
+    planned = preparation.install(Postgresql, RestApiHandler, watch)
+    patient_streams.install(Ha, lambda: watch.all_replays_are_behind() or checks.replay.lag_seconds >= primary_health.REPLAY_BEHIND_SECONDS)
 
     region = None
     if os.path.isdir(os.path.join(paths.MOUNTS, "regions")):  # with `geo.regions`, its optional Secret is a folder in every region
@@ -109,4 +113,4 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
         routes.serve(RestApiHandler, region)
         hooks.fence(Postgresql, Ha, region)
         hooks.start(Ha, region)
-    publish_tags(volume, unknown_time_zone, checks, own_duties, watch, region)
+    publish_tags(volume, unknown_time_zone, checks, own_duties, watch, planned, region)

@@ -1,42 +1,17 @@
 """Whole members: a standby whose WAL the primary has removed."""
 import glob
-import json
 import os
-from typing import Any
 
-from lab import HOSTS, Pod, eventually, get, sh
-from member_lab import Member, MemberLab, main, planned_members
-from scalableapp import contract
-
-HOSTS.update({"members": "127.0.2.1", "shop-pg-0.members": "127.0.2.1", "shop-pg-1.members": "127.0.2.2"})
+from backed_up_lab import BackedUpLab
+from lab import eventually, sh
+from member_lab import main
 
 
-class BackedUpMember(Member):
-    def prepare(self, config: dict[str, Any]) -> str:
-        config["scalableapp"]["tlsNames"].append("$POD.members")
-        return super().prepare(config)
-
-
-class Outrun(MemberLab):
+class Outrun(BackedUpLab):
     def setUp(self) -> None:
         super().setUp()
-        self.name_user()
         limits = [{"name": name, "value": "16MB"} for name in ("max_slot_wal_keep_size", "wal_keep_size")]
-        planned = planned_members({"database": {"replicas": 1, "durability": "Asynchronous", "backup": {}, "parameters": limits}})
-        self.members = [BackedUpMember(self, number, config) for number, config in enumerate(planned)]
-        self.primary, self.standby = self.await_whole()
-        repository = contract.Repository(id="volume", host="backup", encryption_secret_name="shop-backup")
-        self.backup = Pod(self, "backup", HOSTS["backup"])
-        self.backup.mount("encryption", {"passphrase": "of the test"})
-        self.backup.start(*self.backup.module("backup.repository", contract.BackupSettings(
-            repository, 14, "members", self.primary.data, self.primary.folder, self.backup.path("repository"), ("backup",))))
-        eventually("the repository is writable", lambda: get("backup", "/status")["writable"])
-        config = json.loads(self.annotations("endpoints/shop-pg-rw-config")["config"])
-        config["postgresql"]["parameters"]["archive_command"] = \
-            f"{self.bundle}/bin/pgbackrest --config=$SCALABLEAPP_WORK/archive.conf --stanza=app archive-push %p"
-        config["scalableapp"] = json.dumps({**json.loads(config["scalableapp"]), "archive": contract.encode(repository)})
-        self.configure(**config)
-        eventually("there is a backup", lambda: get("backup", "/status").get("last"), 300)
+        self.primary, self.standby = self.start_with_backups(replicas=1, durability="Asynchronous", parameters=limits)
 
     def keeps_its_data(self, segments: int, with_gap: bool) -> bool:
         mark = self.standby.write("pgdata/mark", "")

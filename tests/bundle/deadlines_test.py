@@ -15,7 +15,7 @@ from scalableapp.wiring import CancellableSubprocess, ConfigHandler, Ha, Postgre
 bounded_waits.ARCHIVER_SECONDS = bounded_waits.SEGMENT_SECONDS = 1
 bounded_waits.TO_SOURCE.update(keepalives_idle=1, keepalives_interval=1, tcp_user_timeout=2000)
 bounded_waits.limit_shutdown(Ha, Postgresql, Rewind)
-bounded_waits.limit_backlog(Rewind, CancellableSubprocess)
+bounded_waits.limit_backlog(Ha, Rewind, CancellableSubprocess)
 bounded_waits.limit_silence(Rewind, ConfigHandler)
 data, sockets = values
 server = Postgresql({"name": "pg", "scope": "pg", "data_dir": data, "listen": "pg:5432", "retry_timeout": 10, "use_unix_socket": True,

@@ -46,11 +46,16 @@ class Member(Pod):
         for purpose, user in (("SUPERUSER", "postgres"), ("REPLICATION", "replicator"), ("REWIND", "rewind")):
             self.environment.update({f"PATRONI_{purpose}_USERNAME": user, f"PATRONI_{purpose}_PASSWORD": purpose.lower() + "-password"})
         lab.add_pod(self.name, config["kubernetes"]["scope_label"], self.scope, self.namespace)
-        program = self.prepare(config)
+        lab.call(f"pods/{self.name}/status", {"status": {"podIP": self.address}}, "PATCH", self.namespace)
+        self.write("start.py", self.prepare(config))
+        self.write("patroni.yml", json.dumps(config))
         lab.addCleanup(self.end)
-        with open(self.path("log"), "wb") as log:
-            lab.start(lab.python, "-I", self.write("start.py", program), self.write("patroni.yml", json.dumps(config)), stdout=log,
-                      stderr=log, **self.options())
+        self.launch()
+
+    def launch(self) -> None:
+        with open(self.path("log"), "ab") as log:
+            self.patroni = self.lab.start(self.lab.python, "-I", self.path("start.py"), self.path("patroni.yml"), stdout=log, stderr=log,
+                                          **self.options())
 
     def prepare(self, _config: dict[str, Any]) -> str:
         """The last step before the start. Returns the program."""
@@ -59,12 +64,15 @@ class Member(Pod):
     def options(self) -> dict[str, Any]:
         return {**super().options(), "group": self.group}
 
-    def end(self) -> None:
+    def kill(self) -> None:
         """PostgreSQL is not in Patroni's process group. /proc is that of the test's own PID namespace."""
         for process in pathlib.Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
                 if process.stat().st_gid == self.group:
                     os.kill(int(process.name), signal.SIGKILL)
+
+    def end(self) -> None:
+        self.kill()
         print(f"--- the log of {self.name}", *self.read("log").splitlines()[-150:], sep="\n")
 
     def tags(self) -> Any:

@@ -4,6 +4,7 @@ import ctypes
 import os
 import pathlib
 import socket
+import subprocess
 import sys
 import time
 import unittest
@@ -16,6 +17,27 @@ from pooler_test import URL, TwoPoolers
 PODS = FIRST, SECOND = HOSTS["pooler"], HOSTS["pooler-2"]
 LONGER_THAN_ANY_VERDICT_SECONDS = 10
 PTRACE_ATTACH = 16
+# 150 clients send a query. Those that were admitted read their answers only after a line of input.
+CROWD = """
+import contextlib, sys, time
+import psycopg2
+from scalableapp.pooler.pgbouncer import finishes
+
+admitted = []
+for _ in range(150):
+    with contextlib.suppress(psycopg2.Error):
+        connection = psycopg2.connect(sys.argv[1], async_=True)
+        finishes(connection, time.monotonic() + 60)
+        admitted.append(connection.cursor())
+for cursor in admitted:
+    cursor.execute(sys.argv[2])
+print(len(admitted), flush=True)
+input()
+waiting = admitted
+while waiting := [cursor for cursor in waiting if not finishes(cursor.connection, time.monotonic() + 0.01)]:
+    pass
+print(sum(cursor.rowcount > 0 for cursor in admitted))
+"""
 PAUSE_WITHOUT_A_THREAD = """
 from types import SimpleNamespace
 from scalableapp.pooler import holds, pause
@@ -24,7 +46,7 @@ def no_thread(**_):
     raise RuntimeError("can't start new thread")
 
 routes = SimpleNamespace(hosts_of=lambda _: {"write": "pg", "read": "pg"}, all_names_on=lambda _: ["app"])
-failing = pause.Pause(SimpleNamespace(longest_pause_seconds=600), pause.Change(0, ""), routes, holds.Holds())
+failing = pause.Pause(SimpleNamespace(longest_pause_seconds=600), pause.Change(0, "", False), routes, holds.Holds())
 pause.threading = SimpleNamespace(Thread=no_thread)
 try:
     failing.begin()
@@ -138,6 +160,19 @@ class FalseAlarms(Poolers):
         self.assert_no_alarm()
         self.assertEqual([findings(pod) for pod in PODS], [{"full", "nearlyFull"}, set()])
 
+    def test_waiting_and_slow_clients_beyond_the_limit_cost_no_connected_one(self) -> None:
+        for query in ("SELECT pg_advisory_xact_lock(1)", "SELECT repeat('x', 1000) FROM generate_series(1, 8000)"):
+            with self.subTest(query):
+                holder = self.primary.session("host=" + self.primary.folder + " user=app", "SELECT pg_advisory_lock(1);")
+                clients = self.start(self.python, "-I", "-c", CROWD, URL, query, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+                assert clients.stdout
+                admitted = int(clients.stdout.readline())
+                self.assertIn(admitted, range(90, 101))
+                self.assert_no_alarm()
+                self.assertEqual(findings(FIRST), {"full", "nearlyFull"})
+                self.end(holder)
+                self.assertEqual(int(clients.communicate(b"\n", 120)[0]), admitted)
+
     def test_client_slots_are_reported_before_they_run_out(self) -> None:
         for _ in range(85):
             self.enterContext(socket.create_connection((FIRST, 5432))).send(b"\0")
@@ -163,6 +198,27 @@ class FalseAlarms(Poolers):
 
 
 class Resuming(Poolers):
+    def tell(self, *paths: str, reads_only: bool = False) -> None:
+        self.primary.evaluate("from scalableapp.pooler import member\nfor path in values[1:]: member.tell_all(['pooler'], path, values[0])",
+                              {"cluster": 0, "change": "a", "readsOnly": reads_only}, *paths)
+
+    def test_a_standby_pauses_only_the_reads(self) -> None:
+        self.tell("/pause", reads_only=True)
+        reader = self.primary.start("psql", URL + "_ro", "-c", "SELECT")
+        self.assertTrue(self.works())
+        self.assertNotIn("resumed after", self.poolers[0].read("log"))
+        self.assertIsNone(reader.poll())
+        self.tell("/resume", reads_only=True)
+        self.assertEqual(reader.wait(20), 0)
+
+    def test_in_a_region_that_follows_it_needs_no_primary(self) -> None:
+        self.primary.stop_postgres()
+        self.primary.write("pgdata/standby.signal", "")
+        self.primary.start_postgres()
+        eventually("it serves reads", self.works)
+        self.tell("/pause", "/resume")
+        eventually("it resumes before its deadline of 30 s", lambda: "resumed after" in self.poolers[0].read("log"), 20)
+
     def test_clients_wait_until_the_last_of_two_overlapping_changes_is_over(self) -> None:
         def tell(*requests: tuple[str, str]) -> None:
             self.primary.evaluate("from scalableapp import http_api\nfor path, change in values[1]:\n"

@@ -1,5 +1,7 @@
 """Patroni's fixed sleeps end when what they wait for has happened. tests/bench/database measures what that gains."""
+import json
 import re
+import urllib.request
 from typing import Any
 
 from lab import Lab, Pod
@@ -46,7 +48,11 @@ class InASwitchover(MemberLab):
         self.members = [Logging(self, number, config) for number, config in enumerate(planned_members({"database": {"replicas": 1}}))]
         old, new = self.await_whole()
         old.sql("CREATE TABLE orders AS SELECT 7")
-        self.assertEqual(old.status_of("/switchover", {"leader": old.name}), 200)
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(self.url + "/default/endpoints?watch=true") as events:
+            self.assertEqual(old.status_of("/switchover", {"leader": old.name}), 200)
+            locks = (one for one in (json.loads(line)["object"] for line in events) if one["metadata"]["name"] == "shop-pg-rw")
+            released = next(one for one in locks if not one["metadata"]["annotations"].get("leader"))
+        self.assertEqual(released["subsets"][0]["addresses"][0]["ip"], new.address, "the Service changes only once")
         self.assertEqual((self.await_whole()[0], new.sql("TABLE orders")), (new, "7"))
         for member in (old, new):
             self.assertIn("SLEEP", member.read("log"))

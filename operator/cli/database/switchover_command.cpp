@@ -4,6 +4,7 @@
 #include <chrono>
 #include <iostream>
 #include <thread>
+#include <utility>
 
 #include "api/labels.h"
 #include "base/json.h"
@@ -17,6 +18,8 @@ using base::Json;
 using base::textAt;
 
 constexpr std::chrono::milliseconds kTryAgain{250};
+constexpr std::chrono::seconds kSwitchoverBeginsWithin{60};
+constexpr std::chrono::seconds kQuietSwitchover{10};
 
 const kube::ResourceType kPods{"", "v1", "pods", "Pod", true};
 
@@ -59,10 +62,27 @@ Json seenFrom(int64_t cluster, Json app) {
     return app;
 }
 
+// Empty if no switchover runs.
+std::string switchoverProgress(const Json& app) {
+    for (const auto& operation : base::arrayAt(app, "/status/operations")) {
+        const auto step = textAt(operation, "/step");
+        if (textAt(operation, "/kind") == "Switchover" && step != "Succeeded" && step != "Failed") {
+            return textAt(operation, "/message");
+        }
+    }
+    return "";
+}
+
 int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const NamedApp& app,
                  const std::string& before) {
-    auto begin = std::chrono::steady_clock::now();
-    while (std::chrono::steady_clock::now() < begin + std::chrono::seconds(flags.timeoutSeconds)) {
+    const auto begin = std::chrono::steady_clock::now();
+    const auto elapsed = [&] {
+        return std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - begin);
+    };
+    const std::chrono::seconds timeout(flags.timeoutSeconds);
+    auto limit = std::min(timeout, kSwitchoverBeginsWithin);  // the operator may be down
+    std::string shown;
+    while (elapsed() < limit) {
         auto now = app.again();
         if (!now && !now.error().transient()) {
             return complainOfApp(app.key, now.error());
@@ -80,9 +100,15 @@ int awaitPrimary(const Globals& globals, const SwitchoverFlags& flags, const Nam
         if (auto why = now ? switchoverFailure(app.json, (*now)->json()) : ""; !why.empty()) {
             return complain("the switchover failed: " + why, kFailed);
         }
+        if (const auto text = now ? switchoverProgress((*now)->json()) : ""; !text.empty()) {
+            limit = timeout;
+            if (elapsed() >= kQuietSwitchover && std::exchange(shown, text) != text) {
+                std::cerr << text << "\n";
+            }
+        }
         std::this_thread::sleep_for(kTryAgain);
     }
-    return complain(before + " is still the primary after " + std::to_string(flags.timeoutSeconds) +
+    return complain(before + " is still the primary after " + std::to_string(limit.count()) +
                         " s: see `kubectl scalableapp status " + flags.name + "`",
                     kFailed);
 }

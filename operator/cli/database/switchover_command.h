@@ -18,7 +18,7 @@ namespace cli {
 struct SwitchoverFlags {
     std::string name;
     std::string to;
-    int64_t timeoutSeconds = 60;
+    int64_t timeoutSeconds = 3600;  // a large database first writes a checkpoint
     int64_t cluster = 0;
 };
 

@@ -4,6 +4,9 @@ import dataclasses
 import glob
 import os
 import time
+from typing import Any
+
+import psycopg2
 
 from .. import contract, paths, sql
 from . import backlog, pgbackrest, stores
@@ -11,6 +14,16 @@ from . import backlog, pgbackrest, stores
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
+
+
+def report_archived(request: Any) -> None:
+    """GET /archived: PostgreSQL's count is in order, so the archive must have every segment up to that one."""
+    try:
+        with sql.superuser() as cursor:
+            last = sql.rows(cursor, "SELECT last_archived_wal FROM pg_stat_archiver")[0][0]
+    except psycopg2.Error:
+        last = None
+    request._write_json_response(200, {"last": last})
 
 
 class Archiver:
@@ -43,8 +56,8 @@ class Archiver:
             self._next_check = 0.0
         try:
             options = stores.repository_options(repository)
-            # One process sends the segments in order, so a hole in the archive is always a gap.
-            self._configuration.write({**options, "archive-async": "y", "process-max": "1",
+            # Half as many processes as a backup has, because they run beside the clients all the time.
+            self._configuration.write({**options, "archive-async": "y", "process-max": str(max(pgbackrest.PROCESSES // 2, 1)),
                                        "pg1-path": self._data, "pg1-socket-path": paths.SOCKETS})
         except pgbackrest.Problem as problem:
             self._tag = dataclasses.replace(self._backlog(), error=str(problem)) if is_primary else contract.ArchiveTag()

@@ -17,6 +17,8 @@ NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
 LINEAGE = "lineage"  # an annotation of each backup
+UPLOAD_SECONDS = 2
+SEGMENT = re.compile(r"[0-9A-F]{24}")
 SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
 
 Segment = tuple[int, int]  # timeline and number
@@ -52,6 +54,7 @@ class Backup:
     latest: int = 0  # 0: it lacks WAL that it needs to start
     last: Segment = (0, 0)
     missing: str = ""  # the file at which its WAL ends before the archive does
+    hole: Segment | None = None  # that file, if it is a segment of the newest timeline and could still be on its way
 
 
 def in_effect(ends: dict[int, int]) -> dict[int, int]:
@@ -104,7 +107,8 @@ class Archive:
             return
         backup.last = self.segment_on(timeline, hole - 1)
         if hole <= self.ends[timeline]:
-            backup.missing = name_of(self.segment_on(timeline, hole))
+            backup.missing = name_of(segment := self.segment_on(timeline, hole))
+            backup.hole = segment if segment[0] == max(self.ends) else None
         elif timeline != max(self.ends):
             backup.missing = "the WAL that leads to timeline %d" % max(self.ends)
         if hole * SEGMENT_BYTES >= backup.stop_position:
@@ -179,10 +183,25 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
     return backups
 
 
-def read(configuration: pgbackrest.Configuration) -> list[Backup]:
-    """The oldest first. A listing is no snapshot, so a gap at the end counts only if a second one has it too."""
+def is_being_sent(hole: Segment | None, archived: Segment | None) -> bool:
+    """archived: the archive has, or once had, every segment up to that one."""
+    return bool(hole and archived and hole[0] == archived[0] and hole > archived)
+
+
+def read(configuration: pgbackrest.Configuration, archived: Segment | None = None) -> list[Backup]:
+    """The oldest first. archived: the primary's last archived segment, from before the listing.
+
+    A listing is no snapshot, and parallel uploads leave holes that close again. A hole is therefore only the end of the archive if the
+    primary has not finished that segment, or if a second listing has a later hole."""
     backups = read_once(configuration)
-    return read_once(configuration) if backups and backups[-1].missing else backups
+    if not backups or not backups[-1].missing:
+        return backups
+    if not is_being_sent(first_hole := backups[-1].hole, archived):
+        time.sleep(UPLOAD_SECONDS if first_hole and not archived else 0)
+        backups = read_once(configuration)
+        if not backups or not is_being_sent(backups[-1].hole, first_hole):
+            return backups
+    return [dataclasses.replace(one, missing="") if one.latest and one.hole == backups[-1].hole else one for one in backups]
 
 
 def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:

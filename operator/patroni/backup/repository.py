@@ -20,6 +20,7 @@ FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same w
 LONGEST_BACKUP_SECONDS = 24 * 3600
 FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
+AWAIT_FORMER_PRIMARY_SECONDS = 90  # a drain moves its pod to another node
 STANZA_MISMATCH = 28
 
 logger = logging.getLogger("backup")
@@ -35,6 +36,9 @@ class Repository:
         self.in_bucket = bool(stores.kind_of(self.repository))
         self.neighbors = neighbors.Search(self.configuration, stores.bucket_of(self.repository).path if self.in_bucket else "")
         self.primary = ""
+        self.members: list[dict[str, Any]] = []
+        self.former_primary, self.replaced_at = "", 0.0
+        self.awaited_wal = False
         self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
         self.credentials: str | None = None
@@ -71,7 +75,7 @@ class Repository:
 
     def find_primary(self) -> dict[str, Any]:
         try:
-            members = http_api.call(self.settings.members, "/cluster")["members"]
+            members = self.members = http_api.call(self.settings.members, "/cluster")["members"]
         except OSError:
             return {}
         # A region that follows archives no WAL, so it needs a full backup as soon as it is the primary.
@@ -89,9 +93,24 @@ class Repository:
             self.configuration.run("stanza-upgrade")
         self.writable = True
 
+    def last_archived(self) -> catalog.Segment | None:
+        """None if the primary does not say. One of release 0.4 answers this path with its status."""
+        try:
+            last = http_api.call(f"{self.primary}.{self.settings.members}", "/archived").get("last") if self.primary else None
+        except OSError:
+            return None
+        return catalog.segment_of(last) if catalog.SEGMENT.fullmatch(last or "") else None
+
+    def former_primary_has_wal(self) -> bool:
+        """Whether it may still close the gap that a switchover has left, which is far cheaper than a full backup."""
+        if any(contract.parse(contract.Tags, member.get("tags", {})).completes_archive for member in self.members):
+            return True
+        is_back = any(member["name"] == self.former_primary and member["state"] == "streaming" for member in self.members)
+        return bool(self.former_primary) and not is_back and time.monotonic() - self.replaced_at < AWAIT_FORMER_PRIMARY_SECONDS
+
     def list_backups(self) -> list[catalog.Backup]:
         with self.listing:
-            self.backups = catalog.read(self.configuration)
+            self.backups = catalog.read(self.configuration, self.last_archived())
             self.next_list = time.monotonic() + LIST_EVERY_SECONDS
             return self.backups
 
@@ -186,6 +205,8 @@ class Repository:
         self.tags = tags
         system = (self.primary, primary.get("timeline"), tags.major)
         if self.system != system:
+            if self.system and self.system[0] != self.primary:
+                self.former_primary, self.replaced_at = self.system[0], time.monotonic()
             self.prepare_stanza()
             self.list_backups()
             self.system = system
@@ -197,6 +218,13 @@ class Repository:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive.error if archive.error else "")
             return
         self.waiting = ""
+        if self.backups and self.backups[-1].missing and self.requested <= self.served:
+            if self.former_primary_has_wal():
+                self.waiting, self.awaited_wal = "waiting for the former primary to archive its WAL", True
+                return
+            if self.former_primary or self.awaited_wal:  # the listing may be older than its last upload
+                self.former_primary, self.awaited_wal = "", False
+                self.list_backups()
         # If a new backup did not close the gap, more of them would only fill the repository.
         in_vain = self.backups and self.backups[-1].label == self.lacked_wal_at_once
         if (self.needs_full() and not in_vain) or self.requested > self.served:

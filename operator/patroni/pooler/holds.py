@@ -20,12 +20,13 @@ class Holds:
         self._released_at: dict[str, float] = {}  # by name
         self._reconnecting: set[str] = set()
 
-    def hold(self, holder: str, names: list[str], seconds: float, at_once: bool = False) -> bool:
+    def hold(self, holder: str, names: list[str], seconds: float, at_once: bool = False, reads_only: bool = False) -> bool:
         """True if their open transactions have ended in time. They stay paused either way.
         at_once: does not wait for server logins, for a caller to whom a late write is worse than an error."""
+        suffixes = (pgbouncer.READ_SUFFIX,) if reads_only else ("", pgbouncer.READ_SUFFIX)
         with contextlib.suppress(psycopg2.Error, TimeoutError), contextlib.ExitStack() as stack:
             with self._lock:
-                own = self._names[holder] = [name + suffix for name in names for suffix in ("", pgbouncer.READ_SUFFIX)]
+                own = self._names[holder] = [name + suffix for name in names for suffix in suffixes]
                 deadline = time.monotonic() + (0 if at_once else LOGIN_SECONDS)
                 self._lock.wait_for(lambda: self._reconnecting.isdisjoint(own), deadline - time.monotonic())
                 if holder not in self._names:  # released during the wait

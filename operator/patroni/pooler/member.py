@@ -1,5 +1,4 @@
-"""A member's part: it pauses the poolers before its server stops on purpose. Every planned change comes through Patroni's API, from
-the operator or from the preStop hook, so a drain is covered even while the operator is down."""
+"""A member's part: it pauses the poolers before its server stops on purpose. A standby pauses only the clients that read from standbys."""
 import concurrent.futures
 import contextlib
 import logging
@@ -12,8 +11,6 @@ from typing import Any
 from .. import contract, first_member, http_api
 from ..patching import Method, add_route, patch
 from . import pause
-
-CHECKPOINT_SECONDS = 5  # a primary whose disk hangs has to be replaced all the same
 
 logger = logging.getLogger(__name__)
 
@@ -43,14 +40,14 @@ def tell_all(hosts: list[str], path: str, change: dict[str, Any]) -> None:
 
 
 @contextlib.contextmanager
-def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
+def paused(namespace: str, selector: str, cluster: int, reads_only: bool = False) -> Iterator[None]:
     """A pooler that cannot be paused does not hold up the change."""
     try:
         hosts = list(addresses(namespace, selector))
     except OSError as error:
         logger.warning("cannot find the poolers: %s", error)
         hosts = []
-    change = {"cluster": cluster, "change": secrets.token_hex(8)}
+    change = {"cluster": cluster, "change": secrets.token_hex(8), "readsOnly": reads_only}
     tell_all(hosts, "/pause", change)
     try:
         yield
@@ -58,44 +55,37 @@ def paused(namespace: str, selector: str, cluster: int) -> Iterator[None]:
         tell_all(hosts, "/resume", change)
 
 
-def checkpoint_ahead(server: Any) -> None:
-    """Patroni's own checkpoint falls into the pause, and has little left to write after this one."""
-    writer = threading.Thread(target=server.checkpoint, name="checkpoint", daemon=True)
-    writer.start()
-    writer.join(CHECKPOINT_SECONDS)
+def install(ha_class: Any, postgresql_class: Any, api_class: Any, namespace: str,
+            settings_of: Callable[[Any], contract.MemberSettings]) -> None:
+    """All are Patroni's classes. The pause begins after Patroni's checks, just before it signals the server."""
+    planned = threading.local()
 
+    def pause_of(ha: Any) -> Any:
+        settings = settings_of(ha)
+        if not settings.poolers:
+            return contextlib.nullcontext()
+        return paused(namespace, settings.poolers, settings.cluster or 0, reads_only=not ha.is_leader())
 
-def install(api_class: Any, namespace: str, settings_of: Callable[[Any], contract.MemberSettings]) -> None:
-    """api_class: Patroni's."""
-    changing = threading.Lock()
+    def with_pause(applies: Callable[[Any, Any], Any]) -> Method:
+        def run(change: Method, ha: Any, how: Any, **options: Any) -> Any:
+            with contextlib.ExitStack() as stack:
+                stack.callback(vars(planned).clear)
+                planned.pause = lambda: applies(ha, how) and stack.enter_context(pause_of(ha))
+                return change(ha, how, **options)
+        return run
 
-    def with_pause(applies: Callable[[Any], bool]) -> Callable[[Method, Any], None]:
-        def handle(handler: Method, request: Any) -> None:
-            ha = request.server.patroni.ha
-            selector = settings_of(ha).poolers
-            if not selector or not applies(ha):
-                handler(request)
-            elif request.server.check_access(request):
-                # The operator repeats a request that takes long, and the repetition must not resume the poolers.
-                if not changing.acquire(blocking=False):
-                    request.write_response(409, "another planned change is in progress")
-                    return
-                try:
-                    if ha.is_leader():
-                        checkpoint_ahead(ha.state_handler)
-                    with paused(namespace, selector, settings_of(ha).cluster or 0):
-                        handler(request)
-                finally:
-                    changing.release()
-        return handle
+    def pause_before_stop(before_stop: Method, server: Any) -> None:
+        if begin := vars(planned).pop("pause", None):
+            begin()
+        before_stop(server)
 
-    def has_successor(ha: Any) -> bool:
-        return bool(ha.is_leader() and ha.cluster.sync.voters)
+    def reconnect(request: Any) -> None:
+        """A pause closes the poolers' connections, so that a standby which leaves has none."""
+        if request.server.check_access(request):
+            with pause_of(request.server.patroni.ha):
+                request.write_response(200, "done")
 
-    def reconnected(request: Any) -> None:
-        request.write_response(200, "done")
-
-    patch(api_class, "do_POST_switchover", with_pause(has_successor))
-    patch(api_class, "do_POST_restart", with_pause(lambda ha: bool(ha.state_handler.pending_restart_reason)))
-    # A pause closes the poolers' connections, so that a standby which leaves has none.
-    add_route(api_class, "do_POST_reconnect", lambda request: with_pause(lambda ha: True)(reconnected, request))
+    patch(ha_class, "demote", with_pause(lambda ha, mode: mode == "graceful" and ha.cluster.sync.voters))
+    patch(ha_class, "restart", with_pause(lambda ha, _: ha.state_handler.pending_restart_reason))
+    patch(postgresql_class, "_before_stop", pause_before_stop)
+    add_route(api_class, "do_POST_reconnect", reconnect)

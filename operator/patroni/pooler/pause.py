@@ -18,6 +18,7 @@ logger = logging.getLogger("pooler")
 class Change(NamedTuple):
     cluster: int
     name: str
+    reads_only: bool  # a standby changes
 
 
 class Pause:
@@ -36,15 +37,18 @@ class Pause:
     def _ask(self, host: str, query: str) -> Any:
         return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.server_login())
 
-    def _primary(self) -> Any:
-        """Identifies the server process that accepts writes. Asked by the Service, which on this node may lag behind Patroni."""
-        return self._ask(self._write_host, "SELECT pg_postmaster_start_time() WHERE NOT pg_is_in_recovery()")
+    def _leader(self, may_follow: bool = True) -> Any:
+        """The leader's process, and whether it follows another region. The Service may be behind Patroni or ahead of it, so the query
+        waits a moment for a promotion to end."""
+        return self._ask(self._write_host, "SELECT pg_postmaster_start_time(), pg_is_in_recovery() FROM generate_series(1, 60) "
+                                           f"WHERE {may_follow} OR NOT pg_is_in_recovery() OR pg_sleep(0.01) IS NULL LIMIT 1")
 
     def begin(self) -> bool:
         """True if the open transactions have ended."""
         try:
-            before = self._primary()
-            drained = self._holds.hold(self._holder, self._routes.all_names_on(self.change.cluster), DRAIN_SECONDS)
+            before = None if self.change.reads_only else self._leader()
+            drained = self._holds.hold(self._holder, self._routes.all_names_on(self.change.cluster), DRAIN_SECONDS,
+                                       reads_only=self.change.reads_only)
             threading.Thread(target=self._resume_in_time, args=(before,), daemon=True).start()
         except Exception:
             self._resume()
@@ -58,22 +62,24 @@ class Pause:
             self.has_resumed = True
 
     def _servers_are_back(self, before: Any) -> bool:
-        now = self._primary()
+        if self.change.reads_only:
+            return self.change_is_over and self._ask(self._read_host, "SELECT 1") is not None
+        now = self._leader(may_follow=bool(before and before[1]))
         changed = self.change_is_over or (before is not None and now != before)
         return now is not None and changed and self._ask(self._read_host, "SELECT 1") is not None
 
     def _resume_in_time(self, before: Any) -> None:
         try:
             while time.monotonic() - self.started < self._longest and not self._servers_are_back(before):
-                time.sleep(0.1)
+                time.sleep(0.2)  # a node refuses only six connections in a row, and then lets them hang
         finally:
             self._resume()
         logger.info("resumed after %.1f s", time.monotonic() - self.started)
 
 
 def change_of(body: dict[str, Any]) -> Change:
-    """Members with a bundle before 0.4 do not identify their changes."""
-    return Change(body.get("cluster", 0), body.get("change", ""))
+    """Members with a bundle before 0.4 do not identify their changes, and those of 0.4 always pause the writes too."""
+    return Change(body.get("cluster", 0), body.get("change", ""), body.get("readsOnly") is True)
 
 
 class Pauses:

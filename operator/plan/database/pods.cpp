@@ -7,6 +7,7 @@
 #include "plan/common/annotations.h"
 #include "plan/common/exporter.h"
 #include "plan/common/lost_status.h"
+#include "plan/common/memory_limit.h"
 #include "plan/common/names.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
@@ -273,6 +274,13 @@ base::Result<Json> withUsersOverrides(const Cluster& db, const Json& plain) {
     return pod;
 }
 
+// Before it hands over, a primary writes its checkpoint: at most a quarter of its memory, at 24 MiB/s
+// on a volume with 3,000 IOPS. Deleting a namespace takes half of the longest grace period.
+int64_t memberGraceSeconds(const api::Database& database) {
+    const int64_t memoryMiB = resourcesMemoryMiB(memberResources(database.resources)).value_or(0);
+    return std::clamp<int64_t>(90 + memoryMiB / 4 / 24, 120, 1800);
+}
+
 }  // namespace
 
 bool hasDuties(const Json& statefulSet) {
@@ -373,7 +381,7 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
     Json spec{
         {"serviceAccountName", db.name()},
         {"enableServiceLinks", false},
-        {"terminationGracePeriodSeconds", 60},
+        {"terminationGracePeriodSeconds", memberGraceSeconds(db.spec)},
         {"securityContext",
          {{"runAsNonRoot", true},
           {"runAsUser", user},

@@ -17,6 +17,7 @@
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/origin.h"
+#include "plan/database/preparation.h"
 #include "plan/database/primary_fault.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
@@ -438,6 +439,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     out.requeueAfter = untilCausesChange(db.app, database.workload.readyPods, observed.now);
     const auto progress = operationOf(db, view, database.cluster, upgrade, observed);
     report(progress, observed.now, out);
+    if (!progress.running()) {
+        reportPreparation(db, database.cluster, observed.now, out);
+    }
     // Also a cutover that begins with this plan, which busyWith() cannot know yet.
     out.preparing = out.preparing || (progress.running() && progress.operation->kind == kCutover) ||
                     (db.app.migration && busyWith(db, observed, Work::Migration));

@@ -8,6 +8,7 @@
 #include "plan/common/annotations.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
+#include "plan/database/preparation.h"
 #include "plan/database/primary_fault.h"
 
 namespace plan {
@@ -20,6 +21,7 @@ constexpr const char* kPreparing = "Preparing";
 constexpr const char* kSwitching = "Switching";
 constexpr const char* kAny = "any";
 constexpr std::chrono::seconds kSwitchoverTimeout{120};
+constexpr std::chrono::hours kPreparationTimeout{1};  // the member gives up a little earlier
 constexpr size_t kLongestPodName = 253;
 
 // The standby that this pod's annotation names; empty: none.
@@ -34,6 +36,12 @@ std::string requestOn(const SetView& view, const std::string& member) {
         }
     }
     return "";
+}
+
+std::string takeoverMessage(const Operation& operation) {
+    const auto to = operation.parameter("to");
+    return "waiting for " + (to == kAny ? "a synchronous standby" : to) + " to take over from " +
+           operation.parameter("from");
 }
 
 Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
@@ -54,11 +62,26 @@ Operation prepare(const Operation& operation, const DatabaseCluster& cluster) {
     if (candidate != nullptr && !candidate->isSynchronous()) {
         return operation.at(kPreparing, "waiting for " + to + " to become synchronous");
     }
-    return operation.at(kSwitching, "waiting for " + (to == kAny ? "a synchronous standby" : to) +
-                                        " to take over from " + from);
+    return operation.at(kSwitching, takeoverMessage(operation));
 }
 
-Operation resume(const Operation& operation, const SetView& view, const DatabaseCluster& cluster) {
+// The deadline starts again with each wait, because the primary's preparation grows with the data.
+Operation followPreparation(const Operation& operation, const DatabaseMember& primary,
+                            base::WallTime now) {
+    if (auto refusal = switchoverRefusalOf(primary); !refusal.empty()) {
+        return operation.at(kFailed, std::move(refusal));
+    }
+    const auto awaited = preparationOf(primary);
+    auto out = operation.at(kSwitching, awaited.empty() ? takeoverMessage(operation) : awaited);
+    if (out.message != operation.message) {
+        out.deadline = std::chrono::floor<std::chrono::seconds>(now) +
+                       (awaited.empty() ? kSwitchoverTimeout : kPreparationTimeout);
+    }
+    return out;
+}
+
+Operation resume(const Operation& operation, const SetView& view, const DatabaseCluster& cluster,
+                 base::WallTime now) {
     const auto from = operation.parameter("from");
     const auto to = operation.parameter("to");
     const auto* primary = cluster.primary();
@@ -74,14 +97,15 @@ Operation resume(const Operation& operation, const SetView& view, const Database
         return operation.at(kFailed,
                             "the request was withdrawn, and " + from + " is still primary");
     }
-    return operation.step == kPreparing ? prepare(operation, cluster) : operation;
+    return operation.step == kPreparing ? prepare(operation, cluster)
+                                        : followPreparation(operation, *primary, now);
 }
 
 std::optional<Operation> nextOf(const Cluster& db, const std::optional<Operation>& recorded,
                                 const SetView& view, const DatabaseCluster& cluster,
                                 base::WallTime now) {
     if (recorded && recorded->running()) {
-        return resume(*recorded, view, cluster);
+        return resume(*recorded, view, cluster, now);
     }
     const auto* primary = cluster.primary();
     const auto to = primary == nullptr ? "" : requestOn(view, primary->name);

@@ -2,6 +2,7 @@
 import unittest
 from dataclasses import replace
 from typing import Any
+from unittest import mock
 
 from scalableapp.backup import catalog
 from scalableapp.diverged_wal import position_of
@@ -29,6 +30,27 @@ class RestoredToBeforeAFailover(unittest.TestCase):
         backup = backup_at(2, 8)
         archive_of({(2, 8): 25, (4, 8): 40, (4, 9): 50}, self.histories).follow(backup)
         self.assertEqual((backup.last, backup.missing), ((2, 8), "the WAL that leads to timeline 4"))
+
+
+class ParallelUploads(unittest.TestCase):
+    def missing(self, holes: list[int], archived: catalog.Segment | None = None, timelines: int = 1) -> str:
+        """holes: the absent segment in each listing."""
+        listings = []
+        for hole in holes:
+            times = {**{(1, number): 30 for number in range(9, 20) if number != hole}, (timelines, 20): 40}
+            listings.append([backup := backup_at(1, 9)])
+            archive_of(times, {2: {1: 20 * catalog.SEGMENT_BYTES}} if timelines > 1 else {}).follow(backup)
+        with mock.patch.multiple(catalog, read_once=mock.Mock(side_effect=listings), UPLOAD_SECONDS=0):
+            return catalog.read(mock.Mock(), archived)[-1].missing
+
+    def test_a_segment_that_is_on_its_way_is_no_gap(self) -> None:
+        self.assertEqual((self.missing([15], archived=(1, 14)), self.missing([15, 17])), ("", ""))
+
+    def test_a_lost_segment_is_one(self) -> None:
+        self.assertEqual({self.missing([15, 15], archived) for archived in ((1, 15), None)}, {catalog.name_of((1, 15))})
+
+    def test_so_is_what_a_former_primary_has_not_sent_yet(self) -> None:
+        self.assertEqual(self.missing([15, 17], timelines=2), catalog.name_of((1, 17)))
 
 
 class LargeArchive(unittest.TestCase):

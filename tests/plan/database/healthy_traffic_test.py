@@ -32,9 +32,12 @@ class Disk:
 class Standby:
     def __init__(self, name: str, chance: random.Random, hangs: str) -> None:
         self.name, self._chance = name, chance
-        self.received, self._replayed = Disk(chance, hangs == name), Disk(chance, hangs == "replay")
+        self.received, self.replayed = Disk(chance, hangs == name), Disk(chance, hangs == "replay")
         self._progress, self._replay = standby.Progress(), standby.Replay()
-        self._report_at = chance.randrange(900)
+        self._report_at, self._yielded_at = chance.randrange(900), -HOUR
+
+    def has_lagged_lately(self, now: int) -> bool:
+        return now - self._yielded_at < 60
 
     def alarms_after(self, now: int, flushed: int) -> set[str]:
         self.received.follow(now, flushed)
@@ -42,10 +45,12 @@ class Standby:
         if now >= self._report_at + 30:
             self._report_at = now + self._chance.randrange(120, 900)
         self._replay.yields_to_query = now >= self._report_at
-        if not self._replay.yields_to_query:
-            self._replayed.follow(now, self.received.position)
-        self._progress.update(now, self.received.position, self._replayed.position, flushed)
-        self._replay.update(now, self.received.position, self._replayed.position)
+        if self._replay.yields_to_query:
+            self._yielded_at = now
+        else:
+            self.replayed.follow(now, self.received.position)
+        self._progress.update(now, self.received.position, self.replayed.position, flushed)
+        self._replay.update(now, self.received.position, self.replayed.position)
         signs = {"serves no reads": now > 60 and not self._progress.serves, "replay stalled": self._replay.stalled,
                  "replay lags": self._replay.coarse_lag()}
         return {sign for sign, is_present in signs.items() if is_present}
@@ -56,18 +61,23 @@ def alarms_in_an_hour(traffic: str, seed: int, hangs: str = "") -> set[str]:
     share, mean = TRAFFIC[traffic]
     health, disk = primary_health.Health(), Disk(chance, hangs == "primary")
     standbys = [Standby(name, chance, hangs) for name in ("synchronous", "other")]
-    inserted, alarms = MIB, set()
+    inserted, alarms, was_lagging = MIB, set(), False
     for now in range(HOUR):
         if chance.random() < share:
             inserted += int(chance.expovariate(1 / mean))
         disk.follow(now, inserted)
         for one in standbys:
             alarms |= one.alarms_after(now, disk.position)
-        senders = {one.name: primary_health.Sender(one.received.position, str(now), one is standbys[0]) for one in standbys}
+        senders = {one.name: primary_health.Sender(one.received.position, str(now), one is standbys[0], one.replayed.position)
+                   for one in standbys}
         health.update(now, primary_health.Sample(
             written=disk.position, flushed=disk.position, waiting_for_wal=int(disk.position < inserted), newest_session=0,
             waiting_for_standby=int(standbys[0].received.position < disk.position), commits_wait=True, senders=senders))
         alarms |= {sign for sign in (health.fault(), health.slow_standby and "standby swapped") if sign}
+        # The role leaves a standby whose report holds its replay, which no client notices. A pause of its disk is no reason.
+        if health.lagging_standby and not was_lagging and not standbys[0].has_lagged_lately(now):
+            alarms.add("standby swapped for its replay")
+        was_lagging = bool(health.lagging_standby)
     return alarms
 
 

@@ -9,12 +9,10 @@ from scalableapp import leave
 class Patroni:
     """A member that refuses switchovers for some seconds, and the clock."""
 
-    def __init__(self, primary: bool = True, standbys: int = 1, refuses_for: float = 0) -> None:
+    def __init__(self, primary: bool = True, standbys: int = 1, refuses_for: float = 0, refusal: int = 412) -> None:
+        self.refusal = refusal
         self.primary, self.standbys, self.refuses_for = primary, standbys, refuses_for
         self.now, self.switchovers = 0.0, 0
-
-    def monotonic(self) -> float:
-        return self.now
 
     def sleep(self, seconds: float) -> None:
         self.now += seconds
@@ -26,7 +24,7 @@ class Patroni:
         assert (method, path, body) == ("POST", "/switchover", {"leader": "shop-pg-0"})
         self.switchovers += 1
         self.primary = self.standbys == 0 or self.now < self.refuses_for
-        return 412 if self.primary else 200, ""
+        return self.refusal if self.primary else 200, ""
 
 
 def after_hook(patroni: Patroni) -> Patroni:
@@ -45,6 +43,9 @@ class Leave(unittest.TestCase):
 
     def test_it_waits_for_a_standby_that_is_not_synchronous_yet(self) -> None:
         self.assertFalse(after_hook(Patroni(refuses_for=3)).primary)
+
+    def test_it_waits_for_a_switchover_that_another_caller_has_begun(self) -> None:
+        self.assertFalse(after_hook(Patroni(refuses_for=200, refusal=409)).primary)
 
     def test_it_does_not_wait_without_a_standby(self) -> None:
         self.assertEqual(after_hook(Patroni(standbys=0)).now, 0)

@@ -8,7 +8,7 @@ from scalableapp.primary_health import Health, Sample, Sender, is_outvoted
 
 
 def senders(second: int, synchronous: int = 0, other: int = 0) -> dict[str, Sender]:
-    return {"a": Sender(synchronous, str(second), True), "b": Sender(other, str(second), False)}
+    return {"a": Sender(synchronous, str(second), True, synchronous), "b": Sender(other, str(second), False, other)}
 
 
 def after(seconds: int, change: Callable[[int], dict[str, Any]], every: int = 1, **signs: bool) -> Health:
@@ -64,6 +64,23 @@ class SynchronousStandby(unittest.TestCase):
 
     def test_it_is_avoided_until_it_has_kept_up_for_a_minute(self) -> None:
         self.assertEqual([self.slow(seconds, lambda second: (2 * (second < 100), 0)) for seconds in (150, 170)], ["a", None])
+
+
+class Replay(unittest.TestCase):
+    def health(self, seconds: int, *speeds: int) -> Health:
+        """The primary writes 10 MiB a second. speeds: of the replay on the synchronous standby and on the other one."""
+        def sender(second: int, speed: int, is_synchronous: bool) -> Sender:
+            return Sender(10 * second << 20, str(second), is_synchronous, speed * second << 20)
+
+        return after(seconds, lambda second: {"senders": {"a": sender(second, speeds[0], True), "b": sender(second, speeds[1], False)}})
+
+    def test_the_role_moves_only_to_a_standby_that_is_current(self) -> None:
+        self.assertEqual([self.health(60, *speeds).lagging_standby for speeds in ((1, 10), (10, 1), (1, 2), (10, 10))],
+                         ["a", None, None, None])
+        self.assertIsNone(self.health(60, 1, 10).slow_standby, "that would be a warning")
+
+    def test_streams_get_patient_only_if_no_standby_is_current(self) -> None:
+        self.assertEqual([self.health(20, *speeds).all_replays_behind for speeds in ((1, 2), (1, 10), (10, 10))], [True, False, False])
 
 
 unittest.main()

@@ -129,6 +129,35 @@ TEST(SwitchoverOperation, HoldsBackARolloutUntilItsDeadline) {
     EXPECT_EQ(cluster.last.removals.size(), 1U);
 }
 
+TEST(SwitchoverOperation, WaitsWhileThePrimaryPreparesAndFailsWithItsRefusal) {
+    SwitchingCluster cluster("any");
+    cluster.patroniRefuses = true;
+    cluster.members[0].condition.tags = R"({"preparing":"Checkpoint"})";
+    cluster.settle();
+    cluster.elapsed = 30min;
+    cluster.settle();
+    EXPECT_EQ(cluster.step(), "Switching");
+    EXPECT_THAT(cluster.message(), HasSubstr("shop-pg-0 to write a checkpoint"));
+    cluster.members[0].condition.tags = "";
+    cluster.settle();
+    EXPECT_EQ(cluster.step(), "Switching") << "the switchover itself has its whole time";
+    cluster.members[0].condition.tags = R"({"preparing":"ReplayTooSlow"})";
+    cluster.settle();
+    EXPECT_EQ(cluster.step(), "Failed");
+    EXPECT_THAT(cluster.message(), HasSubstr("replays WAL no faster than shop-pg-0 writes"));
+}
+
+TEST(SwitchoverOperation, OfADrainSaysWhatItWaitsFor) {
+    SwitchingCluster cluster("");
+    cluster.members[0].condition.tags = R"({"preparing":"Replay"})";
+    cluster.settle();
+    EXPECT_EQ(cluster.step(), "Replay");
+    EXPECT_THAT(cluster.message(), HasSubstr("to replay their WAL"));
+    cluster.members[0].condition.tags = "";
+    cluster.settle();
+    EXPECT_EQ(cluster.step(), "");
+}
+
 TEST(SwitchoverOperation, IsCancelledByRemovingItsAnnotation) {
     SwitchingCluster cluster("shop-pg-2");
     cluster.patroniRefuses = true;

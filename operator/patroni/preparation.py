@@ -1,0 +1,217 @@
+"""Does the work that grows with the data before a switchover or a restart, while clients are still served: the checkpoint, and the
+successor's replay. Every planned change comes through Patroni's API, from the operator or from the preStop hook, so a drain is covered
+even while the operator is down."""
+import contextlib
+import logging
+import math
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+import patroni.global_config as global_config
+import psutil
+import psycopg2
+
+from . import contract, primary_watch, sql
+from .patching import Method, patch
+from .primary_health import REPLAY_SLACK_BYTES, Sample
+
+CHECKPOINT, REPLAY, REPLAY_TOO_SLOW = "Checkpoint", "Replay", "ReplayTooSlow"  # values of the tag `preparing`
+
+POLL_SECONDS = 0.05
+SHORT_ROUND_SECONDS = 1.5  # the pause has less left to do than the last round had
+SHRINKING = 0.8  # a further round follows one that took at most this share of its predecessor's time
+TOLERATED_REPLAY_SECONDS = 5  # a longer replay is not left to the pause, even if the rounds get no shorter
+REPORT_SECONDS = 2  # each change of a tag causes a reconcile
+CHECKPOINT_SILENCE_SECONDS = 120  # one fsync can take a minute
+REPLAY_PATIENCE_SECONDS = 40  # a query on the standby may hold replay up for 30 s
+SWAP_SECONDS = 5  # while Patroni appoints another synchronous standby, there is none
+REFUSAL_SECONDS = 15  # long enough for the operator's poll to see it
+LONGEST_SECONDS = 3300  # the operator waits for an hour
+HANDOVER_SECONDS = 45  # of the grace period: for open transactions, and for the shutdown with its timeouts
+# The kubelet also stops a pod that is not deleted, as at a node's shutdown. Its deadline is then unknown.
+UNKNOWN_GRACE_SECONDS = 5
+
+logger = logging.getLogger(__name__)
+
+
+class GiveUp(Exception):
+    """The change goes ahead with what is left of the backlog. The text says why."""
+
+
+class ReplayTooSlow(Exception):
+    """The successor's backlog does not shrink."""
+
+
+class ReplayBacklog:
+    def __init__(self) -> None:
+        self._least, self._shrank_at = math.inf, time.monotonic()
+
+    def note(self, size: int) -> None:
+        if size < self._least:
+            self._least, self._shrank_at = size, time.monotonic()
+        elif time.monotonic() - self._shrank_at >= REPLAY_PATIENCE_SECONDS:
+            raise ReplayTooSlow
+
+
+def checkpointer_activity(server: Any) -> Any:
+    """A value that changes while the checkpointer works. It reads no table, so a full or hanging server cannot block it."""
+    with contextlib.suppress(psutil.Error):
+        postmaster = server.is_running()
+        for child in postmaster.children() if postmaster else ():
+            if "checkpointer" in " ".join(child.cmdline()):
+                return child.num_ctx_switches(), child.cpu_times()
+    return None
+
+
+def grace_period_of(ha: Any) -> int | None:
+    """Of this pod's deletion. That of an eviction can be shorter than the pod's own."""
+    pod = ha.dcs._pods.get(ha.state_handler.name)
+    return pod and pod.metadata.deletion_grace_period_seconds or None
+
+
+def write_checkpoint() -> None:
+    """On a standby, this is a restartpoint."""
+    try:
+        with sql.superuser() as cursor:
+            cursor.execute("CHECKPOINT")
+    except psycopg2.Error as error:
+        logger.warning("the checkpoint before a planned change failed: %s", error)
+
+
+class Preparation:
+    def __init__(self, watch: primary_watch.Watch) -> None:
+        self._watch = watch
+        self.changing = threading.Lock()
+        self._step: str | None = None
+        self._began = 0.0
+        self._refused_until = 0.0
+        self._stop_by = math.inf
+        self._terminating_since: float | None = None
+
+    def tags(self) -> contract.Tags:
+        now = time.monotonic()
+        if now < self._refused_until:
+            return contract.Tags(preparing=REPLAY_TOO_SLOW)
+        return contract.Tags(preparing=self._step if now - self._began >= REPORT_SECONDS else None)
+
+    def _deadline(self, ha: Any) -> float:
+        """The pod can also be deleted during a preparation."""
+        if not (grace := grace_period_of(ha)):
+            return min(self._stop_by, self._began + LONGEST_SECONDS)
+        self._terminating_since = self._terminating_since or time.monotonic()
+        return float(self._terminating_since + max(grace - HANDOVER_SECONDS, min(grace / 4, UNKNOWN_GRACE_SECONDS)))
+
+    def _check(self, ha: Any) -> None:
+        if self._watch.has_fault() or ha.state_handler.state != "running":
+            raise GiveUp("this server does not work")
+        if time.monotonic() >= self._deadline(ha):
+            raise GiveUp("the time for it is over")
+
+    def _checkpoint(self, ha: Any) -> None:
+        self._step = CHECKPOINT
+        writer = threading.Thread(target=write_checkpoint, name="checkpoint", daemon=True)
+        writer.start()
+        activity, active_at = None, time.monotonic()
+        while True:
+            writer.join(0.5)
+            if not writer.is_alive():
+                return
+            self._check(ha)
+            if (now := checkpointer_activity(ha.state_handler)) != activity:
+                activity, active_at = now, time.monotonic()
+            elif time.monotonic() - active_at >= CHECKPOINT_SILENCE_SECONDS:
+                raise GiveUp("the checkpoint does not advance")
+
+    def _needed_replays(self, ha: Any, sample: Sample) -> list[int]:
+        """The positions of the standbys that writes will wait for. If this member does not return at once, synchronous commits also
+        need a second one, and a standby follows a new primary only after it has replayed what it has."""
+        successors = [sender.replayed for name, sender in sample.senders.items() if ha.cluster.sync.matches(name)]
+        if len(successors) != 1 or self._stop_by == math.inf or not global_config.is_synchronous_mode_strict:
+            return successors
+        return successors + sorted(sender.replayed for name, sender in sample.senders.items() if not ha.cluster.sync.matches(name))[-1:]
+
+    def _await_replay(self, ha: Any, backlog: ReplayBacklog) -> None:
+        """Until the successor has replayed what was written when this began. Patroni itself refuses a switchover without one."""
+        target, seen_at = primary_watch.take_sample(ha).flushed, -math.inf
+        while True:
+            now, sample = time.monotonic(), primary_watch.take_sample(ha)
+            if positions := self._needed_replays(ha, sample):
+                if min(positions) + REPLAY_SLACK_BYTES >= target:
+                    return
+                seen_at = now
+                backlog.note(sample.flushed - min(positions))
+            elif now - seen_at >= SWAP_SECONDS:
+                return
+            self._step = REPLAY
+            self._check(ha)
+            time.sleep(POLL_SECONDS if now - self._began < REPORT_SECONDS else 10 * POLL_SECONDS)
+
+    def _reduce_backlogs(self, ha: Any, has_successor: bool) -> None:
+        """Clients add to both backlogs meanwhile, so one round is enough only if it was short."""
+        previous, backlog = math.inf, ReplayBacklog()
+        while True:
+            began = time.monotonic()
+            self._check(ha)
+            self._checkpoint(ha)
+            written = time.monotonic()
+            if has_successor:
+                self._await_replay(ha, backlog)
+            seconds = time.monotonic() - began
+            if time.monotonic() - written <= TOLERATED_REPLAY_SECONDS:
+                if seconds <= SHORT_ROUND_SECONDS or seconds > previous * SHRINKING:
+                    return
+                backlog = ReplayBacklog()
+            logger.info("a round of preparation took %.1f s: repeating it for what was written meanwhile", seconds)
+            previous = seconds
+
+    def prepare(self, ha: Any, has_successor: bool, is_stopping: bool) -> bool:
+        """False: the change is refused. That of a pod which stops anyway never is."""
+        self._began = time.monotonic()
+        self._stop_by = self._began + UNKNOWN_GRACE_SECONDS if is_stopping else math.inf
+        if has_successor and self._began < self._refused_until and not is_stopping and not self._watch.has_fault():
+            return False
+        try:
+            self._reduce_backlogs(ha, has_successor)
+        except ReplayTooSlow:
+            logger.warning("the synchronous standby's replay backlog has not shrunk for %d s", REPLAY_PATIENCE_SECONDS)
+            if not is_stopping:
+                self._refused_until = time.monotonic() + REFUSAL_SECONDS
+                return False
+        except Exception as error:  # also Patroni's own, for a server that does not answer
+            logger.warning("going ahead without further preparation: %s", error)
+        return True
+
+    def before(self, applies: Callable[[Any], Any], is_switchover: bool) -> Callable[[Method, Any], None]:
+        def handle(handler: Method, request: Any) -> None:
+            ha = request.server.patroni.ha
+            if not applies(ha):
+                handler(request)
+            elif request.server.check_access(request):
+                if not self.changing.acquire(blocking=False):  # callers repeat a request that takes long
+                    request.write_response(409, "another planned change is in progress")
+                    return
+                try:
+                    if self.prepare(ha, is_switchover and not ha.is_standby_cluster(), contract.STOPPING_HEADER in request.headers):
+                        handler(request)
+                    else:
+                        request.write_response(412, "the synchronous standby replays no faster than the primary writes")
+                finally:
+                    self._step = None
+                    self.changing.release()
+        return handle
+
+
+def install(postgresql_class: Any, api_class: Any, watch: primary_watch.Watch) -> Preparation:
+    """postgresql_class, api_class: Patroni's."""
+    preparation = Preparation(watch)
+
+    def stop_without_checkpoint(stop: Method, server: Any, *arguments: Any, **options: Any) -> Any:
+        """Patroni's own checkpoint has no deadline, and would repeat the last round."""
+        return stop(server, *arguments, **{**options, **({"checkpoint": False} if preparation.changing.locked() else {})})
+
+    patch(api_class, "do_POST_switchover", preparation.before(lambda ha: ha.is_leader() and ha.cluster.sync.voters, is_switchover=True))
+    patch(api_class, "do_POST_restart", preparation.before(lambda ha: ha.state_handler.pending_restart_reason, is_switchover=False))
+    patch(postgresql_class, "stop", stop_without_checkpoint)
+    return preparation
