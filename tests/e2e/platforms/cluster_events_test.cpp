@@ -314,13 +314,22 @@ TEST_F(ClusterEvents, DrainingEveryNodeFailsNoOrder) {
     ASSERT_TRUE(eventually(60s, "the first order", [&] { return order(url, "first-order").ok(); }));
     EXPECT_EQ(redis("set kept 42"), "OK\n");
     int sent = 1;
+    int repeated = 0;
     Words failures;
     {
         const std::jthread customer([&](const std::stop_token& stop) {
             while (!stop.stop_requested()) {
-                if (const auto result = order(url, "order-number-" + std::to_string(++sent));
-                    !result.ok()) {
-                    failures.push_back(result.err);
+                const auto key = "order-number-" + std::to_string(++sent);
+                const auto began = std::chrono::steady_clock::now();
+                auto result = order(url, key);
+                // The shop waits 5 s for its database, and then asks to order again. On saturated
+                // CPUs a switchover can take longer. Any quicker failure is an error.
+                if (!result.ok() && std::chrono::steady_clock::now() - began >= 5s) {
+                    ++repeated;
+                    result = order(url, key);
+                }
+                if (!result.ok()) {
+                    failures.push_back(key + ": " + result.err);
                 }
                 std::this_thread::sleep_for(250ms);
             }
@@ -333,7 +342,8 @@ TEST_F(ClusterEvents, DrainingEveryNodeFailsNoOrder) {
         }
         ASSERT_TRUE(reaches("condition=Ready"));
     }
-    std::cout << sent << " orders, " << failures.size() << " failed\n";
+    std::cout << sent << " orders, " << repeated << " repeated after 5 s, " << failures.size()
+              << " failed\n";
     EXPECT_THAT(failures, testing::IsEmpty());
     EXPECT_EQ(sql("select count(*) from orders"), std::to_string(sent) + "\n");
     EXPECT_EQ(redis("get kept"), "42\n");
