@@ -44,10 +44,11 @@ add_dependencies(e2e_alone scalableapp-probe)
 # them. Two at a time starve each other on two slow CPUs.
 set(one_at_a_time TIMEOUT 1200 COST 200 PROCESSORS 2 RESOURCE_LOCK servers)
 file(GLOB servers CONFIGURE_DEPENDS servers/*_test.cpp)
-sa_test(e2e_servers LABEL e2e SOURCES ${servers} regions/regions_test.cpp queue/queue_test.cpp LINK e2e_support
-        PROPERTIES ${one_at_a_time})
+sa_test(e2e_servers LABEL e2e SOURCES ${servers} regions/regions_test.cpp queue/queue_test.cpp queue/full_broker_test.cpp
+        LINK e2e_support PROPERTIES ${one_at_a_time})
 target_compile_definitions(e2e_servers PRIVATE E2E_S3_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server"
                                                E2E_UPLOADS="${CMAKE_CURRENT_SOURCE_DIR}/support/uploads.py"
+                                               E2E_QUEUE_CROWD="${CMAKE_CURRENT_SOURCE_DIR}/queue/crowd.py"
                                                E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
 add_dependencies(e2e_servers queue-client)
 

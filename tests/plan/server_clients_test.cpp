@@ -51,7 +51,7 @@ TEST(ServerClients, LimitsAndMemoryFollowEachOther) {
     EXPECT_THAT(plannedFor(R"({"bucket":{"resources":{"limits":{"memory":"4Gi"}}}})"),
                 HasSubstr(R"("--max-requests","2048")"));
     EXPECT_THAT(plannedFor(R"({"queue":{"queues":[{"name":"a"}]}})"),
-                HasSubstr("connection_max = 5760"));
+                HasSubstr("connection_max = 3456"));
 }
 
 TEST(ServerClients, RedisAndItsProxiesWarn) {

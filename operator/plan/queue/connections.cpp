@@ -6,6 +6,7 @@
 
 #include "plan/common/memory_limit.h"
 #include "plan/queue/backlog.h"
+#include "plan/queue/queue.h"
 #include "plan/queue/settings.h"
 #include "plan/queue/topology.h"
 
@@ -24,6 +25,12 @@ int64_t roomOfAllBrokers(const api::Queue& queue) {
     return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
 }
 
+// Connections can be its cause, so their warning must not end when the alarm begins.
+bool hadMemoryAlarm(const api::ScalableApp& app) {
+    const auto* before = api::findCondition(app.conditions, kQueueCondition);
+    return before != nullptr && before->reason == "MemoryAlarm";
+}
+
 bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
     const auto overview = base::parseJson(answer.body);
     return overview && base::intAt(*overview, "/object_totals/connections") >= nearlyFullAt(room);
@@ -31,8 +38,8 @@ bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
 
 }  // namespace
 
-// An idle connection with one channel takes 67 KiB in RabbitMQ 4.3, so the limit is just below the
-// number at which the broker would be killed.
+// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The limit stays
+// below the number at which the broker is killed, and above that at which it blocks publishers.
 int64_t brokerConnectionLimit(const api::Queue& queue) {
     for (const auto& parameter : queue.parameters) {
         if (parameter.name == "connection_max") {
@@ -40,16 +47,16 @@ int64_t brokerConnectionLimit(const api::Queue& queue) {
         }
     }
     constexpr int64_t kBaseMiB = 128;
-    constexpr int64_t kPerMiB = 15;
-    constexpr int64_t kFewest = 2200;
+    constexpr int64_t kPerMiB = 9;
     constexpr int64_t kMost = 65'000;  // start.sh allows 65,536 open files
-    return std::clamp((brokerMemoryMiB(queue.resources) - kBaseMiB) * kPerMiB, kFewest, kMost);
+    const int64_t fitting = (brokerMemoryMiB(queue.resources) - kBaseMiB) * kPerMiB;
+    return std::min(std::max(fitting, connectionsBelowAlarm(queue)), kMost);
 }
 
 std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,
                                               const Observed& observed) {
     const auto* broker = brokerToAsk(observed);
-    if (broker == nullptr || !app.queue || !wasDeclared(app)) {
+    if (broker == nullptr || !app.queue || !(wasDeclared(app) || hadMemoryAlarm(app))) {
         return {};
     }
     auto poll = managementRequest(*broker, kConnectionsPoll, "/api/overview?columns=object_totals");
