@@ -181,6 +181,8 @@ class Preparation:
                 return False
         except Exception as error:  # also Patroni's own, for a server that does not answer
             logger.warning("going ahead without further preparation: %s", error)
+        finally:
+            self._step = None
         return True
 
     def before(self, applies: Callable[[Any], Any], is_switchover: bool) -> Callable[[Method, Any], None]:
@@ -198,7 +200,6 @@ class Preparation:
                     else:
                         request.write_response(412, "the synchronous standby replays no faster than the primary writes")
                 finally:
-                    self._step = None
                     self.changing.release()
         return handle
 
