@@ -9,10 +9,11 @@ from typing import Any
 import patroni.global_config as global_config
 
 from .patching import Method, patch
-from .primary_health import PATIENT_KEPT_SECONDS, PATIENT_SENDER_SECONDS, SENDER_TIMEOUT_SECONDS
+from .primary_health import PATIENT_SENDER_SECONDS, SENDER_TIMEOUT_SECONDS
 
 PARAMETERS = ("wal_sender_timeout", "wal_receiver_timeout")
 USUAL, PATIENT = f"{SENDER_TIMEOUT_SECONDS}s", f"{PATIENT_SENDER_SECONDS}s"
+PATIENT_KEPT_SECONDS = 30  # so that a lag which comes and goes causes few reloads
 
 logger = logging.getLogger(__name__)
 

@@ -1,6 +1,5 @@
 """Judges a primary and its synchronous standby by what the primary's statistics show. No check writes, so an idle database stays
 idle. primary_watch.py takes the samples and acts on the results."""
-import math
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
@@ -15,7 +14,6 @@ LONGEST_STEP_SECONDS = 1.5
 HEARD_SECONDS = 2  # a standby replies every second
 SENDER_TIMEOUT_SECONDS = 5  # wal_sender_timeout
 PATIENT_SENDER_SECONDS = 20  # while every standby's replay is behind (patient_streams.py)
-PATIENT_KEPT_SECONDS = 30  # so that a lag which comes and goes causes few reloads
 SLOW_SECONDS = 8
 SLOW_DECAY = 0.25  # a standby that trails for less than a fifth of the time never becomes slow
 AVOID_SECONDS = 60
@@ -42,6 +40,7 @@ class Sample:
     newest_session: float  # when it started
     commits_wait: bool
     senders: Mapping[str, Sender]  # by the name of the member that each streams to
+    senders_are_patient: bool = False  # wal_sender_timeout is longer than usual
 
 
 @dataclass(frozen=True)
@@ -82,7 +81,6 @@ class Health:
         self._avoid_until = 0.0
         self._rounds: dict[str, ReplayRound] = {}
         self._lagging_until = 0.0
-        self._all_behind_at = -math.inf
 
     def update(self, now: float, sample: Sample, connections_hang: bool = False, outvoted: bool = False) -> None:
         before, step = self.sample, min(now - self._sampled_at, LONGEST_STEP_SECONDS)
@@ -95,7 +93,7 @@ class Health:
             return
         wal_hangs = sample.waiting_for_wal > 0 and (sample.written, sample.flushed) == (before.written, before.flushed)
         # A sender that works ends when its standby is silent.
-        timeout = PATIENT_SENDER_SECONDS if now - self._all_behind_at < PATIENT_KEPT_SECONDS else SENDER_TIMEOUT_SECONDS
+        timeout = PATIENT_SENDER_SECONDS if sample.senders_are_patient else SENDER_TIMEOUT_SECONDS
         senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, timeout)
         signs = {COMMITS_STALLED: wal_hangs or senders_hang,
                  CONNECTIONS_HANG: connections_hang and sample.newest_session <= before.newest_session,
@@ -123,7 +121,6 @@ class Health:
         behind = {name for name, one in self._rounds.items() if one.lag(now) >= REPLAY_BEHIND_SECONDS and
                   sample.senders[name].replayed + REPLAY_SLACK_BYTES < sample.senders[name].flushed}
         self.all_replays_behind = bool(behind) and behind == sample.senders.keys()
-        self._all_behind_at = now if self.all_replays_behind else self._all_behind_at
         if now < self._lagging_until:
             return
         best = max((sender.replayed for name, sender in sample.senders.items() if name not in behind), default=0)

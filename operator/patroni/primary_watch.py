@@ -18,10 +18,11 @@ CLOSE_SAMPLE_SECONDS = 0.2  # while commits wait for a standby that is behind an
 KEEP_SUCCESSOR_SECONDS = 30
 AWAIT_WITNESS_SECONDS = 15  # with PreferSynchronous, where commits could go on without a standby
 # Functions instead of views, which would wait for a lock on the catalogs. PostgreSQL 17 changed the case of the events' names.
-SAMPLE = """SELECT (pg_current_wal_lsn() - '0/0')::bigint, (pg_current_wal_flush_lsn() - '0/0')::bigint,
+SAMPLE = f"""SELECT (pg_current_wal_lsn() - '0/0')::bigint, (pg_current_wal_flush_lsn() - '0/0')::bigint,
     count(*) FILTER (WHERE lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping')),
     count(*) FILTER (WHERE wait_event = 'SyncRep'), extract(epoch FROM max(backend_start))::float8,
     current_setting('synchronous_commit') NOT IN ('local', 'off'),
+    current_setting('wal_sender_timeout') <> '{primary_health.SENDER_TIMEOUT_SECONDS}s',
     (SELECT json_object_agg(application_name, json_build_array(flush_lsn - '0/0', reply_time, sync_state = 'sync',
                                                                coalesce(replay_lsn, flush_lsn) - '0/0'))
        FROM pg_stat_get_wal_senders() sender, pg_stat_get_activity(sender.pid) WHERE sender.state = 'streaming' AND flush_lsn IS NOT NULL)
@@ -36,10 +37,11 @@ def standbys_of(ha: Any) -> list[Any]:
 
 def take_sample(ha: Any) -> primary_health.Sample:
     """Uses the open connection of Patroni's API, because hanging commits soon fill every slot."""
-    written, flushed, for_wal, for_standby, newest, commits_wait, senders = ha.patroni.api.query(SAMPLE)[0]
+    written, flushed, for_wal, for_standby, newest, commits_wait, are_patient, senders = ha.patroni.api.query(SAMPLE)[0]
     names = {member.name for member in ha.cluster.members}
     return primary_health.Sample(written, flushed, for_wal, for_standby, newest, commits_wait,
-                                 {name: primary_health.Sender(*values) for name, values in (senders or {}).items() if name in names})
+                                 {name: primary_health.Sender(*values) for name, values in (senders or {}).items() if name in names},
+                                 are_patient)
 
 
 def unreachable_of(ha: Any) -> dict[str, tuple[str, ...]]:

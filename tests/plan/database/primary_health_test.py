@@ -38,6 +38,12 @@ class Primary(unittest.TestCase):
         self.assertIsNone(after(60, lambda _: {"waiting_for_standby": 5, "senders": {}}).fault())
         self.assertEqual(after(60, lambda _: {"waiting_for_standby": 5, "senders": senders(0)}).fault(), "CommitsStalled")
 
+    def test_silent_senders_get_as_long_as_their_timeout(self) -> None:
+        silent = {"waiting_for_standby": 5, "senders": senders(0)}
+        self.assertEqual(after(15, lambda _: silent).fault(), "CommitsStalled")
+        self.assertEqual([after(seconds, lambda _: {**silent, "senders_are_patient": True}).fault() for seconds in (15, 30)],
+                         [None, "CommitsStalled"])
+
     def test_connections_do_not_hang_while_others_get_through(self) -> None:
         self.assertEqual(after(60, lambda _: {}, connections_hang=True).fault(), "ConnectionsHang")
         self.assertIsNone(after(60, lambda second: {"newest_session": second // 3}, connections_hang=True).fault())
