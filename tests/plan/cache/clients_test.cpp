@@ -47,8 +47,16 @@ class KeptClient {
     KeptClient(const KeptClient&) = delete;
     KeptClient& operator=(const KeptClient&) = delete;
 
-    std::string ask(const std::string& text) const {
+    void tell(const std::string& text) const {
         send(socket_, text.data(), text.size(), MSG_NOSIGNAL);
+    }
+    bool receives(const std::string& expected) const {
+        std::string reply(expected.size(), '\0');
+        recv(socket_, reply.data(), reply.size(), MSG_WAITALL);
+        return reply == expected;
+    }
+    std::string ask(const std::string& text) const {
+        tell(text);
         std::array<char, 1024> reply{};
         const auto size = recv(socket_, reply.data(), reply.size(), 0);
         return {reply.data(), static_cast<size_t>(std::max<ssize_t>(size, 0))};
@@ -273,12 +281,22 @@ TEST_F(CacheClients, AFullProxyAndAFullRedisKeepTheirClients) {
     };
     EXPECT_FALSE(operatorWarns(kMemoryMiB));
     EXPECT_TRUE(operatorWarns(4));
+    // Each client waits for an element, and then leaves a large reply unread.
+    constexpr size_t kPageBytes = 200'000;
+    members_->ask(0, {"setrange", "page", std::to_string(kPageBytes - 1), "x"});
+    for (const auto& client : admitted) {
+        client.tell("BLPOP nothing 2\r\nGET page\r\n");
+    }
     // As if direct clients had filled it. Three failed checks would take two seconds.
     ASSERT_EQ(members_->admin(0, {"config", "set", "maxclients", "20"}), "OK\n");
     std::this_thread::sleep_for(std::chrono::seconds(4));
     EXPECT_TRUE(eventually([&] { return operatorWarns(kMemoryMiB); }));
     EXPECT_THAT(report("/ready"), HasSubstr(" 200 "));
-    EXPECT_TRUE(std::ranges::all_of(admitted, &KeptClient::logsIn));
+    const auto replies = "*-1\r\n$" + std::to_string(kPageBytes) + "\r\n" +
+                         std::string(kPageBytes - 1, '\0') + "x\r\n";
+    for (const auto& client : admitted) {
+        EXPECT_TRUE(client.receives(replies) && client.logsIn());
+    }
 }
 
 }  // namespace
