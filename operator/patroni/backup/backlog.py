@@ -40,10 +40,11 @@ class Backlog:
 
 def measure(data: str) -> Backlog:
     markers = sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "archive_status", "?" * 24 + ".ready")))
-    try:
-        return Backlog(markers, os.path.getmtime(markers[0]) if markers else None, shutil.disk_usage(os.path.dirname(data)).free)
-    except FileNotFoundError:  # it has just been archived
-        return Backlog([], None, 0)
+    free_bytes = shutil.disk_usage(os.path.dirname(data)).free
+    for first, marker in enumerate(markers):
+        with contextlib.suppress(FileNotFoundError):  # it has just been archived
+            return Backlog(markers[first:], os.path.getmtime(marker), free_bytes)
+    return Backlog([], None, free_bytes)
 
 
 def discard(data: str, backlog: Backlog) -> None:

@@ -1,11 +1,16 @@
-"""Which WAL belongs to a backup."""
+"""Which WAL belongs to a backup, and which waits to be archived."""
+import sys
+import tempfile
 import unittest
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 from unittest import mock
 
-from scalableapp.backup import catalog
-from scalableapp.diverged_wal import position_of
+sys.modules["psycopg2"] = mock.MagicMock()  # only the bundle has it
+
+from scalableapp.backup import backlog, catalog  # noqa: E402
+from scalableapp.diverged_wal import position_of  # noqa: E402
 
 
 def backup_at(timeline: int, number: int) -> catalog.Backup:
@@ -83,6 +88,16 @@ class Expiry(unittest.TestCase):
         self.assertEqual(self.expired(earlier, earlier), "")
         self.assertEqual(self.expired(earlier, earlier, {"latest": 0}), "")
         self.assertEqual(self.expired(earlier, earlier, {"lineage": 2}, {"lineage": 2}), "2")
+
+
+class Backlog(unittest.TestCase):
+    def test_a_segment_that_is_archived_meanwhile_hides_no_other(self) -> None:
+        data = self.enterContext(tempfile.TemporaryDirectory())
+        archived, waiting = (Path(data, "pg_wal/archive_status", f"{number:024X}.ready") for number in (1, 2))
+        archived.parent.mkdir(parents=True)
+        archived.symlink_to("gone")  # it is listed, and then not found
+        waiting.touch()
+        self.assertEqual(backlog.measure(data).markers, [str(waiting)])
 
 
 if __name__ == "__main__":
