@@ -75,10 +75,12 @@ std::optional<Cause> givenUpCause(const Workload& workload) {
         const auto* failure = failureOf(Source::Node, textAt(*pod, "/status/reason"),
                                         textAt(*pod, "/status/message"));
         base::WallTime end;
-        const auto* condition = conditionOf(*pod, "DisruptionTarget");
-        condition = condition == nullptr ? conditionOf(*pod, "Ready") : condition;
-        if (failure == nullptr || condition == nullptr ||
-            !base::parseTime(textAt(*condition, "/lastTransitionTime"), end)) {
+        // Not Ready's time alone: for a pod that was never ready, that is its creation.
+        std::string endedAt;
+        for (const auto& condition : base::arrayAt(*pod, "/status/conditions")) {
+            endedAt = std::max(endedAt, textAt(condition, "/lastTransitionTime"));
+        }
+        if (failure == nullptr || !base::parseTime(endedAt, end)) {
             continue;
         }
         for (const auto* other : workload.pods) {
@@ -89,7 +91,7 @@ std::optional<Cause> givenUpCause(const Workload& workload) {
                 auto out = causeOf(*failure, textAt(*pod, "/status/message"));
                 out.pods = 1;
                 out.node = textAt(*pod, "/spec/nodeName");
-                out.since = textAt(*condition, "/lastTransitionTime");
+                out.since = endedAt;
                 return out;
             }
         }

@@ -447,6 +447,10 @@ TEST(Failures, APodThatItsNodeGaveUpIsToldWhileItsSuccessorStarts) {
                       HasSubstr("free the node's disk")));
     next["metadata"]["creationTimestamp"] = "2026-01-01T10:00:00Z";
     EXPECT_THAT(plan::rootCause(workload)->text("web"), HasSubstr("Starting")) << "long ago";
+    gone["status"]["conditions"] = Json::array(
+        {{{"type", "PodReadyToStartContainers"}, {"lastTransitionTime", "2026-01-01T10:00:00Z"}},
+         {{"type", "Ready"}, {"lastTransitionTime", "2026-01-01T00:00:00Z"}}});
+    EXPECT_THAT(plan::rootCause(workload)->text("web"), HasSubstr("Evicted")) << "never ready";
 }
 
 TEST(Failures, AStatefulSetTellsByEventsThatItsPodsAreRefused) {

@@ -106,7 +106,7 @@ class ClusterEvents : public ClusterTest {
 
     testing::AssertionResult advises(const std::string& app, const std::string& words) const {
         std::string message;
-        auto result = eventually(120s, app + " advises: " + words, [&] {
+        auto result = eventually(200s, app + " advises: " + words, [&] {
             message = textAt(condition(app, "Ready"), "/message");
             return message.find(words) != std::string::npos;
         });
@@ -390,6 +390,58 @@ TEST_F(ClusterEvents, TheAdviceForNodesAndVolumesWorks) {
             field("pod", "shop-sessions-0", "/metadata/uid") != uid;
         return restarted && conditionIs("shop", "Ready", "True") && redis("get kept") == "42\n";
     }));
+}
+
+// The kubelet measures a volume every one to two minutes.
+TEST_F(ClusterEvents, TheAdviceForEvictedPodsWorks) {
+    apply(
+        appYaml("shop", std::string("replicas: 1, drainSeconds: 0, "
+                                    "volumes: [{name: scratch, emptyDir: {sizeLimit: 1Mi}}], "
+                                    "initContainers: [{name: fill, image: '") +
+                            std::getenv("POSTGRES_IMAGE") +
+                            "', command: [sh, -c, 'head -c 9M /dev/zero >/scratch/x; sleep 140'], "
+                            "volumeMounts: [{name: scratch, mountPath: /scratch}]}]") +
+        "  runAsUser: 999\n");
+    EXPECT_TRUE(advises("shop", "raise that volume's `sizeLimit`"));
+    change(R"({"spec":{"web":{"volumes":[{"name":"scratch","emptyDir":{"sizeLimit":"64Mi"}}],
+                              "resources":{"limits":{"ephemeral-storage":"1Mi"}}}}})");
+    EXPECT_TRUE(advises("shop", "raise the limit of `ephemeral-storage` in `web.resources`"));
+    becomes(R"({"spec":{"web":{"resources":{"limits":{"ephemeral-storage":"64Mi"}}}}})");
+}
+
+// The test answers in place of a CSI driver, so the volume is never mounted.
+TEST_F(ClusterEvents, AVolumeThatCannotBeAttachedIsReported) {
+    apply("{apiVersion: v1, kind: PersistentVolume, metadata: {name: " + ns() + R"(}, spec: {
+        capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], storageClassName: attached,
+        csi: {driver: example.com, volumeHandle: )" +
+          ns() + "}}}");
+    apply(R"({apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: files}, spec: {
+        accessModes: [ReadWriteOnce], storageClassName: attached, resources: {requests: {storage: 1Gi}},
+        volumeName: )" +
+          ns() + "}}");
+    apply(appYaml("shop",
+                  "replicas: 1, volumes: [{name: files, mountPath: /files, "
+                  "persistentVolumeClaim: {claimName: files}}]"));
+    std::string attachment;
+    ASSERT_TRUE(eventually(60s, "Kubernetes asks the driver", [&] {
+        attachment = cluster({"get", "volumeattachments", "-o",
+                              "jsonpath={.items[?(@.spec.source.persistentVolumeName=='" + ns() +
+                                  "')].metadata.name}"})
+                         .out;
+        return !attachment.empty();
+    }));
+    const auto answer = [&](const std::string& status) {
+        return cluster({"patch", "volumeattachment", attachment, "--subresource=status",
+                        "--type=merge", "-p", R"({"status":)" + status + "}"})
+            .ok();
+    };
+    EXPECT_TRUE(answer(R"({"attachError":{"message":"the disk is busy"}})"));
+    EXPECT_TRUE(advises("shop", "the disk is busy"));
+    EXPECT_TRUE(answer(R"({"attached":true,"attachError":null})"));
+    change(R"({"spec":{"web":{"replicas":2}}})");
+    EXPECT_TRUE(advises("shop", "delete the pod that has the volume on another node"));
+    cluster({"delete", "pv", ns(), "--wait=false"});
+    cluster({"delete", "volumeattachment", attachment, "--wait=false"});
 }
 
 }  // namespace
