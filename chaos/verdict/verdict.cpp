@@ -177,23 +177,28 @@ Judgement grade(const std::vector<Assertion>& assertions) {
     Judgement out{run::Verdict::Resilient, "AllHold", {}};
     auto worst = Grade::Holds;
     const Assertion* unknown = nullptr;
+    const Assertion* deciding = nullptr;
     for (const auto& assertion : assertions) {
         out.reasons.push_back(assertion.message);
         if (assertion.grade == Grade::Unknown) {
             unknown = unknown == nullptr ? &assertion : unknown;
         } else if (assertion.grade > worst) {
             worst = assertion.grade;
-            out.reason = assertion.reason;
+            deciding = &assertion;
         }
     }
     // What is broken is, whatever else nobody saw.
     if (unknown != nullptr && worst != Grade::Broken) {
-        std::erase(out.reasons, unknown->message);
-        out.reasons.insert(out.reasons.begin(), unknown->message);
-        return {run::Verdict::Inconclusive, unknown->reason, std::move(out.reasons)};
-    }
-    if (worst != Grade::Holds) {
+        out.verdict = run::Verdict::Inconclusive;
+        deciding = unknown;
+    } else if (worst != Grade::Holds) {
         out.verdict = worst == Grade::Narrowly ? run::Verdict::Degraded : run::Verdict::Failed;
+    }
+    // Conditions and events quote only the first reason.
+    if (deciding != nullptr) {
+        out.reason = deciding->reason;
+        std::erase(out.reasons, deciding->message);
+        out.reasons.insert(out.reasons.begin(), deciding->message);
     }
     return out;
 }

@@ -67,8 +67,10 @@ TEST(LoadRampRun, ReportsTheRateThatHeldAndTheTierAtItsCpuLimit) {
 TEST(LoadRampRun, FailsBelowTheExpectedRateAndDoesNotGuessATier) {
     World world;
     setUpRamp(world, 10);
+    world.run.spec.expectations.maxErrorSeconds = 600;
     world.runToEnd();
     EXPECT_EQ(world.run.status.verdict, run::Verdict::Failed);
+    EXPECT_THAT(world.run.status.reasons.at(0), HasSubstr("minRequestsPerSecond 250 is broken"));
     EXPECT_EQ(world.run.status.reason, "RateTooLow");
     EXPECT_EQ(world.run.status.ramp->firstTier, run::kUnknownTier);
     EXPECT_THAT(world.run.status.ramp->evidence, HasSubstr("could not be read"));
