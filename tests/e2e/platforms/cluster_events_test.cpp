@@ -104,9 +104,10 @@ class ClusterEvents : public ClusterTest {
                << valueOf("scalableapp/shop", ".status.conditions");
     }
 
-    testing::AssertionResult advises(const std::string& app, const std::string& words) const {
+    testing::AssertionResult advises(const std::string& app, const std::string& words,
+                                     std::chrono::seconds bound = 120s) const {
         std::string message;
-        auto result = eventually(200s, app + " advises: " + words, [&] {
+        auto result = eventually(bound, app + " advises: " + words, [&] {
             message = textAt(condition(app, "Ready"), "/message");
             return message.find(words) != std::string::npos;
         });
@@ -402,10 +403,10 @@ TEST_F(ClusterEvents, TheAdviceForEvictedPodsWorks) {
                             "', command: [sh, -c, 'head -c 9M /dev/zero >/scratch/x; sleep 140'], "
                             "volumeMounts: [{name: scratch, mountPath: /scratch}]}]") +
         "  runAsUser: 999\n");
-    EXPECT_TRUE(advises("shop", "raise that volume's `sizeLimit`"));
+    EXPECT_TRUE(advises("shop", "raise that volume's `sizeLimit`", 200s));
     change(R"({"spec":{"web":{"volumes":[{"name":"scratch","emptyDir":{"sizeLimit":"64Mi"}}],
                               "resources":{"limits":{"ephemeral-storage":"1Mi"}}}}})");
-    EXPECT_TRUE(advises("shop", "raise the limit of `ephemeral-storage` in `web.resources`"));
+    EXPECT_TRUE(advises("shop", "raise the limit of `ephemeral-storage` in `web.resources`", 200s));
     becomes(R"({"spec":{"web":{"resources":{"limits":{"ephemeral-storage":"64Mi"}}}}})");
 }
 
