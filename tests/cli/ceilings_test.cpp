@@ -51,5 +51,22 @@ TEST(Ceilings, CheckSaysWhenAServerAdmitsMoreClientsThanAreSafe) {
     EXPECT_THAT(adviceOfCheck(R"("cache":{"memoryMiB":2048})"), Not(HasSubstr("memoryMiB")));
 }
 
+TEST(Ceilings, CheckAdvisesAConnectionLimitThatFitsTheBrokersMemory) {
+    const auto adviceFor = [](const std::string& fields) {
+        return adviceOfCheck(R"("queue":{"queues":[{"name":"a"}])" + fields + "}");
+    };
+    const auto limit = [](const std::string& value) {
+        return R"(,"parameters":[{"name":"connection_max","value":")" + value + R"("}])";
+    };
+    const auto advisesTheLimit = HasSubstr("`connection_max` in `queue.parameters` to 3456,");
+    EXPECT_THAT(adviceFor(""), advisesTheLimit);
+    EXPECT_THAT(adviceFor(limit("3457")), advisesTheLimit);
+    EXPECT_THAT(adviceFor(limit("3456")), Not(HasSubstr("connection_max")));
+    EXPECT_THAT(adviceFor(R"(,"resources":{"limits":{"memory":"7Gi"}})"), HasSubstr("to 60000,"))
+        << "the API accepts no higher value";
+    EXPECT_THAT(adviceFor(R"(,"resources":{"limits":{"memory":"8Gi"}})"),
+                Not(HasSubstr("connection_max")));
+}
+
 }  // namespace
 }  // namespace ceilings_test

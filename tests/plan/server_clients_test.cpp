@@ -50,8 +50,11 @@ TEST(ServerClients, LimitsAndMemoryFollowEachOther) {
                 HasSubstr("3189Mi"));
     EXPECT_THAT(plannedFor(R"({"bucket":{"resources":{"limits":{"memory":"4Gi"}}}})"),
                 HasSubstr(R"("--max-requests","2048")"));
+}
+
+TEST(ServerClients, ABrokerHasNoConnectionLimitUnlessTheSpecSetsOne) {
     EXPECT_THAT(plannedFor(R"({"queue":{"queues":[{"name":"a"}]}})"),
-                HasSubstr("connection_max = 3456"));
+                AllOf(HasSubstr("log.console.level"), testing::Not(HasSubstr("connection_max"))));
 }
 
 TEST(ServerClients, RedisAndItsProxiesWarn) {

@@ -1,5 +1,7 @@
 #include "cli/check/production_checks.h"
 
+#include <algorithm>
+#include <cstdint>
 #include <string>
 #include <utility>
 
@@ -7,6 +9,7 @@
 #include "cli/plan/ceilings.h"
 #include "plan/cache/clients.h"
 #include "plan/common/proxy_limits.h"
+#include "plan/queue/connections.h"
 
 namespace cli {
 namespace {
@@ -116,9 +119,24 @@ class Checklist {
                                "if you expect thousands of clients, raise `cache.memoryMiB` to " +
                                    std::to_string(plan::redisSafeMiB())});
         }
+        if (app_.queue) {
+            checkBrokerConnections(*app_.queue);
+        }
         for (const auto& ceiling : passedCeilings(app_)) {
             checks_.push_back({Verdict::Warning, ceiling.what, ceiling.remedy});
         }
+    }
+
+    void checkBrokerConnections(const api::Queue& queue) {
+        constexpr int64_t kHighestSetting = 60'000;
+        const auto safe = plan::safeBrokerConnections(queue);
+        item(plan::brokerConnectionLimit(queue) <= safe,
+             "a broker admits no more connections than its memory holds",
+             "a broker admits more than the " + std::to_string(safe) +
+                 " connections that its memory holds, and can then be killed",
+             "set `connection_max` in `queue.parameters` to " +
+                 std::to_string(std::min(safe, kHighestSetting)) +
+                 ", or raise `queue.resources.limits.memory`");
     }
 
     void checkDatabase(const api::Database& database) {

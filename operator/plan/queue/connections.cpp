@@ -14,6 +14,7 @@ namespace plan {
 namespace {
 
 constexpr const char* kConnectionsPoll = "queue/connections";
+constexpr int64_t kMostBrokerConnections = 65'000;  // start.sh allows 65,536 open files
 
 // With more, the connections alone raise the memory alarm, which blocks the publishers.
 int64_t connectionsBelowAlarm(const api::Queue& queue) {
@@ -38,19 +39,22 @@ bool brokersAreNearLimit(const PodAnswer& answer, int64_t room) {
 
 }  // namespace
 
-// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The limit stays
-// below the number at which the broker is killed, and above that at which it blocks publishers.
 int64_t brokerConnectionLimit(const api::Queue& queue) {
     for (const auto& parameter : queue.parameters) {
         if (parameter.name == "connection_max") {
             return std::strtoll(parameter.value.c_str(), nullptr, 10);
         }
     }
+    return kMostBrokerConnections;
+}
+
+// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The limit stays
+// below the number at which the broker is killed, and above that at which it blocks publishers.
+int64_t safeBrokerConnections(const api::Queue& queue) {
     constexpr int64_t kBaseMiB = 128;
     constexpr int64_t kPerMiB = 9;
-    constexpr int64_t kMost = 65'000;  // start.sh allows 65,536 open files
     const int64_t fitting = (brokerMemoryMiB(queue.resources) - kBaseMiB) * kPerMiB;
-    return std::min(std::max(fitting, connectionsBelowAlarm(queue)), kMost);
+    return std::max(fitting, connectionsBelowAlarm(queue));
 }
 
 std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,

@@ -10,8 +10,12 @@
 
 namespace plan {
 
-// RabbitMQ's `connection_max`: from `queue.parameters`, or else from the memory limit.
+// `connection_max` in `queue.parameters`, or else the broker's open files. It has no default, which
+// could refuse clients that an existing application depends on.
 int64_t brokerConnectionLimit(const api::Queue& queue);
+
+// The highest `connection_max` at which idle connections do not get a broker killed.
+int64_t safeBrokerConnections(const api::Queue& queue);
 
 std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,
                                               const Observed& observed);

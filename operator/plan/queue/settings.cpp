@@ -5,7 +5,6 @@
 #include <map>
 
 #include "base/quantity.h"
-#include "plan/queue/connections.h"
 
 namespace plan {
 namespace {
@@ -48,9 +47,7 @@ int64_t schedulersOf(const api::Resources& given) {
 }
 
 std::string parametersOf(const api::Queue& queue) {
-    std::map<std::string, std::string> values{
-        {"connection_max", std::to_string(brokerConnectionLimit(queue))},
-        {"log.console.level", "info"}};
+    std::map<std::string, std::string> values{{"log.console.level", "info"}};
     for (const auto& parameter : queue.parameters) {
         values[parameter.name] = parameter.value;
     }

@@ -1,4 +1,5 @@
-// A broker with the default resources gets half as many clients again as it admits.
+// A broker with the default resources and the limit that `check` advises gets 1.5 times as many
+// clients.
 #include <gmock/gmock.h>
 
 #include <filesystem>
@@ -26,7 +27,12 @@ TEST_F(FullBroker, KeepsItsClientsAndNamesTheFieldToRaise) {
     if (!havePower()) {
         GTEST_SKIP() << "the clients need the network of the local cluster";
     }
-    apply(appYaml("shop", "replicas: 0") + "\n  queue: {replicas: 1, queues: [{name: orders}]}\n");
+    apply(appYaml("shop", "replicas: 0") + R"(
+  queue:
+    replicas: 1
+    queues: [{name: orders}]
+    parameters: [{name: connection_max, value: "3456"}]
+)");
     ASSERT_TRUE(becomesReady("shop", 240s));
     const auto stop = testing::TempDir() + ns() + "-stop";
     const auto netns = power({"netns", "kn1"}).out;
