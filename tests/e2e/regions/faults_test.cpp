@@ -246,14 +246,21 @@ TEST_F(RegionFaults, TenHandoversAndAFailoverInsideARegionLoseNothing) {
     EXPECT_EQ(in(east_, {"get", "cronjobs", "-o", "name"}).out, "");
 }
 
+// It begins with a handover, so that the default tests set up only one pair of regions.
 TEST_F(RegionFaults, ARegionThatWasCutOffIsFencedAndRejoins) {
     ASSERT_NO_FATAL_FAILURE(setUpBoth(kPlain));
     ASSERT_NO_FATAL_FAILURE(startWriters());
+    const auto moved = verb(east_, {"switchover", "--to", "west"}, &west_);
+    ASSERT_TRUE(moved.ok()) << moved.err;
+    ASSERT_TRUE(writes(west_));
+    expectNothingLost(west_);
+    ASSERT_TRUE(reports(east_, "Following"));
+
     ASSERT_TRUE(power({"partition", "z1", "z2"}).ok());
-    force(west_);
+    force(east_);
     ASSERT_TRUE(power({"partition", "heal"}).ok());
-    ASSERT_TRUE(reports(east_, "Fenced", "Fenced"));
-    expectFencedThenRejoin(east_, west_, now());
+    ASSERT_TRUE(reports(west_, "Fenced", "Fenced"));
+    expectFencedThenRejoin(west_, east_, now());
 }
 
 TEST_F(RegionFaults, ThreeForcedFailoversFenceTheOldRegion) {
