@@ -28,7 +28,7 @@ whenIdle() {
 # Without the cgroup, the linters run after the e2e tests.
 beginLintBesideE2e() {
     [ -z "$kubeconfig" ] && wants lint && matches lint && makeIdleCgroup scalableapp-idle || return 0
-    beginInBackground lint 1 whenIdle
+    beginInBackground lint 2 whenIdle
 }
 
 # Building the bundle is mostly downloading. If it fails here, the first test that needs it tries again and shows why.
