@@ -18,7 +18,7 @@ act() {
 
 play() {
     local entry number=0 minutes=$(((expectedSeconds + 59) / 60))
-    title "${#acts[@]} steps: about $minutes minutes on 2 fast CPUs, and $((minutes * 8 / 5)) on slow ones"
+    title "${#acts[@]} steps: about $minutes minutes on 2 fast CPUs, and $((minutes * 9 / 5)) on slow ones"
     for entry in "${acts[@]}"; do
         number=$((number + 1))
         titlePrefix="[$number/${#acts[@]}] "
