@@ -25,9 +25,9 @@ whenIdle() {
     echo $BASHPID >"$idleCgroup/cgroup.procs" && chrt --idle --pid 0 $BASHPID && "$@"
 }
 
-# Without the cgroup, the linters run after the e2e tests.
+# Without the cgroup, the linters run after the e2e tests. Its name has the process ID, because one linter runs these functions itself.
 beginLintBesideE2e() {
-    [ -z "$kubeconfig" ] && wants lint && matches lint && makeIdleCgroup scalableapp-idle || return 0
+    [ -z "$kubeconfig" ] && wants lint && matches lint && makeIdleCgroup scalableapp-idle-$$ || return 0
     beginInBackground lint 2 whenIdle
 }
 
