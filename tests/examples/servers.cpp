@@ -7,11 +7,9 @@
 #include <amqp.h>
 #include <amqp_tcp_socket.h>
 #endif
-#include <arpa/inet.h>
 #include <fcntl.h>
 #include <pwd.h>
 #include <sys/prctl.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -28,6 +26,7 @@
 #include "examples/shop_process.h"
 #include "shop/stores/postgres.h"
 #include "shop/stores/redis.h"
+#include "support/free_port.h"
 
 namespace test {
 namespace {
@@ -35,23 +34,12 @@ namespace {
 const std::string kPostgres = "/usr/lib/postgresql/15/bin/";
 const std::string kRabbit = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 
-uint16_t freePort() {
-    const int probe = socket(AF_INET, SOCK_STREAM, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof(address);
-    bind(probe, reinterpret_cast<const sockaddr*>(&address), size);
-    getsockname(probe, reinterpret_cast<sockaddr*>(&address), &size);
-    close(probe);
-    return ntohs(address.sin_port);
-}
-
+// RabbitMQ needs 7 s of CPU time to start, and may get a tenth of a CPU beside the bundle tests.
 void waitUntil(const std::string& what, const std::function<bool()>& isSo) {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(90);
+    const auto end = std::chrono::steady_clock::now() + std::chrono::minutes(3);
     while (!isSo()) {
         if (std::chrono::steady_clock::now() > end) {
-            throw std::runtime_error(what + " does not answer after 90 s");
+            throw std::runtime_error(what + " does not answer after 3 minutes");
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
@@ -150,7 +138,8 @@ Servers::Servers() {
 
 Servers::~Servers() {
     for (const pid_t process : processes_) {
-        kill(process, SIGKILL);
+        // A killed PostgreSQL would leave its shared memory behind.
+        kill(process, process == databaseProcess_ ? SIGQUIT : SIGKILL);
         waitpid(process, nullptr, 0);
     }
     if (!folder_.empty()) {
@@ -189,7 +178,7 @@ void Servers::start(const std::vector<std::string>& command, const std::string& 
 }
 
 void Servers::startDatabase() {
-    databasePort_ = freePort();
+    databasePort_ = support::freePort();
     const std::string data = folder_ + "/postgres";
     start({kPostgres + "initdb", "-D", data, "-U", "shop", "-A", "trust", "-E", "UTF8",
            "--locale=C", "--no-sync"},
@@ -203,25 +192,26 @@ void Servers::startDatabase() {
     start({kPostgres + "postgres", "-D", data, "-p", std::to_string(databasePort_), "-c",
            "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c", "fsync=off"},
           "postgres");
+    databaseProcess_ = processes_.back();
 }
 
 void Servers::startRedis() {
-    redisPort_ = freePort();
+    redisPort_ = support::freePort();
     start({"/usr/bin/redis-server", "--port", std::to_string(redisPort_), "--bind", "127.0.0.1",
            "--save", "", "--dir", folder_, "--requirepass", "secret"},
           "");
 }
 
 void Servers::startQueue() {
-    queuePort_ = freePort();
-    const std::string names = std::to_string(freePort());
+    queuePort_ = support::freePort();
+    const std::string names = std::to_string(support::freePort());
     start({"/usr/bin/epmd", "-port", names, "-address", "127.0.0.1"}, "");
     // RUNNING_UNDER_SYSTEMD: the script becomes the server instead of staying its parent.
     start({kRabbit}, "",
           {"RUNNING_UNDER_SYSTEMD=true", "HOME=" + folder_, "ERL_EPMD_PORT=" + names,
            "RABBITMQ_NODENAME=shop@localhost", "RABBITMQ_NODE_IP_ADDRESS=127.0.0.1",
            "RABBITMQ_NODE_PORT=" + std::to_string(queuePort_),
-           "RABBITMQ_DIST_PORT=" + std::to_string(freePort()),
+           "RABBITMQ_DIST_PORT=" + std::to_string(support::freePort()),
            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1}",
            "RABBITMQ_MNESIA_BASE=" + folder_ + "/rabbit", "RABBITMQ_LOG_BASE=" + folder_,
            "RABBITMQ_PID_FILE=" + folder_ + "/rabbit.pid",
@@ -236,7 +226,7 @@ uint16_t Servers::bucketPort() {
     if (!found.ok()) {
         throw std::runtime_error("versitygw is missing: " + found.err);
     }
-    bucketPort_ = freePort();
+    bucketPort_ = support::freePort();
     const std::string address = "127.0.0.1:" + std::to_string(bucketPort_);
     std::filesystem::create_directories(bucketFolder());
     std::filesystem::create_directories(folder_ + "/attributes");

@@ -55,6 +55,7 @@ class Servers {
     uint16_t bucketPort_ = 0;
     int databases_ = 0;
     std::vector<pid_t> processes_;
+    pid_t databaseProcess_ = 0;
 };
 
 std::string databaseUrl(const std::string& name, uint16_t port);

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "base/json.h"
+#include "support/free_port.h"
 
 namespace plan_test {
 namespace {
@@ -83,7 +84,8 @@ std::string nginxBinary() {
 
 std::string nginxRefuses(const plan::NginxModel& model) {
     std::string folder = makeFolder();
-    writeConfig(folder, model, freePort(), freePort(), freePort(), EdgeProcess::Connections::Few);
+    writeConfig(folder, model, support::freePort(), support::freePort(), support::freePort(),
+                EdgeProcess::Connections::Few);
     auto words = command(folder);
     words.emplace_back("-t");
     auto result = e2e::run(words);

@@ -8,6 +8,7 @@
 #include "plan/balancing.h"
 #include "plan/edge.h"
 #include "support/crowd.h"
+#include "support/free_port.h"
 
 namespace {
 
@@ -23,7 +24,7 @@ class Shop {
     int port() const { return port_; }
 
   private:
-    int port_ = freePort();
+    int port_ = support::freePort();
     e2e::Background process_;
 };
 

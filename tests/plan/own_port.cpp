@@ -18,10 +18,6 @@ int portOf(int fd) {
     return ntohs(own.sin_port);
 }
 
-int freePort() {
-    return OwnPort();
-}
-
 // What is asked for afterwards does not make the kernel give the port away, only share it.
 OwnPort::OwnPort() : fd_(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
     auto any = loopback(0);

@@ -17,9 +17,6 @@ sockaddr_in loopback(int port, const std::string& address = "127.0.0.1");
 // Where a socket is bound to.
 int portOf(int fd);
 
-// A port that nobody listens on: taken and given back.
-int freePort();
-
 // A port of loopback that is given to nobody else while this lives. HAProxy and nginx may listen on
 // it all the same; two HAProxys that were given one port would share its visitors without a word.
 class OwnPort {

@@ -13,6 +13,7 @@
 #include "reconcile/resources.h"
 #include "reconcile/world.h"
 #include "runtime/manager_options.h"
+#include "support/free_port.h"
 #include "support/relist.h"
 
 namespace {
@@ -117,7 +118,7 @@ class Standby : public testing::Test {
     const kube::ObjectKey leader_{"system", "operator"};
     runtime::HttpServer listener_;
     uint16_t open_ = *listener_.listen("127.0.0.1", 0);
-    uint16_t closed_ = test::freePort();
+    uint16_t closed_ = support::freePort();
     std::shared_ptr<test::ApiServer> server_ = std::make_shared<test::ApiServer>();
     kube::Client client_{server_, {}};
     test::FakeClock clock_;

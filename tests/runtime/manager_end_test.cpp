@@ -13,6 +13,7 @@
 #include "runtime/manager.h"
 #include "runtime/manager_options.h"
 #include "runtime/objects.h"
+#include "support/free_port.h"
 
 namespace {
 
@@ -151,7 +152,7 @@ class Hanging final : public test::ToServer {
 TEST(ManagerEnd, AnElectorThatHangsBeyondItsLeaseIsUnhealthy) {
     auto server = std::make_shared<test::ApiServer>();
     auto hanging = std::make_shared<Hanging>(server);
-    auto port = test::freePort();
+    auto port = support::freePort();
     runtime::Manager manager(test::shortLease(test::managerOptions(hanging, "a", port)));
     auto exit = std::async(std::launch::async, [&] { return manager.run(); });
     EXPECT_TRUE(server->waitFor([&] { return holderIn(*server) == "a"; }));

@@ -33,12 +33,6 @@ inline runtime::ManagerOptions shortLease(runtime::ManagerOptions options) {
     return options;
 }
 
-// A port nobody listens on just now.
-inline uint16_t freePort() {
-    runtime::HttpServer probe;
-    return *probe.listen("127.0.0.1", 0);
-}
-
 // The way to the server in memory, for what changes some of the requests on it.
 class ToServer : public kube::Transport {
   public:

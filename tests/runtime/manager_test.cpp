@@ -12,6 +12,7 @@
 #include "runtime/loopback.h"
 #include "runtime/manager_options.h"
 #include "runtime/objects.h"
+#include "support/free_port.h"
 
 namespace {
 
@@ -93,7 +94,7 @@ class ManagerTest : public testing::Test {
 
 TEST_F(ManagerTest, AControllerWorksFromStartToEnd) {
     server->put(kPods, podJson("early"));
-    auto port = test::freePort();
+    auto port = support::freePort();
     Process process(server, "a", port);
     process.run();
     ASSERT_TRUE(mirrored("early"));
@@ -133,7 +134,7 @@ TEST_F(ManagerTest, AFollowerIsWarmReadyAndSilentAndTakesOver) {
     Process leader(server, "leader", 0);
     leader.run();
     ASSERT_TRUE(server->waitFor([&] { return leaseHolder() == "leader"; }));
-    auto port = test::freePort();
+    auto port = support::freePort();
     Process follower(server, "follower", port);
     follower.run();
     follower.manager.events().record({.regarding = {"v1", "Pod", {"ns", "a"}, "uid-a"},
@@ -251,7 +252,7 @@ TEST_F(ManagerTest, ALostLeaseIsExitCodeOne) {
 TEST_F(ManagerTest, AnUnreachableServerAtTheStartIsWaitedFor) {
     server->setReachable(false);
     server->put(kPods, podJson("a"));
-    auto port = test::freePort();
+    auto port = support::freePort();
     Process process(server, "a", port);
     process.run();
     ASSERT_TRUE(server->waitFor([&] { return server->requests().size() >= 4; }));
@@ -293,7 +294,7 @@ TEST_F(ManagerTest, StopsWhileItStillWaitsForTheServer) {
 
 TEST_F(ManagerTest, AMissingKindKeepsItUnreadyAndNamesIt) {
     server->hide("configmaps");
-    auto port = test::freePort();
+    auto port = support::freePort();
     Process process(server, "a", port);
     process.run();
     ASSERT_TRUE(server->waitFor([&] { return process.pods.store().synced(); }));
@@ -358,7 +359,7 @@ TEST_F(ManagerTest, WithoutElectionItLeadsAtOnce) {
 
 // The grace is for work under way, and only as long as the lease holds.
 TEST_F(ManagerTest, ADrainLetsTheRunningReconcileWrite) {
-    auto port = test::freePort();
+    auto port = support::freePort();
     runtime::Manager manager(test::managerOptions(server, "a", port));
     auto& pods = manager.informer({.type = kPods});
     std::promise<void> began;
@@ -396,7 +397,7 @@ TEST_F(ManagerTest, ADrainLetsTheRunningReconcileWrite) {
 }
 
 TEST_F(ManagerTest, AKindThatComesLaterIsWatchedLikeTheOthers) {
-    auto port = test::freePort();
+    auto port = support::freePort();
     Process process(server, "a", port);
     process.run();
     server->put(kPods, podJson("a"));
@@ -414,7 +415,7 @@ TEST_F(ManagerTest, AKindThatComesLaterIsWatchedLikeTheOthers) {
 }
 
 TEST_F(ManagerTest, AHungReconcileIsToldToTheProbeWithItsKey) {
-    auto port = test::freePort();
+    auto port = support::freePort();
     runtime::Manager manager(test::managerOptions(server, "a", port));
     std::promise<void> released;
     auto& controller = manager.controller("stubborn", {.workers = 1, .deadline = 20ms},

@@ -7,7 +7,7 @@
 
 #include <filesystem>
 
-#include "chaos/support/free_port.h"
+#include "support/free_port.h"
 
 namespace chaos::fake {
 namespace {
@@ -40,7 +40,7 @@ PostgresServer::PostgresServer() : programs_(newestPrograms()) {
     auto made = e2e::run(as({programs_ + "/initdb", "-D", folder_ + "/data", "-U", "postgres",
                              "--auth=trust", "--no-sync", "--locale=C", "--encoding=UTF8"}));
     EXPECT_TRUE(made.ok()) << made.err;
-    port_ = freePort();
+    port_ = support::freePort();
     start();
 }
 

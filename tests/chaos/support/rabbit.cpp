@@ -7,7 +7,7 @@
 
 #include <filesystem>
 
-#include "chaos/support/free_port.h"
+#include "support/free_port.h"
 
 namespace chaos::fake {
 namespace {
@@ -26,8 +26,8 @@ RabbitServer::RabbitServer() {
     }
     auto pattern = testing::TempDir() + "rabbit-XXXXXX";
     folder_ = mkdtemp(pattern.data());
-    port_ = freePort();
-    auto names = std::to_string(freePort());
+    port_ = support::freePort();
+    auto names = std::to_string(support::freePort());
     environment_ = {"env",
                     "HOME=" + folder_,
                     "ERL_EPMD_PORT=" + names,
@@ -35,7 +35,7 @@ RabbitServer::RabbitServer() {
                     "RABBITMQ_NODENAME=ledger@localhost",
                     "RABBITMQ_NODE_IP_ADDRESS=127.0.0.1",
                     "RABBITMQ_NODE_PORT=" + std::to_string(port_),
-                    "RABBITMQ_DIST_PORT=" + std::to_string(freePort()),
+                    "RABBITMQ_DIST_PORT=" + std::to_string(support::freePort()),
                     "RABBITMQ_MNESIA_BASE=" + folder_ + "/data",
                     "RABBITMQ_LOG_BASE=" + folder_ + "/log",
                     "RABBITMQ_ENABLED_PLUGINS_FILE=" + folder_ + "/plugins",
