@@ -174,16 +174,23 @@ if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND SCALABLEAPP_BATCHES AND CMAKE_CXX_FLAGS
   set(sa_extern_templates "\"instances.h\"")
 endif()
 
-sa_precompile(sa_precompiled -fPIC LINK sa_base Threads::Threads
-              HEADERS <chrono> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\""
-                      ${sa_extern_templates})
+# Each header holds only what its users' layers may include.
+set(sa_common_headers <chrono> <functional> <map> <memory> <optional> <set> <string> <vector> "\"base/json.h\"" ${sa_extern_templates})
+sa_precompile(sa_precompiled -fPIC LINK sa_base Threads::Threads HEADERS ${sa_common_headers})
+sa_precompile(sa_precompiled_plan -fPIC LINK sa_api Threads::Threads HEADERS ${sa_common_headers} "\"plan/tier.h\"")
+if(TARGET sa_precompiled_plan)
+  target_include_directories(sa_precompiled_plan PRIVATE ${PROJECT_BINARY_DIR}/layers/plan)
+endif()
+sa_precompile(sa_precompiled_reconcile -fPIC LINK sa_plan sa_kube Threads::Threads
+              HEADERS ${sa_common_headers} "\"plan/tier.h\"" "\"kube/client.h\"")
 
 # One library per layer of the design. A layer sees its own headers and those of the layers it names,
 # through build/layers/<name>/<name> -> source folder: an include the design forbids does not compile.
-#   sa_layer(NAME <layer> DIR <source folder> [DEPENDS <layers>] [LINK <libraries>] [EXCLUDE <files>] [JSON] [GROUPS <expressions>])
-# JSON: most of its sources build JSON trees. GROUPS: see sa_batch.
+#   sa_layer(NAME <layer> DIR <source folder> [DEPENDS <layers>] [LINK <libraries>] [EXCLUDE <files>] [PRECOMPILED <name>]
+#            [GROUPS <expressions>])
+# GROUPS: see sa_batch.
 function(sa_layer)
-  cmake_parse_arguments(L "JSON" "NAME;DIR" "DEPENDS;LINK;EXCLUDE;GROUPS" ${ARGN})
+  cmake_parse_arguments(L "" "NAME;DIR;PRECOMPILED" "DEPENDS;LINK;EXCLUDE;GROUPS" ${ARGN})
   set(view ${PROJECT_BINARY_DIR}/layers/${L_NAME})
   file(MAKE_DIRECTORY ${view})
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${L_DIR} ${view}/${L_NAME} SYMBOLIC)
@@ -203,8 +210,8 @@ function(sa_layer)
   endif()
   target_include_directories(sa_${L_NAME} ${scope} ${view})
   target_link_libraries(sa_${L_NAME} ${scope} ${L_DEPENDS} Threads::Threads)
-  if(sources AND L_JSON)
-    sa_use_precompiled(sa_${L_NAME} sa_precompiled)
+  if(sources AND L_PRECOMPILED)
+    sa_use_precompiled(sa_${L_NAME} ${L_PRECOMPILED})
   endif()
 endfunction()
 

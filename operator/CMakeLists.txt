@@ -49,8 +49,8 @@ sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp
 find_package(date REQUIRED)
 sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 date::date-tz
          GROUPS "/(metrics|time_zones|process|http_server).cpp")
-sa_layer(NAME api DIR operator/api DEPENDS base JSON)
-sa_layer(NAME plan DIR operator/plan DEPENDS api JSON
+sa_layer(NAME api DIR operator/api DEPENDS base PRECOMPILED sa_precompiled)
+sa_layer(NAME plan DIR operator/plan DEPENDS api PRECOMPILED sa_precompiled_plan
          GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(exposure|loadbalancer|maintenance)/" "/(canary|release)/"
                 "/(common|stateful)/" "/(copy|jobs|migration|pod|web|workers)/")
 sa_embed(plan)
@@ -60,11 +60,11 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(sa_plan PRIVATE -Os)
   set_source_files_properties(plan/diff.cpp plan/plan.cpp plan/common/children.cpp PROPERTIES COMPILE_OPTIONS -O2)
 endif()
-sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto JSON)
+sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto PRECOMPILED sa_precompiled_reconcile)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 # The first group has the sources that include CLI11.
 sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
-         EXCLUDE main.cpp static/transport.cpp JSON
+         EXCLUDE main.cpp static/transport.cpp PRECOMPILED sa_precompiled_reconcile
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
                 "/(advice|chaos|load|page|status)/" "/(database|pods|queue|regions|release|servers)/")
 sa_embed(cli)
@@ -104,7 +104,8 @@ target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${arc
                       -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
 # Writes crds/*.yaml and the generated pages of docs. A test runs it with --check.
-sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp CLI11::CLI11 EXCLUDE main.cpp JSON)
+sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp CLI11::CLI11 EXCLUDE main.cpp
+         PRECOMPILED sa_precompiled_reconcile)
 add_executable(scalableapp-crds definitions/main.cpp)
 target_link_libraries(scalableapp-crds PRIVATE sa_definitions CLI11::CLI11)
 add_custom_target(definitions COMMAND scalableapp-crds ${PROJECT_SOURCE_DIR})

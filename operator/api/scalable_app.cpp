@@ -336,6 +336,13 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFiel
     return out;
 }
 
+ScalableApp::ScalableApp() = default;
+ScalableApp::ScalableApp(const ScalableApp& other) = default;
+ScalableApp::ScalableApp(ScalableApp&& other) noexcept = default;
+ScalableApp& ScalableApp::operator=(const ScalableApp& other) = default;
+ScalableApp& ScalableApp::operator=(ScalableApp&& other) noexcept = default;
+ScalableApp::~ScalableApp() = default;
+
 void ScalableApp::remember(const base::Json& status) {
     lastStatus = status.is_object() ? status : base::Json::object();
     lastStatus.erase("conditions");

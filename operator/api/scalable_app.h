@@ -86,6 +86,14 @@ enum class Management { Manage, Observe };
 enum class DeletionPolicy { Retain, Delete };
 
 struct ScalableApp {
+    // Defined in the source, because every file that copies an application would compile them again.
+    ScalableApp();
+    ScalableApp(const ScalableApp& other);
+    ScalableApp(ScalableApp&& other) noexcept;
+    ScalableApp& operator=(const ScalableApp& other);
+    ScalableApp& operator=(ScalableApp&& other) noexcept;
+    ~ScalableApp();
+
     std::string namespace_ = "default";
     std::string name;
     std::string uid;

@@ -20,6 +20,16 @@
 #include "base/ordered_map.h"
 #include "base/result.h"
 
+// The library instantiates its conversions again for each length of a string literal. With this,
+// all literals share those of std::string.
+template <std::size_t N>
+struct nlohmann::adl_serializer<char[N]> {  // NOLINT(*-avoid-c-arrays)
+    template <class AnyJson>
+    static void to_json(AnyJson& json, const char* text) {  // NOLINT(readability-identifier-naming)
+        json = std::string(text);
+    }
+};
+
 namespace base {
 
 // What a reader does not want to see, by pointers; a list on the way stands for each of its
