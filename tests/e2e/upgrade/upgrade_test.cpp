@@ -435,12 +435,13 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
                            [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
 }
 
-class FourthRelease : public EarlierRelease {
+class ReleaseWithEveryTier : public EarlierRelease {
   protected:
-    FourthRelease() : EarlierRelease("677c2f8") {}
+    using EarlierRelease::EarlierRelease;
+    void upgradeEveryTier();
 };
 
-TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+void ReleaseWithEveryTier::upgradeEveryTier() {
     ASSERT_TRUE(loadOldest("redis"));
     ASSERT_NO_FATAL_FAILURE(installRelease());
     apply(appYaml("shop", "replicas: 1") + R"(  runAsUser: 1000
@@ -484,6 +485,24 @@ TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
     ASSERT_TRUE(kubectl({"create", "job", "try", "--from=cronjob/shop-rehearsal"}).ok());
     EXPECT_TRUE(eventually(180s, "the release's backup is restored",
                            [&] { return conditionIs("shop", "RehearsalPassed", "True"); }));
+}
+
+class FourthRelease : public ReleaseWithEveryTier {
+  protected:
+    FourthRelease() : ReleaseWithEveryTier("677c2f8") {}
+};
+
+TEST_F(FourthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+    upgradeEveryTier();
+}
+
+class FifthRelease : public ReleaseWithEveryTier {
+  protected:
+    FifthRelease() : ReleaseWithEveryTier("ca9fd95") {}
+};
+
+TEST_F(FifthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+    upgradeEveryTier();
 }
 
 }  // namespace
