@@ -1,4 +1,4 @@
-# Which tests of a stage run: -k, --long, --changed and --resume. Uses the variables of tests/run.
+# Which tests of a stage run: -k, --long, --stalest, --changed and --resume. Uses the variables of tests/run.
 #
 # shellcheck shell=bash disable=SC2154
 
@@ -38,6 +38,8 @@ choice() {
     esac
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
+    elif [ -n "${stalest:-}" ]; then
+        printf '%s\n' -R "$(patternOf tests/long)"
     elif [ -z "${long:-}" ]; then
         printf '%s\n' -E "$(patternOf tests/long)"
     fi
@@ -48,13 +50,30 @@ pending() {
     local chosen
     mapfile -t chosen < <(choice "$1")
     ctest --test-dir "$build" -N -FA '.*' "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
-        if isNarrowed; then selection pending ${resume:+"$resume"}; else awk '{ print NR, $0 }'; fi
+        if isNarrowed; then selection pending ${resume:+"$resume"}; else awk '{ print NR, $0 }'; fi | onlyStalest
+}
+
+onlyStalest() {
+    if [ -s "$LOGS/stalest" ]; then awk 'NR == FNR { chosen[$1]; next } $2 in chosen' "$LOGS/stalest" -; else cat; fi
+}
+
+# After the build, because the test programs list their tests.
+chooseStalest() {
+    local stage chosen
+    [ -n "${stalest:-}" ] || return 0
+    chosen=$(for stage in "${stages[@]}"; do names "$stage"; done | python3 -B tests/lib/stalest.py choose "$stalest") ||
+        { lost "The stalest tests could not be chosen"; return; }
+    echo "$chosen" >"$LOGS/stalest"
+}
+
+recordLongPasses() {
+    [ -z "${stalest:-}${long:-}" ] || [ -n "${list:-}" ] || python3 -B tests/lib/stalest.py record "$LOGS"/results/*.xml
 }
 
 # ctestArguments STAGE: by position, because thousands of names exceed the size of a regular expression that ctest accepts.
 ctestArguments() {
     choice "$1"
-    ! isNarrowed || printf '%s\n' -I "0,0,0,$(pending "$1" | cut -d ' ' -f 1 | paste -sd ,)"
+    { ! isNarrowed && [ -z "${stalest:-}" ]; } || printf '%s\n' -I "0,0,0,$(pending "$1" | cut -d ' ' -f 1 | paste -sd ,)"
 }
 
 names() {

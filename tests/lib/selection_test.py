@@ -11,6 +11,7 @@ import unittest
 import areas
 import durations
 import selection
+import stalest
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 FILES = {
@@ -97,6 +98,32 @@ class Durations(unittest.TestCase):
         tests = [test("e2e.alone", RUN_SERIAL=True), test("e2e.a", RESOURCE_LOCK=["x"]), test("e2e.new", RESOURCE_LOCK=["x"]),
                  test("e2e.b")]
         self.assertEqual(durations.expected(tests, {"e2e.alone": 100, "e2e.a": 30, "e2e.b": 50}, 4), (100 + 30 + 70, 1))
+
+
+class Stalest(unittest.TestCase):
+    RECORD = ("# comment\ne2e.Old 2027-01-01T00:00Z passed 600\ne2e.Newer 2027-01-02T00:00Z passed 60\n"
+              "unit.Newest 2027-01-03T00:00Z passed 1\n")
+
+    def chosen(self, minutes: int, *unrecorded: str) -> list[str]:
+        entries = stalest.parse(self.RECORD)
+        return stalest.choose([*entries, *unrecorded], entries, {"e2e.Never": 120}, minutes)
+
+    def test_those_that_never_ran_come_first_and_then_the_oldest(self) -> None:
+        self.assertEqual(self.chosen(13, "unit.Never", "e2e.Never"), ["e2e.Never", "unit.Never", "e2e.Old"])
+        self.assertEqual(self.chosen(12), ["e2e.Old", "e2e.Newer", "unit.Newest"])
+
+    def test_a_slow_test_is_not_passed_over(self) -> None:
+        self.assertEqual(self.chosen(5, "e2e.Never"), ["e2e.Never"])
+        self.assertEqual(self.chosen(5), ["e2e.Old"])
+
+    def test_only_long_tests_that_did_not_fail_are_recorded(self) -> None:
+        results = """<testsuite><testcase name="e2e.Slow.A  # 1" time="61.6" status="run"/><testcase name="e2e.B" time="1" status="run"/>
+            <testcase name="e2e.Slow.C" time="1" status="fail"/>
+            <testcase name="e2e.Slow.D" time="0" status="notrun"><skipped message="SKIP_RETURN_CODE=77"/></testcase>
+            <testcase name="e2e.Slow.E" time="0" status="notrun"><skipped message="Unable to find executable"/></testcase></testsuite>"""
+        entries = stalest.entries_in(results, "# comment\nSlow.*\n", "now")
+        self.assertEqual(entries, {"e2e.Slow.A": stalest.Entry("now", "passed", 62), "e2e.Slow.D": stalest.Entry("now", "skipped", 0)})
+        self.assertEqual(stalest.parse(stalest.render(entries)), entries)
 
 
 class OfThisTree(unittest.TestCase):

@@ -46,7 +46,7 @@ prepare() {
 buildTargets() {
     local stage
     for stage in unit component e2e soak; do
-        ! wants $stage || echo "tests-$stage$([ -z "$long$filter" ] || echo -long)"
+        ! wants $stage || echo "tests-$stage$([ -z "$long$filter${stalest:-}" ] || echo -long)"
     done
 }
 
@@ -137,6 +137,7 @@ cleanUp() {
     stopStep
     stopBackgroundStages
     recordPasses "$LOGS"/*-tests-*.log
+    recordLongPasses
     if [ -n "$operatorIsOurs" ] && [ -z "$keep" ]; then
         operatorIsOurs=
         must "Operator away (Helm)" uninstallOperator

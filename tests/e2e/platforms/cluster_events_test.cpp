@@ -300,7 +300,7 @@ TEST_F(ClusterEvents, TheDataSurvivesANightALostKeyAndAnotherNamespace) {
     expectDataAndOrder("a restore under another name");
 }
 
-TEST_F(ClusterEvents, DrainingEveryNodeFailsNoOrder) {
+TEST_F(ClusterEvents, DrainingEveryNodeFailsNoOrderThatIsRepeatedOnceAfterATimeout) {
     apply(appYaml("shop", "replicas: 2") + R"(
   loadBalancer: {algorithm: LeastConnections}
   cdn: {replicasPerZone: 2, paths: [{match: "/static/*", ttlSeconds: 60}]}
