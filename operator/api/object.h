@@ -1,0 +1,33 @@
+// Reads what every Kubernetes object has: its controller, its deletion and its conditions.
+//
+//   if (api::controllerOf(pod).kind == "StatefulSet") { ... }
+//   if (api::hasCondition(job, "Complete")) { ... }
+//
+// Results point into the object. Thread safety: pure functions.
+#pragma once
+
+#include <string_view>
+
+#include "base/json_fwd.h"
+
+namespace api {
+
+// All fields are empty if the object has no controller.
+struct Controller {
+    std::string_view kind;
+    std::string_view name;
+    std::string_view uid;
+};
+
+// The owner that is marked `controller`. Other tools add owners, in any order.
+Controller controllerOf(const base::Json& object);
+bool isControlledBy(const base::Json& object, const base::Json& owner);
+
+bool isDeleting(const base::Json& object);
+
+// Null if the status has no condition of that type.
+const base::Json* conditionOf(const base::Json& object, std::string_view type);
+// Whether the condition is present and True.
+bool hasCondition(const base::Json& object, std::string_view type);
+
+}  // namespace api
