@@ -16,7 +16,7 @@ from .patching import Method, after_start, patch
 ARCHIVER_SECONDS = 1  # after a clean shutdown; the member sends the rest after its next start
 REGION_ARCHIVER_SECONDS = 5  # a region that follows sends nothing
 POD_ARCHIVER_SECONDS = 30  # a terminating pod may never return
-# For archiving before a rewind or a crash recovery. The second applies only if commits wait for this member.
+# For archiving before a rewind. The second applies only if commits wait for this member.
 SEGMENT_SECONDS, BACKLOG_SECONDS = 10, 60
 POLL_SECONDS = 0.25
 # A source that is cut off is noticed after 20 s. A copy that makes progress may take any time.

@@ -6,7 +6,7 @@ import ssl
 import subprocess
 import time
 
-from . import paths
+from . import contract, paths
 
 COMMON_NAME = "scalableapp"
 VALID_DAYS = 90
@@ -47,6 +47,18 @@ def loads(pem: str) -> bool:
     return True
 
 
+def dates_of(pem: str) -> contract.CertificateTag | None:
+    """Of the first certificate, which is the server's."""
+    result = subprocess.run([os.path.join(paths.BIN, "openssl"), "x509", "-noout", "-dates"], input=pem, env={"OPENSSL_CONF": os.devnull},
+                            capture_output=True, text=True, check=False)
+    try:
+        begin, end = (ssl.cert_time_to_seconds(line.partition("=")[2]) for line in result.stdout.splitlines())
+    except ValueError:
+        logger.warning("cannot read the dates of the certificate in the Secret of `tls.secretName`")
+        return None
+    return contract.CertificateTag(not_before=begin, not_after=end)
+
+
 class Signer:
     def __init__(self, names: list[str], is_client: bool = True) -> None:
         self._names, self._is_client = names, is_client
@@ -56,7 +68,9 @@ class Signer:
 
     def current(self, now: float) -> str:
         authority = paths.secret("ca", "ca.crt")
-        if not self._pem or authority != self._issued_by or now - self._issued_at >= RENEW_AFTER_SECONDS:
+        # One that was signed before the clock was set back is not valid yet.
+        is_current = -CLOCK_SKEW_SECONDS / 2 < now - self._issued_at < RENEW_AFTER_SECONDS
+        if not self._pem or authority != self._issued_by or not is_current:
             self._pem, self._issued_at, self._issued_by = issue(self._names, now, is_client=self._is_client), now, authority
         return self._pem
 
@@ -72,6 +86,7 @@ def from_sidecar() -> str:
 class Certificates:
     def __init__(self, names: list[str], has_sidecar: bool = False) -> None:
         self.users_is_invalid = False
+        self.users_dates: contract.CertificateTag | None = None
         self._signer = None if has_sidecar else Signer(names)
         self._users_checked: str | None = None
         self._users_valid: str | None = None
@@ -91,4 +106,4 @@ class Certificates:
         if self.users_is_invalid:
             logger.error("the Secret of `tls.secretName` has no matching tls.crt and tls.key: keeping the previous certificate")
         else:
-            self._users_valid = pem
+            self._users_valid, self.users_dates = pem, dates_of(pem)

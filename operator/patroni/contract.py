@@ -199,6 +199,7 @@ class MemberSettings(Settings):
     confirmed_major: int | None = None
     guard: Guard | None = None
     masking: bool = False  # a copy has its data, and its mask has not succeeded yet
+    archive_instance: str = ""  # only members with this tag `instance` may write to `archive`; empty: all
 
 
 @dataclass(frozen=True)
@@ -433,6 +434,13 @@ class SteppedDownTag:
 
 
 @dataclass(frozen=True)
+class CertificateTag:
+    """The user's certificate, in seconds since 1970."""
+    not_before: int
+    not_after: int
+
+
+@dataclass(frozen=True)
 class Tags:
     """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
     protocol: int | None = None
@@ -472,6 +480,9 @@ class Tags:
     restoring: str | None = None  # how far this member's restore has got
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
     completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
+    unarchived_wal: bool | None = None  # the same, but it outlasts an outage of the repository
+    instance: str | None = None  # changes when the namespace is restored from a snapshot
+    certificate: CertificateTag | None = None
 
 
 # From JSON and to it.

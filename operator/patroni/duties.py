@@ -50,6 +50,12 @@ def sharding_of(ha: Any) -> contract.Sharding | None:
     return settings_of(ha).sharding if is_primary(ha) else None
 
 
+def instance_of(ha: Any) -> str | None:
+    """The UID of the Endpoints that have the dynamic configuration. No restore of a namespace can keep it."""
+    endpoints = ha.dcs._kinds.get(ha.dcs.config_path)
+    return str(endpoints.metadata.uid) if endpoints else None
+
+
 def used_mib(volume: str) -> int:
     used = max(shutil.disk_usage(volume).used >> 20, 1)
     return int(USAGE_STEP ** math.floor(math.log(used, USAGE_STEP)))
@@ -87,6 +93,7 @@ class Duties:
         self._next_objects = 0.0
         self._tls = self._tls_state()
         self._archive: contract.ArchiveTag | None = None
+        self._instance: str | None = None
         self._is_backup_server = False
         self._used_mib: int | None = None
         self._overridden: list[str] = []
@@ -103,7 +110,8 @@ class Duties:
         own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
-                            shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag())
+                            shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag(),
+                            instance=self._instance, certificate=self._certificates.users_dates if self._certificates else None)
         return [own, kept.tags(self._data), self._collation.tags(), self.leftover.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -117,7 +125,8 @@ class Duties:
         self._tls = self._tls_state()
 
     def archive(self, ha: Any, settings: contract.MemberSettings) -> None:
-        self._archive = self._archiver.follow(settings, is_primary(ha))
+        self._instance = (instance_of(ha) or self._instance) if settings.backup_server else None
+        self._archive = self._archiver.follow(settings, is_primary(ha), self._instance)
         self._is_backup_server = settings.backup_server
 
     def measure_disk(self, ha: Any, settings: contract.MemberSettings) -> None:

@@ -1,7 +1,9 @@
 """How fast WAL is archived to a bucket that answers after 50 ms, and restored from it, with pgBackRest's processes for 1 and 4 CPUs.
 
-    STORE_SERVER=$(tests/bundle/store-server s3) tests/bundle/run build/dev/images ../bench/slow_bucket.py"""
+    PLANNED=$PWD/build/dev/tests/bundle/planned-objects STORE_SERVER=$(tests/bundle/store-server s3) \\
+        tests/bundle/run build/dev/images ../bench/slow_bucket.py"""
 import contextlib
+import json
 import os
 import signal
 import socket
@@ -13,7 +15,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "bundle"))
 import backup_test  # noqa: E402
-from lab import HOSTS  # noqa: E402
+from lab import HOSTS, sh  # noqa: E402
 
 DELAY_SECONDS = 0.05
 
@@ -38,6 +40,15 @@ def relay_with_delay(client: socket.socket) -> None:
             client.sendall(data)
 
 
+def planned_environment(cpus: int) -> dict[str, str]:
+    """What the planner gives a member of a plain manifest."""
+    database = {"backup": {}, "resources": {"requests": {"cpu": str(cpus)}, "limits": {"memory": "16Gi"}}}
+    manifest = {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": "shop"},
+                "spec": {"web": {"image": "shop:1"}, "database": database}}
+    pod = json.loads(sh(os.environ["PLANNED"], input=json.dumps(manifest)))["StatefulSet/shop-pg"]["spec"]["template"]["spec"]
+    return {one["name"]: one["value"] for one in pod["containers"][0]["env"] if one["name"] == "SCALABLEAPP_BACKUP_PROCESSES"}
+
+
 class SlowBucket(backup_test.BucketBackups):
     def start_store(self) -> None:
         os.mkdir(self.store.path("buckets/backups"))
@@ -59,8 +70,8 @@ class SlowBucket(backup_test.BucketBackups):
         self.assertEqual(self.restore(), rows)
         return time.monotonic() - began
 
-    def measure(self, processes: int) -> None:
-        self.environment = {"SCALABLEAPP_BACKUP_PROCESSES": str(processes)}
+    def measure(self, cpus: int) -> None:
+        self.environment = planned_environment(cpus)
         self.secrets = {"s3": {"AWS_ACCESS_KEY_ID": "test-id", "AWS_SECRET_ACCESS_KEY": "test-key", "ca.crt": self.certificate},
                         "encryption": backup_test.PASSPHRASE}
         self.start_primary()
@@ -76,14 +87,14 @@ class SlowBucket(backup_test.BucketBackups):
         self.insert(2)
         archived = megabytes / (time.monotonic() - began)
         restored = megabytes / (self.seconds_of_restore("1,2") - without_wal)
-        print(f"{processes} processes, {megabytes:.0f} MB of WAL: archived at {archived:.0f} MB/s, restored at {restored:.0f} MB/s",
+        print(f"{cpus} CPUs, {megabytes:.0f} MB of WAL: archived at {archived:.0f} MB/s, restored at {restored:.0f} MB/s",
               file=sys.__stdout__, flush=True)
 
     def test_one_cpu(self) -> None:
-        self.measure(2)
+        self.measure(1)
 
     def test_four_cpus(self) -> None:
-        self.measure(8)
+        self.measure(4)
 
 
 unittest.main(buffer=True)

@@ -1,5 +1,6 @@
 """A pod's certificates, and the settings that depend on the image."""
 import os
+import time
 import unittest
 
 from lab import Lab, Pod, sh
@@ -31,6 +32,18 @@ class Certificates(Lab):
         steps = pod.evaluate(REFRESHES, (0, {}), (29, {}), (31, {}))
         self.assertEqual([changed for changed, _, _ in steps], [True, False, True])
         sh("openssl", "verify", "-x509_strict", "-CAfile", pod.path("mounts/ca/ca.crt"), "-verify_hostname", "pg", input=steps[0][2])
+
+    def test_its_own_is_signed_again_when_the_clock_is_set_back(self) -> None:
+        pod = Pod(self, "pg")
+        steps = pod.evaluate(REFRESHES, (1, {}), (0, {}))
+        sh("openssl", "verify", "-CAfile", pod.path("mounts/ca/ca.crt"), input=steps[1][2])
+
+    def test_the_dates_of_the_users_certificate_are_published(self) -> None:
+        pod = Pod(self, "pg")
+        pod.mount("tls", dict(zip(("tls.key", "tls.crt"), self.self_signed("db.example"))))
+        began, ends = pod.evaluate(REFRESHES + "result = own.users_dates.not_before, own.users_dates.not_after", (0, {}))
+        self.assertLessEqual(began, time.time())
+        self.assertGreater(ends, time.time())
 
     def test_a_pooler_gets_one_from_its_sidecar_that_no_client_can_use(self) -> None:
         pooler, sidecar = Pod(self, "pooler"), Pod(self, "signer")

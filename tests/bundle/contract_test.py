@@ -23,7 +23,8 @@ MEMBER = contract.Tags(protocol=contract.PROTOCOL, bundle="0.4.0", login="Works"
 TAGS = {
     "primary": dataclasses.replace(
         MEMBER, unknown_time_zone="Berlin", backup_server=True, used_mib=1187, overridden=("timezone", "work_mem"), kept_major=15,
-        reindex="rebuilding the index public.orders_name_key",
+        reindex="rebuilding the index public.orders_name_key", instance="0b6f6c1e-5d0a-4c53-9a52-7f3d1c2e8a90",
+        certificate=contract.CertificateTag(not_before=1798761600, not_after=1806537600),
         age=(contract.Finding(reason="SequenceRunningOut", message="public.orders.id in the database app has used 75 % of integer"),),
         archive=contract.ArchiveTag(id="5f0c3a1e", error="the bucket does not answer", keeps_serving=True, discarded_at=1801387000,
                                     stalled_since=1801387800, minutes_left=64, credentials="AccessKey"),
@@ -33,7 +34,7 @@ TAGS = {
                                       target_time="2027-01-31T09:30:00Z", finished_at="2027-01-31T10:00:42Z", seconds=42)),
     "standby": dataclasses.replace(
         MEMBER, login="Checking", waiting="waiting for leader to bootstrap", no_data=True, stalled=True, disk_full=True,
-        restoring="replaying WAL, 40 % of 1200 files", preparing="Checkpoint", completes_archive=True,
+        restoring="replaying WAL, 40 % of 1200 files", preparing="Checkpoint", completes_archive=True, unarchived_wal=True,
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(

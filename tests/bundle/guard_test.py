@@ -132,6 +132,8 @@ class Statements(WithUsers):
             self.assertEqual(self.refused("ALTER TABLE users DROP COLUMN email"), 'column "email" does not exist (3 calls)')
             self.refused("BEGIN", "SET CONSTRAINTS ALL IMMEDIATE", "SET search_path = pg_catalog", "ALTER TABLE shop.orders DROP at",
                          "COMMIT")
+            self.assertIn('"email" does not exist (3 calls), and these are gone too: orders.at',
+                          self.refused("ALTER TABLE users DROP email; ALTER TABLE shop.orders DROP at"))
             self.refused("DROP TABLE orders CASCADE")
             self.refused("DROP FUNCTION twice")
             self.refused("ALTER SCHEMA shop RENAME TO store")

@@ -1,5 +1,6 @@
 """A member's part in backups: the configuration that its archive_command reads, the server that the backup pod copies the data
 from, and a check that the archive keeps up."""
+import contextlib
 import dataclasses
 import glob
 import os
@@ -14,6 +15,8 @@ from . import backlog, pgbackrest, stores
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
+OTHER_INSTANCE = ("the database seems to be restored from a snapshot, so it does not write to the original's repository; it continues when "
+                  "the backup pod has opened its own")
 
 
 def report_archived(request: Any) -> None:
@@ -39,7 +42,7 @@ class Archiver:
     def reload(self) -> None:
         self._server.reload()
 
-    def follow(self, settings: contract.MemberSettings, is_primary: bool) -> contract.ArchiveTag:
+    def follow(self, settings: contract.MemberSettings, is_primary: bool, instance: str | None = None) -> contract.ArchiveTag:
         """Returns the tag for the operator and the backup pod. Its `id` names the repository that this primary archives to."""
         if settings.backup_server:
             self._server_configuration.write(pgbackrest.server_options())
@@ -54,6 +57,8 @@ class Archiver:
         if is_primary and self._most_bytes is not None and (waiting := backlog.measure(self._data)).room(self._most_bytes) <= 0:
             backlog.discard(self._data, waiting)
             self._next_check = 0.0
+        if settings.archive_instance and settings.archive_instance != instance:
+            return self._tag if instance is None else self._refuse(is_primary)
         try:
             options = stores.repository_options(repository)
             # Half as many processes as a backup has, because they run beside the clients all the time.
@@ -67,6 +72,14 @@ class Archiver:
         elif self._tag.id != repository.id or time.monotonic() >= self._next_check:
             self._next_check = time.monotonic() + CHECK_EVERY_SECONDS
             self._tag = dataclasses.replace(self._check(repository.id), credentials=stores.credentials_in(options))
+        return self._tag
+
+    def _refuse(self, is_primary: bool) -> contract.ArchiveTag:
+        """A new timeline from an older snapshot would hide the original's later WAL from every restore. Without its configuration,
+        archive_command fails, and the WAL waits."""
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(self._configuration.path)
+        self._tag = dataclasses.replace(self._backlog(), error=OTHER_INSTANCE) if is_primary else contract.ArchiveTag()
         return self._tag
 
     def _backlog(self) -> contract.ArchiveTag:

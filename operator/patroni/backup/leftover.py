@@ -1,12 +1,14 @@
-"""Archives the WAL that a former primary had not archived when it stopped, so that a switchover need not wait for the archive.
+"""Archives the WAL that a primary had not archived when it stopped or crashed, so that no start or switchover waits for the archive.
 A standby archives nothing, and its next restartpoint would delete those segments. They therefore wait beside the data directory."""
 import concurrent.futures
 import contextlib
 import glob
 import logging
+import math
 import os
 import shutil
 import sys
+import threading
 import time
 from typing import Any
 
@@ -20,6 +22,7 @@ from . import backlog, pgbackrest
 FOLDER = "unarchived-wal"
 RETRY_SECONDS = 10
 ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
+KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
 
 logger = logging.getLogger(__name__)
@@ -60,8 +63,8 @@ class Leftover:
                 shutil.rmtree(self._folder)
 
     def tags(self) -> contract.Tags:
-        advances = time.monotonic() - self._advanced_at < ADVANCING_SECONDS
-        return contract.Tags(completes_archive=True if advances and self._segments() else None)
+        idle = time.monotonic() - self._advanced_at if self._segments() else math.inf
+        return contract.Tags(completes_archive=idle < ADVANCING_SECONDS or None, unarchived_wal=idle < KEPT_SECONDS or None)
 
     def set_aside(self, server: Any) -> None:
         """Before a primary that has shut down cleanly starts as a standby. That start reads no segment before its last checkpoint."""
@@ -121,6 +124,8 @@ class Leftover:
 
     def install(self, postgresql_class: Any, rewind_class: Any) -> None:
         """Both are Patroni's classes."""
+        crash = threading.local()
+
         def set_aside_and_start(start: Method, server: Any, *arguments: Any, **options: Any) -> Any:
             try:
                 if not global_config.is_standby_cluster:  # the other region may still have to stream them
@@ -129,9 +134,28 @@ class Leftover:
                 logger.exception("cannot keep the WAL that is not archived")
             return start(server, *arguments, **options)
 
+        def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
+            """Patroni would first archive the whole backlog, although this member may be the only one that can become the primary."""
+            crash.keeps_backlog = not global_config.is_standby_cluster
+            try:
+                return ensure_clean_shutdown(rewind)
+            finally:
+                crash.keeps_backlog = False
+
         def put_back_and_archive(archive: Method, rewind: Any) -> None:
-            self.put_back()
-            archive(rewind)
+            if not getattr(crash, "keeps_backlog", False):
+                self.put_back()
+                archive(rewind)
+
+        def clear_markers(clear_all: Method, rewind: Any) -> None:
+            """Without its `.done` marker, a segment outlasts the recovery's checkpoint, so that pg_rewind can read it."""
+            if not getattr(crash, "keeps_backlog", False):
+                clear_all(rewind)
+                return
+            for marker in glob.glob(os.path.join(glob.escape(self._wal), "archive_status", "*.done")):
+                os.remove(marker)
 
         patch(postgresql_class, "start", set_aside_and_start)
         patch(rewind_class, "_archive_ready_wals", put_back_and_archive)
+        patch(rewind_class, "cleanup_archive_status", clear_markers)
+        patch(rewind_class, "ensure_clean_shutdown", recover)

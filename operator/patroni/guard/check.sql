@@ -131,6 +131,17 @@ BEGIN
     END IF;
 END $$;
 
+-- A statement's error names only the first table or column that it lacks. This lists the others that are in use and gone.
+CREATE FUNCTION scalableapp_guard.also_gone(problem text) RETURNS text LANGUAGE sql
+SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+    SELECT string_agg(concat_ws('.', table_name, column_name), ', ' ORDER BY calls DESC, table_name, column_name)
+    FROM scalableapp_guard.uses LEFT JOIN pg_namespace n ON nspname = schema_name
+    LEFT JOIN pg_class c ON relnamespace = n.oid AND relname = table_name
+    LEFT JOIN pg_attribute ON attrelid = c.oid AND attname = column_name
+    WHERE CASE WHEN column_name IS NULL THEN c.oid IS NULL ELSE c.oid IS NOT NULL AND attnum IS NULL END
+      AND coalesce(column_name, table_name) <> ALL(regexp_split_to_array(problem, '[". ]'))
+$$;
+
 CREATE FUNCTION scalableapp_guard.first_problem(everything boolean) RETURNS text LANGUAGE plpgsql
 SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
@@ -161,7 +172,9 @@ BEGIN
         END IF;
         problem := format('column "%s" is required and has no default, but an INSERT into %s gives it no value', one.missing, one.name);
     END IF;
-    RETURN format('%s (%s call%s)', left(problem, 260), one.calls, CASE WHEN one.calls <> 1 THEN 's' END);
+    problem := format('%s (%s call%s)%s', left(problem, 260), one.calls, CASE WHEN one.calls <> 1 THEN 's' END,
+                      ', and these are gone too: ' || scalableapp_guard.also_gone(problem));
+    RETURN CASE WHEN length(problem) > 300 THEN left(problem, 297) || '...' ELSE problem END;
 END $$;
 
 -- Deferred, so that it does not judge the states in between.
@@ -188,7 +201,8 @@ BEGIN
     END IF;
     PERFORM scalableapp_guard.record_refusal(problem);
     RAISE object_in_use USING MESSAGE = 'the migration would break the running release: ' || problem,
-                              HINT = 'First release code that works with the change, or set migration.guard.accept.';
+                              HINT = 'First release code that works with the change, or take a backup and set '
+                                     'migration.guard.accept in maintenance.';
 END $$;
 
 CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON scalableapp_guard.pending DEFERRABLE INITIALLY DEFERRED

@@ -1,6 +1,7 @@
 #include "plan/backup/backup.h"
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "plan/backup/files.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
@@ -105,7 +106,7 @@ TierIntents backupIntents(const Cluster& db, const Observed& observed) {
 
 std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed) {
     auto pods = observeSet(backupSet(db), observed).pods;
-    std::erase_if(pods, [](const Json* pod) { return !isReadyPod(*pod); });
+    std::erase_if(pods, [](const Json* pod) { return !api::isReadyPod(*pod); });
     auto out = pollEach(
         pods, {.id = kBackupPoll, .port = kPatroniPort, .path = "/status", .every = kPollEvery});
     addFilePolls(db, observed, kPollEvery, out);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "api/pod.h"
 #include "base/quantity.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/report.h"
@@ -89,19 +90,17 @@ std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observ
     if (pod == nullptr) {
         return std::nullopt;
     }
-    for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
-        for (const std::string state : {"/state/terminated", "/lastState/terminated"}) {
-            if (base::viewAt(container, "/name") == kBackupContainer &&
-                base::textAt(container, state + "/reason") == "OOMKilled" &&
-                base::textAt(container, state + "/finishedAt") >
-                    base::textAt(summary, "/last/finishedAt")) {
-                return Cause{.reason = "BackupFailed",
-                             .subject = "",
-                             .detail = "the bucket's files: restic ran out of memory",
-                             .since = "",
-                             .needsHelp = true,
-                             .fix = kRaiseCopierMemory};
-            }
+    const auto copier = api::containerStatus(*pod, kBackupContainer);
+    base::WallTime lastCopy;
+    base::parseTime(base::viewAt(summary, "/last/finishedAt"), lastCopy);
+    for (const auto& end : {copier.exit, copier.lastExit}) {
+        if (end && end->reason == "OOMKilled" && end->finishedAt > lastCopy) {
+            return Cause{.reason = "BackupFailed",
+                         .subject = "",
+                         .detail = "the bucket's files: restic ran out of memory",
+                         .since = "",
+                         .needsHelp = true,
+                         .fix = kRaiseCopierMemory};
         }
     }
     return std::nullopt;

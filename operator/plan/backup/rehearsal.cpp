@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "api/pod.h"
 #include "base/text.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
@@ -21,11 +22,9 @@ constexpr size_t kLongestLabel = 64;
 // The termination message of operator/patroni/backup/rehearsal.py.
 Json reportIn(const std::vector<const Json*>& pods) {
     for (const auto* pod : pods) {
-        for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
-            auto report = base::parseJson(textAt(container, "/state/terminated/message"));
-            if (report && textAt(container, "/name") == kBackupContainer) {
-                return std::move(report).value();
-            }
+        const auto end = api::containerStatus(*pod, kBackupContainer).exit;
+        if (auto report = base::parseJson(end ? end->message : "")) {
+            return std::move(report).value();
         }
     }
     return Json::object();

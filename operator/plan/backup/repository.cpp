@@ -1,6 +1,7 @@
 #include "plan/backup/repository.h"
 
 #include "plan/common/polls.h"
+#include "plan/database/bundle.h"
 #include "plan/diff.h"
 
 namespace plan {
@@ -58,9 +59,17 @@ bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
 void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
     const auto& db = given.db;
     if (const auto& backup = db.spec.backup) {
-        out.member.archive = given.observed != nullptr && repositoryIsWritable(db, *given.observed)
-                                 ? repositorySettings(db)
-                                 : given.before.archive;
+        out.member.archive = given.before.archive;
+        out.member.archiveInstance = given.before.archiveInstance;
+        if (given.observed != nullptr && repositoryIsWritable(db, *given.observed)) {
+            out.member.archive = repositorySettings(db);
+            // Members that start from a snapshot have the original's repository, but another
+            // instance. They archive nothing until both are replaced here.
+            if (const auto tags = primaryTags(db, *given.observed);
+                tags && !tags->instance.empty()) {
+                out.member.archiveInstance = tags->instance;
+            }
+        }
         out.member.backupServer = true;
         if (backup->keepsServing) {
             out.member.mostWaitingMiB = db.spec.storage.sizeGiB * 1024 / 2;

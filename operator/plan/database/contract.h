@@ -311,6 +311,8 @@ struct Member {
     std::optional<int64_t> protocol = {};
     std::optional<Guard> guard = {};
     std::optional<bool> masking = {};  // a copy has its data, and its mask has not succeeded yet
+    // The tag `instance` of the members that may write to `archive`.
+    std::optional<std::string> archiveInstance = {};
 
     static void keys(auto& self, auto& key) {
         key("archive", self.archive);
@@ -327,6 +329,7 @@ struct Member {
         key("protocol", self.protocol);
         key("guard", self.guard);
         key("masking", self.masking);
+        key("archiveInstance", self.archiveInstance);
     }
 };
 
@@ -722,6 +725,17 @@ struct SteppedDownTag {
     }
 };
 
+// The user's certificate. Times are seconds since the epoch.
+struct CertificateTag {
+    int64_t notBefore = 0;
+    int64_t notAfter = 0;
+
+    static void keys(auto& self, auto& key) {
+        key("notBefore", self.notBefore);
+        key("notAfter", self.notAfter);
+    }
+};
+
 // Of one member in Patroni's answer to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
@@ -761,6 +775,12 @@ struct Tags {
     std::string restoring = {};     // how far its restore has got
     std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
 
+    // A former primary has WAL to archive. The first lapses sooner, and 0.5 publishes only that.
+    bool completesArchive = false;
+    bool unarchivedWal = false;
+    std::string instance = {};  // changes when the namespace is restored from a snapshot
+    std::optional<CertificateTag> certificate = {};
+
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
         key("bundle", self.bundle);
@@ -796,6 +816,10 @@ struct Tags {
         key("region", self.region);
         key("guard", self.guard);
         key("masking", self.masking);
+        key("completesArchive", self.completesArchive);
+        key("unarchivedWal", self.unarchivedWal);
+        key("instance", self.instance);
+        key("certificate", self.certificate);
     }
 };
 

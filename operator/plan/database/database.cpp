@@ -4,6 +4,7 @@
 
 #include "plan/common/children.h"
 #include "plan/common/region.h"
+#include "plan/common/rollout.h"
 #include "plan/database/age.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
@@ -15,6 +16,7 @@
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
 #include "plan/database/pods.h"
+#include "plan/database/scale_down.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
 #include "plan/database/state.h"
@@ -52,7 +54,10 @@ base::Result<Json> membersDuring(const Upgrade& upgrade, const Cluster& db, cons
                                  const DatabaseCluster& cluster, const Observed& observed) {
     auto set = databaseSet(db);
     set.size = upgrade.mostMembers.value_or(set.size);
-    const int64_t replicas = set.size == 0 ? 0 : membersNow(set, view, cluster);
+    int64_t replicas = set.size == 0 ? 0 : membersNow(set, view, cluster);
+    if (set.size > 0 && lastMemberAwaitsArchive(db, view, cluster, observed.now)) {
+        replicas = std::max(replicas, countAt(view.statefulSet, "/spec/replicas"));
+    }
     return members(db, set, view, observed, replicas, upgrade.image);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/filled.h"
@@ -118,7 +119,7 @@ Json readSelector(const Cluster& db, const Observed& observed) {
     Json out = selectorFor(db.app, db.tier());
     auto pods = childrenOf(observed, db.tier());
     bool standbys = std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
-        return base::textAt(*pod, "/kind") == "Pod" && isReadyPod(*pod) &&
+        return base::textAt(*pod, "/kind") == "Pod" && api::isReadyPod(*pod) &&
                (*pod)["metadata"]["labels"].value(api::kRoleLabel, "") == "replica";
     });
     if (standbys) {

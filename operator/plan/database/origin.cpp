@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <string>
 
+#include "api/pod.h"
 #include "base/text.h"
+#include "plan/database/names.h"
 #include "plan/database/settings.h"
 #include "plan/stateful/operation.h"
 
@@ -22,13 +24,10 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
         if (std::ranges::find(outdated, pod) != outdated.end()) {
             continue;
         }
-        for (const auto& container : base::arrayAt(*pod, "/status/containerStatuses")) {
-            for (const char* field :
-                 {"/state/terminated/message", "/lastState/terminated/message"}) {
-                if (const auto message = base::textAt(container, field);
-                    message.starts_with(prefix)) {
-                    return base::oneLine(message.substr(prefix.size(), kLongestRestoreMessage));
-                }
+        const auto server = api::containerStatus(*pod, kPostgresContainer);
+        for (const auto& end : {server.exit, server.lastExit}) {
+            if (end && end->message.starts_with(prefix)) {
+                return base::oneLine(end->message.substr(prefix.size(), kLongestRestoreMessage));
             }
         }
     }

@@ -411,7 +411,7 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
                      {kBundleAnnotation, base::version()}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
-    if (db.spec.restore) {
+    if (db.spec.backup || db.spec.restore) {
         setBackupProcesses(backupProcessesOfMembers(db), kPostgresContainer, pod);
     }
     mountSecrets(secretMounts(db), pod);

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
+#include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/database/age.h"
 #include "plan/database/busy.h"
@@ -19,6 +20,7 @@
 #include "plan/database/origin.h"
 #include "plan/database/preparation.h"
 #include "plan/database/primary_fault.h"
+#include "plan/database/scale_down.h"
 #include "plan/database/sets.h"
 #include "plan/database/settings.h"
 #include "plan/database/switchover.h"
@@ -398,7 +400,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     reportOrigin(db, view, database.cluster, database.settings, observed.now, out);
     reportTls(db, database, out);
     reportImport(db, database.cluster, out);
-    reportWarnings(db, database.cluster, out);
+    reportWarnings(db, database.cluster, observed.now, out);
     const auto upgrade = upgradeOf(db, view, database.cluster, observed);
     reportUpgrade(db, upgrade, out);
     out.settled = out.doing.empty();
@@ -436,7 +438,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     }
     out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(db.app, db.writeName()) + ":" +
                                          std::to_string(kPostgresPort) + "/app"}};
-    out.requeueAfter = untilCausesChange(db.app, database.workload.readyPods, observed.now);
+    sooner(out.requeueAfter, untilCausesChange(db.app, database.workload.readyPods, observed.now));
+    reportScaleDown(db, view, database.cluster, upgrade.mostMembers.value_or(set.size),
+                    observed.now, out);
     const auto progress = operationOf(db, view, database.cluster, upgrade, observed);
     report(progress, observed.now, out);
     if (!progress.running()) {

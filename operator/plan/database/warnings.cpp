@@ -1,8 +1,10 @@
 #include "plan/database/warnings.h"
 
 #include <algorithm>
+#include <chrono>
 #include <string>
 
+#include "plan/common/requeue.h"
 #include "plan/database/names.h"
 
 namespace plan {
@@ -117,13 +119,52 @@ void warnOfAvoidedMembers(const DatabaseCluster& cluster, TierState& out) {
     }
 }
 
+// The members keep serving it, because clients that do not verify it still connect.
+void warnOfCertificateDates(const api::Database& database, const DatabaseCluster& cluster,
+                            base::WallTime now, TierState& out) {
+    constexpr std::chrono::days kNotice{14};
+    const auto* primary = cluster.primary();
+    if (!database.tls || primary == nullptr || !primary->tags.certificate) {
+        return;
+    }
+    // The clock cannot hold the year 9999, which stands for no expiry.
+    const auto timeOf = [](int64_t seconds) {
+        constexpr int64_t kYear2200 = 7'258'118'400;
+        return base::WallTime(std::chrono::seconds(std::clamp<int64_t>(seconds, 0, kYear2200)));
+    };
+    const auto begin = timeOf(primary->tags.certificate->notBefore);
+    const auto end = timeOf(primary->tags.certificate->notAfter);
+    const auto subject = "the certificate in the Secret " + database.tls->secretName;
+    const std::string effect = ", so clients that verify it cannot connect: replace it";
+    if (now >= end) {
+        out.warnings.push_back(
+            {.reason = "CertificateNotValid",
+             .message = subject + " expired at " + base::formatTime(end) + effect});
+    } else if (now < begin) {
+        out.warnings.push_back(
+            {.reason = "CertificateNotValid",
+             .message = subject + " is not valid before " + base::formatTime(begin) + effect});
+    } else if (now >= end - kNotice) {
+        out.warnings.push_back(
+            {.reason = "CertificateExpiring",
+             .message = subject + " expires at " + base::formatTime(end) + ": renew it"});
+    }
+    for (const auto change : {begin, end - kNotice, end}) {
+        if (now < change) {
+            sooner(out.requeueAfter, untilAfter(std::min(change, now + kNotice), now));
+        }
+    }
+}
+
 }  // namespace
 
-void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, TierState& out) {
+void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, base::WallTime now,
+                    TierState& out) {
     warnOfAlterSystem(db.app, cluster, out);
     warnOfImage(cluster, out);
     warnOfAvoidedMembers(cluster, out);
     if (db.number == 0) {
+        warnOfCertificateDates(db.spec, cluster, now, out);
         warnOfReservedNames(db.spec, out);
         warnOfOpenRegion(db.app, out);
     }

@@ -11,6 +11,7 @@
 
 namespace plan {
 
-void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
+void reportWarnings(const Cluster& db, const DatabaseCluster& cluster, base::WallTime now,
+                    TierState& out);
 
 }  // namespace plan

@@ -70,6 +70,34 @@ TEST_F(Backups, MembersArchiveOnlyToARepositoryThatWasWritten) {
     EXPECT_EQ(base::textAt(settingsSent(next()), "/postgresql/parameters/archive_command"), "true");
 }
 
+TEST_F(Backups, MembersFromASnapshotAreConfirmedOnlyWithARepositoryOfTheirOwn) {
+    start(kBucket, R"({"instance": "restored"})");
+    auto& settings = seen.answers["database/shop-pg-0/config"].body;
+    auto restored = *base::parseJson(settings);
+    restored["scalableapp"] = R"({"archive": {"id": "original"}, "archiveInstance": "original"})";
+    settings = base::dumpJson(restored);
+    const auto sent = [&] {
+        return *base::parseJson(base::textAt(settingsSent(next()), "/scalableapp"));
+    };
+    report({{"writable", true}, {"id", "original"}});
+    EXPECT_EQ(sent()["archiveInstance"], "original");
+    report({{"writable", true}});
+    EXPECT_EQ(sent()["archiveInstance"], "restored");
+    EXPECT_NE(sent()["archive"]["id"], "original");
+}
+
+TEST_F(Backups, MembersArchiveWithSeveralProcessesWithoutARestore) {
+    const std::string large =
+        R"({"replicas": 0, "resources": {"requests": {"cpu": "8"}, "limits": {"memory": "16Gi"}})";
+    start(large + R"(, "backup": {}})");
+    EXPECT_THAT(find(next(), "StatefulSet", "shop-pg")->dump(), HasSubstr("BACKUP_PROCESSES"));
+    start(large + "}");
+    const auto before = find(seen, "StatefulSet", "shop-pg")->at("spec").at("template");
+    shop = app(large + R"(, "backup": {}})");
+    EXPECT_EQ(find(next(), "StatefulSet", "shop-pg")->at("spec").at("template"), before)
+        << "adding backups on a PVC restarts no member";
+}
+
 TEST_F(Backups, AreOverdueTenMinutesAfterTheFirstMissedRun) {
     start(R"({"replicas": 0, "backup": {"schedule": "*/5 * * * *"}})");
     report(backupFrom(4min));

@@ -103,10 +103,9 @@ TEST(Contract, TheBundlePublishesEveryTagThatTheOperatorReads) {
 
 TEST(Contract, EveryTagIsReadWithItsValueInEachRelease) {
     // Members say these only to each other, or to a person who asks Patroni.
-    const std::vector<std::string> unread{
-        "/collation",           "/backupServer",   "/divergedWal/timeline",
-        "/divergedWal/forkLsn", "/guard/recorder", "/completesArchive"};
-    for (const std::string release : {"current", "0.4", "0.3", "0.2"}) {
+    const std::vector<std::string> unread{"/collation", "/backupServer", "/divergedWal/timeline",
+                                          "/divergedWal/forkLsn", "/guard/recorder"};
+    for (const std::string release : {"current", "0.5", "0.4", "0.3", "0.2"}) {
         const auto fixtures = fixturesIn(release + "/tags");
         ASSERT_FALSE(fixtures.empty());
         for (const auto& [name, tags] : fixtures) {
@@ -196,6 +195,7 @@ class ContractSettings : public LostStatus {
 };
 
 TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
+    tags_["instance"] = "0b6f6c1e-5d0a-4c53-9a52-7f3d1c2e8a90";
     addStore("s3", R"("bucket": "data", "region": "eu-west-1")");
     addStore("gcs", R"("bucket": "data")");
     addStore("azure", R"("account": "shop", "container": "data")");

@@ -32,6 +32,20 @@ TEST(DatabaseWarnings, NameAParameterOfAlterSystemWithTheCommandThatResetsIt) {
     EXPECT_EQ(warningsOf(shop, R"({"overridden": ["a'; rm -rf ~; '"]})"), "[]");
 }
 
+TEST(DatabaseWarnings, JudgeTheUsersCertificateByItsDates) {
+    const auto shop = app(R"({"replicas": 0, "tls": {"secretName": "own"}})");
+    const auto validFor = [&](int64_t firstDay, int64_t lastDay) {
+        const auto timeOf = [](int64_t day) { return 1'800'000'000 + day * 86400; };
+        const base::Json dates{{"notBefore", timeOf(firstDay)}, {"notAfter", timeOf(lastDay)}};
+        return warningsOf(shop, base::dumpJson({{"tls", "On"}, {"certificate", dates}}));
+    };
+    EXPECT_EQ(validFor(-1, 15), "[]");
+    EXPECT_EQ(validFor(-1, 2'900'000), "[]");
+    EXPECT_THAT(validFor(-1, 13), HasSubstr("the Secret own expires at 2027-01-28T08:00:00Z"));
+    EXPECT_THAT(validFor(-9, -1), AllOf(HasSubstr("CertificateNotValid"), HasSubstr("expired at")));
+    EXPECT_THAT(validFor(1, 90), HasSubstr("is not valid before"));
+}
+
 TEST(DatabaseWarnings, OfAgeLeaveItServingUntilIdsAreRefused) {
     const auto shop = app(
         R"({"replicas": 0, "parameters": [{"name": "vacuum_freeze_min_age", "value": "1000"}]})");
