@@ -92,6 +92,7 @@ const std::vector<Example>& examples() {
         {"backup now shop --full", "takes a full backup and waits for it"},
         {"backup discard shop --yes", "deletes the backups of an earlier database of this name"},
         {"restore shop --time 2027-01-31T09:30:00Z", "the manifest of a copy as it was then"},
+        {"restore shop --time 2027-01-31T09:30:00Z --swap", "the same with all its other tiers"},
         {"copy shop --name pr-12 --image shop:pr-12 --mask bin/mask --expires 3d --apply",
          "a small copy for review, with masked data", true},
         {"copy shop --name shop --to-namespace staging > staging.yaml", "the manifest of a copy"},

@@ -87,6 +87,7 @@ class WiringCheck {
         if (app_.database && app_.database->sharding) {
             shared.prefixes.insert(shared.prefixes.end(), {"DATABASE_SHARD", "DATABASE_DIRECT_"});
         }
+        checkParts("", app_.envFrom);
         checkShared(shared);
         const auto web = checkProcess("web", app_.web, shared);
         tier_ = "workers";
@@ -111,6 +112,7 @@ class WiringCheck {
         bound_.insert("SERVICE_BINDING_ROOT");
         for (const auto& binding : tier.bindings(app_)) {
             tierOfSecret_.try_emplace(binding.secret, &tier);
+            bindingSecrets_.insert({binding.secret, binding.directSecret});
             for (const auto* list :
                  {&binding.environment, &binding.values, &binding.directEnvironment}) {
                 for (const auto& variable : *list) {
@@ -176,7 +178,41 @@ class WiringCheck {
                         ")" + (scope.lacks(use.name) ? ", and define it earlier in `env`" : ""));
     }
 
+    // Only names are known here. So the Secret counts as another application's if this one generates
+    // its like, and either the two names are related or the key decides which server is reached.
+    void checkOwnerOfSecret(const std::string& field, const std::string& secret,
+                            const std::string& key = "") {
+        const auto dash = secret.rfind('-');
+        if (dash == std::string::npos) {
+            return;
+        }
+        const auto other = secret.substr(0, dash);
+        const auto own = app_.name + secret.substr(dash);
+        const bool isSource =
+            app_.database && app_.database->restore && app_.database->restore->application == other;
+        if (!bindingSecrets_.contains(own) || other == app_.name ||
+            (other.starts_with(app_.name + "-") && !isSource)) {
+            return;
+        }
+        if (isSource || app_.name.starts_with(other + "-") || key == "host" || key == "uri" ||
+            key == "ro-uri") {
+            warn(field, "uses " + secret + ", which is the name of a Secret of the application " +
+                            other + " and leads to its server: use " + own);
+        }
+    }
+
+    void checkParts(const std::string& field, const std::vector<api::EnvSource>& sources,
+                    const std::vector<api::Volume>& volumes = {}) {
+        for (const auto& source : sources) {
+            checkOwnerOfSecret(field + "envFrom", source.secret);
+        }
+        for (const auto& volume : volumes) {
+            checkOwnerOfSecret(field + "volumes[" + volume.mount.name + "]", volume.secret);
+        }
+    }
+
     void checkKey(const std::string& field, const api::KeyReference& reference) {
+        checkOwnerOfSecret(field, reference.name, reference.key);
         // A copy is planned without its pooler until it has its data.
         if (reference.name == app_.name + "-pooler" && app_.database && !app_.database->pooler &&
             !app_.copy) {
@@ -211,9 +247,25 @@ class WiringCheck {
         }
     }
 
+    // These URLs already end in the name or the number of a database.
+    void checkUrlSuffix(const std::string& field, const std::string& text) {
+        for (const auto& name : bound_) {
+            const bool isRedis = name == "SESSION_URL" || name == "CACHE_URL";
+            const bool isPostgres = name.starts_with("DATABASE_") && name.ends_with("_URL");
+            if ((isRedis || isPostgres) && !redefined_.contains(name) &&
+                text.find("$(" + name + ")/") != std::string::npos) {
+                warn(field,
+                     "appends a path to $(" + name + "), which already ends in " +
+                         (isRedis ? "/0" : "the database's name") +
+                         ": build the URL from the keys `host` and `password` of its Secret");
+            }
+        }
+    }
+
     void checkValue(const std::string& field, const api::EnvVar& variable,
                     const VariableScope& scope) {
         const auto value = variable.value.value_or("");
+        checkUrlSuffix(field, value);
         // These frameworks expand ${NAME} themselves, and several words may be a script or a template.
         const bool isTemplate = variable.name.starts_with("SPRING_") ||
                                 variable.name.starts_with("QUARKUS_") || hasSeveralWords(value);
@@ -243,6 +295,7 @@ class WiringCheck {
                 checkKey(field, *variable.secretKeyRef);
             }
             scope.names.insert(variable.name);
+            redefined_.insert(variable.name);
         }
     }
 
@@ -261,6 +314,7 @@ class WiringCheck {
 
     void checkWord(const std::string& field, const std::string& word, bool isScript,
                    const VariableScope& scope) {
+        checkUrlSuffix(field, word);
         for (const auto& use : variableUsesIn(word)) {
             const bool isPort = use.name == "PORT";
             if (use.bracket == '(') {
@@ -304,6 +358,7 @@ class WiringCheck {
             scope.prefixes = application.prefixes;
         }
         scope.addSources(container.envFrom);
+        checkParts(field + ".", container.envFrom);
         checkVariables(field + ".env", container.env, scope);
         if (container.image.empty()) {
             scope.names.insert(application.names.begin(), application.names.end());
@@ -315,6 +370,7 @@ class WiringCheck {
     VariableScope checkProcess(const std::string& field, const Process& process,
                                VariableScope scope) {
         scope.addSources(process.parts.envFrom);
+        checkParts(field + ".", process.parts.envFrom, process.parts.volumes);
         scope.patches += process.overrides.podTemplatePatch;
         checkVariables(field + ".env", process.env, scope);
         checkCommand(field, process.command, process.args, scope);
@@ -331,6 +387,25 @@ class WiringCheck {
         scope.patches = task.settings.overrides.podTemplatePatch;
         checkVariables(field + ".env", task.settings.env, scope);
         checkCommand(field, task.command, task.args, scope);
+        checkVolumeGroup(field, scope.patches);
+    }
+
+    // Migrations and jobs have the web pods' volumes, but not their patch.
+    void checkVolumeGroup(const std::string& field, const std::string& patch) {
+        const auto setsGroup = [](const std::string& text) {
+            return text.find("\"fsGroup\"") != std::string::npos;
+        };
+        if (!setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {
+            return;
+        }
+        for (const auto& volume : app_.web.parts.volumes) {
+            if (!volume.claim.empty() && !volume.mount.readOnly) {
+                warn(field, "mounts the PVC " + volume.claim +
+                                " without the `fsGroup` of the web pods, so it may not be able to "
+                                "write there: repeat it in `" +
+                                field + ".overrides.podTemplatePatch`");
+            }
+        }
     }
 
     void checkLists(const api::Worker& worker) {
@@ -346,6 +421,8 @@ class WiringCheck {
     const api::ScalableApp& app_;
     std::string tier_ = "web";
     VariableNames bound_;
+    std::set<std::string> bindingSecrets_;
+    VariableNames redefined_;                          // by `env`
     std::map<std::string, const Tier*> tierOfSecret_;  // which may generate it
     std::map<const Tier*, std::vector<SecretIntent>> secretsOfTier_;
     std::vector<WiringMistake> found_;

@@ -4,6 +4,7 @@
 #include "cli/check/production_checks.h"
 #include "cli/database/backup_commands.h"
 #include "cli/database/restore_command.h"
+#include "cli/database/swap_manifest.h"
 
 namespace {
 
@@ -31,6 +32,34 @@ TEST(Restore, TheNewApplicationRunsNothingOfTheOldOne) {
     EXPECT_EQ(base::textAt(*manifest, "/spec/database/restore/from/s3/path"), "p/ns/shop/u");
     EXPECT_EQ(base::intAt(*manifest, "/spec/web/replicas"), 0);
     EXPECT_EQ(base::at(*manifest, "/spec/jobs"), nullptr);
+}
+
+TEST(Restore, TheSwapLeadsEveryGeneratedNameToTheNewApplication) {
+    const Json object =
+        *base::parseJson(R"json({"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
+      "metadata": {"name": "shop", "namespace": "ns", "uid": "u", "labels": {"team": "a", "app.kubernetes.io/managed-by": "Helm"}},
+      "spec": {"management": "Observe", "database": {"pooler": {}, "backup": {}}, "cache": {}, "loadBalancer": {"exposure": "Ingress", "host": "shop.example"},
+        "env": [{"name": "DB", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "host"}}},
+                {"name": "KEY", "valueFrom": {"secretKeyRef": {"name": "shop-keys", "key": "key"}}},
+                {"name": "SITE", "value": "https://shop.example"}, {"name": "MODULE", "value": "shop.settings"}],
+        "web": {"image": "shop:1", "volumes": [{"name": "cache", "mountPath": "/c", "secret": {"secretName": "shop-cache"}}],
+                "overrides": {"podTemplatePatch": "{\"spec\":{\"containers\":[{\"name\":\"web\",\"envFrom\":[{\"secretRef\":{\"name\":\"shop-database\"}}]}]}}"}},
+        "jobs": [{"name": "dump", "schedule": "@daily", "command": ["pg_dump", "--host", "shop-pg-ro"]}]}})json");
+    const auto app = *api::parseScalableApp(object);
+    const auto restored = cli::restoreManifest(
+        object, app, {.name = "shop", .file = "", .time = "", .newName = "new"});
+    const auto swap = cli::swapManifest(object, app, restored.value());
+    ASSERT_TRUE(swap.ok()) << swap.error().message;
+    const auto at = [&](const char* pointer) { return base::textAt(*swap, pointer); };
+    EXPECT_EQ(at("/spec/env/0/valueFrom/secretKeyRef/name"), "new-pooler");
+    EXPECT_EQ(at("/spec/web/volumes/0/secret/secretName"), "new-cache");
+    EXPECT_THAT(at("/spec/web/overrides/podTemplatePatch"), HasSubstr("new-database"));
+    EXPECT_EQ(at("/spec/jobs/0/command/2"), "new-pg-ro");
+    for (const char* kept : {"/spec/env/1", "/spec/env/2", "/spec/env/3", "/spec/loadBalancer"}) {
+        EXPECT_EQ(*base::at(*swap, kept), *base::at(object, kept));
+    }
+    EXPECT_EQ(at("/spec/database/restore/from/application"), "shop");
+    EXPECT_EQ(swap->at("metadata").at("labels"), (Json{{"team", "a"}}));
 }
 
 TEST(Restore, ATimeThatCannotWorkIsRefusedWithOneThatDoes) {

@@ -60,7 +60,7 @@ Json servingPod(const std::string& name) {
     out["spec"] = json(R"({"containers": [{"name": "task"}]})");
     out["status"] = json(R"({"phase": "Running", "podIP": "10.0.0.1",
         "conditions": [{"type": "Ready", "status": "True"}],
-        "containerStatuses": [{"state": {"terminated": {"exitCode": 3,
+        "containerStatuses": [{"name": "task", "state": {"terminated": {"exitCode": 3,
             "startedAt": "2027-01-15T08:01:00Z", "finishedAt": "2027-01-15T08:01:04Z"}}}]})");
     return out;
 }

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "cli/common/manifest.h"
+#include "cli/plan/empty_fields.h"
 #include "plan/plan.h"
 
 namespace wiring_test {
@@ -61,6 +62,17 @@ TEST(Wiring, EachMistakeIsNamedOnceWithItsRemedy) {
         {"database: {}, env: [{name: A, valueFrom: {secretKeyRef: {name: shop-pooler, key: uri}}}]",
          "set `database.pooler`"},
         {"cache: {}, workers: [{name: w, redis: {lists: [jobs]}}]", "evicts jobs"},
+        {keyReference("old-pooler", "host"),
+         "the application old and leads to its server: use shop-pooler"},
+        {"database: {restore: {from: {application: old}}}, envFrom: [{secretRef: {name: "
+         "old-database}}]",
+         "use shop-database"},
+        {"cache: {purpose: Session}, env: [{name: A, value: $(SESSION_URL)/2}]", "ends in /0"},
+        {"database: {}, web: {image: a, args: [$(DATABASE_URL)/other]}", "the database's name"},
+        {"migration: {command: [m]}, web: {image: a, volumes: [{name: f, mountPath: /f, "
+         "persistentVolumeClaim: {claimName: f}}], overrides: {podTemplatePatch: {spec: "
+         "{securityContext: {fsGroup: 9}}}}}",
+         "`migration.overrides.podTemplatePatch`"},
         {keyReference("shop-database", "user"), "username"},
         {keyReference("shop-pooler", "url"), "uri"},
         {keyReference("shop-sessions", "username"), "password"},
@@ -93,11 +105,40 @@ TEST(Wiring, WhatCanWorkCausesNoWarning) {
         "database: {sharding: {logicalShards: 2}}, migration: {command: [m, $(DATABASE_SHARD)]}",
         "cache: {evictionPolicy: NoEviction}, workers: [{name: w, redis: {lists: [jobs]}}]",
         keyReference("shop-pooler", "username"),
+        "queue: {queues: [{name: q}]}, env: [{name: A, value: $(QUEUE_URL)/}]",
+        keyReference("legacy-database", "password"),
+        keyReference("billing-queue", "host"),
         keyReference("shop-web", "own"),
         keyReference("shop-keys", "own")};
     for (const auto& spec : cases) {
         EXPECT_EQ(mistakesOf(wiredApp(spec)), "") << spec;
     }
+}
+
+TEST(Wiring, ARenamedManifestIsWarnedOfTheOriginalsSecret) {
+    auto restored = wiredApp(keyReference("shop-pooler", "password"));
+    restored.name = "shop-restored";
+    EXPECT_THAT(mistakesOf(restored), testing::HasSubstr("use shop-restored-pooler"));
+}
+
+TEST(Wiring, PlanNamesAFeatureThatIsOffForLackOfAValue) {
+    cli::Manifests found;
+    cli::addManifests(found, "shop.yaml", R"(apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  web: {image: a, resources: , env: , overrides: {podTemplatePatch: {spec: {affinity: null}}}}
+  database:
+    backup:
+  migration:
+    command: [migrate]
+    guard:
+)",
+                      "prod");
+    ASSERT_THAT(found.errors, testing::IsEmpty());
+    EXPECT_THAT(cli::emptyFieldWarnings(found.apps.at(0)),
+                testing::ElementsAre(testing::HasSubstr("`database.backup` has no value"),
+                                     testing::HasSubstr("write `guard: {}`")));
 }
 
 TEST(Wiring, TheExamplesCauseNoWarning) {

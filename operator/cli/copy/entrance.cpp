@@ -4,7 +4,7 @@
 #include <regex>
 #include <sstream>
 
-#include "cli/copy/addresses.h"
+#include "cli/common/addresses.h"
 #include "cli/copy/processes.h"
 
 namespace cli::copying {
@@ -44,9 +44,11 @@ void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Jso
     removeItems(owner, "annotations", [&](Json& one) {
         const auto name = textAt(one, "/name");
         const auto value = textAt(one, "/value");
-        const auto own = Addresses(source, flags).rewritten(value);
+        const auto own =
+            Addresses(source, {.name = "", .namespace_ = "", .host = flags.host}).rewritten(value);
         // The copy's host may be a subdomain of the source's.
-        const auto others = Addresses(source, Flags{.host = "-"}).rewritten(value);
+        const auto others =
+            Addresses(source, {.name = "", .namespace_ = "", .host = "-"}).rewritten(value);
         const bool namesSource = std::ranges::any_of(hosts, [&](const std::string& host) {
             return !host.empty() && (own == value ? value : others).find(host) != std::string::npos;
         });

@@ -4,6 +4,8 @@
 #include <iostream>
 #include <sstream>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/copy/preconditions.h"
@@ -41,12 +43,8 @@ std::string Follower::step() const {
 }
 
 Json Follower::condition(const std::string& type) const {
-    for (const auto& one : base::arrayAt(seen_, "/status/conditions")) {
-        if (textAt(one, "/type") == type) {
-            return one;
-        }
-    }
-    return Json::object();
+    const auto* found = api::conditionOf(seen_, type);
+    return found == nullptr ? Json::object() : *found;
 }
 
 base::Status Follower::refresh() {
@@ -201,7 +199,7 @@ void Follower::showLog(const std::string& job) const {
     const auto log =
         copy_.client.getRaw(podType().path({copy_.app.namespace_, textAt(*pod, "/metadata/name")}) +
                                 "/log?tailLines=20&limitBytes=8192&container=" +
-                                textAt(*pod, "/spec/containers/0/name"),
+                                textAt(api::mainContainer(*pod), "/name"),
                             {});
     std::istringstream lines(log.valueOr(""));
     for (std::string line; std::getline(lines, line);) {
@@ -244,12 +242,11 @@ base::Status Follower::migrate() {
     auto done = await([&] { return textAt(condition("Migrated"), "/status") == "True"; }, false);
     const auto job = textAt(seen_, "/status/migration/job");
     const auto pod = podOfJob(job).value_or(Json::object());
-    const std::string end = "/status/containerStatuses/0/state/terminated";
-    base::WallTime from;
-    base::WallTime to;
-    if (base::parseTime(textAt(pod, end + "/startedAt"), from) &&
-        base::parseTime(textAt(pod, end + "/finishedAt"), to)) {
-        result["seconds"] = std::chrono::duration_cast<std::chrono::seconds>(to - from).count();
+    if (const auto end = api::mainContainerStatus(pod).exit;
+        end && end->startedAt && end->finishedAt) {
+        result["seconds"] =
+            std::chrono::duration_cast<std::chrono::seconds>(*end->finishedAt - *end->startedAt)
+                .count();
     }
     result["succeeded"] = done.ok();
     const auto locks = watching ? watch->finish() : base::fail(watching.error().message);
@@ -273,11 +270,10 @@ base::Status Follower::finish() {
         false);
     if (done && step() == plan::kMaskFailed) {
         const auto job = textAt(seen_, "/status/copy/job");
-        const auto code = base::intAt(podOfJob(job).value_or(Json::object()),
-                                      "/status/containerStatuses/0/state/terminated/exitCode");
+        const auto end = api::mainContainerStatus(podOfJob(job).value_or(Json::object())).exit;
         showLog(job);
         return base::fail("the mask has failed" +
-                          (code ? " with exit code " + std::to_string(*code) : "") +
+                          (end ? " with exit code " + std::to_string(end->code) : "") +
                           ", and no other pod got the data: correct the command, which runs in " +
                           copy_.app.web.image + " before the migration");
     }

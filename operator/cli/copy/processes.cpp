@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "cli/copy/addresses.h"
+#include "cli/common/addresses.h"
+#include "cli/common/generated_names.h"
 #include "plan/database/names.h"
-#include "plan/plan.h"
-#include "plan/tier.h"
 
 namespace cli::copying {
 namespace {
@@ -42,34 +41,17 @@ std::set<std::string> secretsWithKeys(const api::ScalableApp& app, const Flags& 
 class Separation {
   public:
     Separation(const api::ScalableApp& source, const Flags& flags, Draft& out)
-        : source_(source), flags_(flags), out_(out), withKeys_(secretsWithKeys(source, flags)) {
-        // As a new application, for which every Secret is planned.
-        auto fresh = source;
-        fresh.geo.reset();
-        fresh.remember(Json::object());
-        const auto planned =
-            plan::planApp(fresh, {.children = {}, .now = {}, .assumeServing = true});
-        refusals_ = planned.refusals;
-        for (const auto& secret : planned.secrets) {
-            generated_.insert(textAt(secret.object, "/metadata/name"));
-        }
-        for (const auto& intent : planned.intents) {
-            if (base::viewAt(intent.object, "/kind") == "Service") {
-                services_.insert(textAt(intent.object, "/metadata/name"));
-            }
-        }
-        for (const auto& tier : plan::tiers()) {
-            if (tier.bindings != nullptr && tier.wanted(fresh)) {
-                noteVariables(tier.bindings(fresh));
-            }
-        }
-    }
+        : source_(source),
+          flags_(flags),
+          out_(out),
+          withKeys_(secretsWithKeys(source, flags)),
+          generated_(generatedNamesOf(source)) {}
 
     base::Status separate(Json& spec) {
         // The Services of a refused tier are unknown, so variables would still lead to the source.
-        if (!refusals_.empty()) {
+        if (!generated_.refusals.empty()) {
             return base::fail("correct the spec of " + source_.name +
-                              " first: " + refusals_.front());
+                              " first: " + generated_.refusals.front());
         }
         for (const auto& text : flags_.env) {
             const auto equals = text.find('=');
@@ -92,24 +74,13 @@ class Separation {
     }
 
   private:
-    void noteVariables(const std::vector<plan::Binding>& bindings) {
-        for (const auto& binding : bindings) {
-            for (const auto* list :
-                 {&binding.environment, &binding.values, &binding.directEnvironment}) {
-                for (const auto& variable : *list) {
-                    bound_.insert(variable.first);
-                }
-            }
-        }
-    }
-
     base::Status addGiven(Json& spec) {
         for (const auto& [name, value] : given_) {
             spec["env"].push_back({{"name", name}, {"value", value}});
         }
         for (const auto& name : flags_.envFrom) {
             if (namespaceOfCopy(source_, flags_) == source_.namespace_ &&
-                (generated_.contains(name) || withKeys_.contains(name))) {
+                (generated_.secrets.contains(name) || withKeys_.contains(name))) {
                 return base::fail("--env-from " + name + " has keys to the data of " +
                                   source_.name + ": create a Secret for the copy");
             }
@@ -124,7 +95,8 @@ class Separation {
     }
 
     std::string ofCopy(const std::string& value, const std::string& variable = "") const {
-        return Addresses(source_, flags_, services_).rewritten(value, variable);
+        const NewAddress target{flags_.name, namespaceOfCopy(source_, flags_), flags_.host};
+        return Addresses(source_, target, generated_.services).rewritten(value, variable);
     }
 
     void ofWords(Json& process, const std::string& field) {
@@ -154,19 +126,22 @@ class Separation {
     }
 
     // Changes the name of a generated Secret to that of the copy's.
-    bool admitsSecret(Json& name) {
+    bool admitsSecret(Json& name, bool isMounted = false) {
         const auto secret = name.get<std::string>();
         if (withKeys_.contains(secret)) {
-            out_.leaveOut("the Secret " + secret +
-                          ", which has keys to the source's data: --env-from gives it another");
+            out_.leaveOut(
+                "the Secret " + secret + ", which has keys to the source's data: " +
+                (isMounted ? "mount another in the manifest" : "--env-from gives it another"));
             return false;
         }
-        if (generated_.contains(secret)) {
+        if (generated_.secrets.contains(secret)) {
             name = renamed(secret);
         } else if (flags_.asksFor("secrets")) {
             out_.secrets.insert(secret);
         } else {
-            out_.leaveOut("the Secret " + secret + ": --with secrets, or its own with --env-from");
+            out_.leaveOut(
+                "the Secret " + secret + ": --with secrets, or " +
+                (isMounted ? "mount its own in the manifest" : "its own with --env-from"));
             return false;
         }
         return true;
@@ -195,10 +170,10 @@ class Separation {
         if (given_.contains(name)) {
             return false;
         }
-        const bool followsBinding = generated_.contains(secret) ||
+        const bool followsBinding = generated_.secrets.contains(secret) ||
                                     textAt(variable, "/value").starts_with("$(") ||
                                     textAt(variable, "/value").find(":$(") != std::string::npos;
-        if (bound_.contains(name) && !followsBinding) {
+        if (generated_.variables.contains(name) && !followsBinding) {
             out_.leaveOut("the variable " + name + ", which leads to the copy's own server: --env");
             return false;
         }
@@ -224,7 +199,7 @@ class Separation {
             volume.erase("persistentVolumeClaim");
             volume["emptyDir"] = Json::object();
         }
-        return !volume.contains("secret") || admitsSecret(volume["secret"]["secretName"]);
+        return !volume.contains("secret") || admitsSecret(volume["secret"]["secretName"], true);
     }
 
     void ofVolumes(Json& process) {
@@ -288,11 +263,8 @@ class Separation {
     const Flags& flags_;
     Draft& out_;
     std::set<std::string> withKeys_;
-    std::set<std::string> generated_;
-    std::set<std::string> services_;
-    std::vector<std::string> refusals_;
-    std::set<std::string> bound_;  // the variables of the bindings
-    std::set<std::string> kept_;   // literal variables that no other note names
+    GeneratedNames generated_;
+    std::set<std::string> kept_;  // literal variables that no other note names
     std::map<std::string, std::string> given_;
 };
 

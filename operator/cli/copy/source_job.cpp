@@ -1,6 +1,7 @@
 #include "cli/copy/source_job.h"
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
@@ -24,7 +25,8 @@ const kube::ResourceType& jobType() {
 }
 
 std::string whySourceEnded(const api::ScalableApp& source, const Json& pod) {
-    const auto message = textAt(pod, "/status/containerStatuses/0/state/terminated/message");
+    const auto end = api::mainContainerStatus(pod).exit;
+    const std::string message = end ? end->message : "";
     if (message.find("No module named") != std::string::npos) {
         return "the database's pods are of an earlier operator: kubectl scalableapp restart " +
                source.name + " -n " + source.namespace_ + " --tier database";
@@ -114,7 +116,7 @@ base::Result<std::string> SourceJob::awaitPod() const {
             return base::fail(pods.error().str());
         }
         for (const auto& pod : pods.valueOr({})) {
-            if (isServing(pod)) {
+            if (api::isReadyPod(pod)) {
                 return textAt(pod, "/metadata/name");
             }
             if (!plan::isActivePod(pod)) {

@@ -12,6 +12,7 @@
 #include "cli/common/manifest.h"
 #include "cli/common/target.h"
 #include "cli/database/backup_commands.h"
+#include "cli/database/swap_manifest.h"
 #include "plan/backup/repository.h"
 
 namespace cli {
@@ -151,7 +152,20 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
     return {{store, std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
 }
 
-std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
+// It has to print the same `database.restore` again.
+std::string swapCommand(const api::ScalableApp& app, const Json& manifest,
+                        const RestoreFlags& flags) {
+    std::string out = "kubectl scalableapp restore " + app.name + " -n " + app.namespace_;
+    for (const auto& [flag, value] :
+         {std::pair{" -f ", flags.file}, std::pair{" --repository ", flags.repository},
+          std::pair{" --time ", textAt(manifest, "/spec/database/restore/targetTime")},
+          std::pair{" --name ", flags.newName}}) {
+        out += value.empty() ? "" : flag + base::oneLine(value);
+    }
+    return out + " --swap";
+}
+
+std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const RestoreFlags& flags) {
     const auto name = textAt(manifest, "/metadata/name");
     const auto in = " -n " + app.namespace_;
     const auto waitFor = [&](const std::string& condition) {
@@ -173,16 +187,18 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest) {
     }
     return first + "# To copy back only some tables, use pg_dump, and then delete " + name +
            " and its PVCs. To swap:\n"
-           "# 3. In the manifest of " +
+           "# 3. Save the complete manifest of " +
+           name + ", before you change " + app.name + ":\n#      " +
+           swapCommand(app, manifest, flags) +
+           " >swap.yaml\n"
+           "# 4. In the manifest of " +
            app.name +
            ", set web.replicas to 0 and remove web.autoscaling, workers, jobs and\n"
            "#    loadBalancer. Writes to " +
            app.name + " after the restored moment are not in " + name +
            ".\n"
-           "# 4. Apply the original manifest under the name " +
-           name +
-           ", with the `database` below.\n"
-           "# 5. Delete " +
+           "# 5. Apply swap.yaml, and keep it in place of the original manifest.\n"
+           "# 6. Delete " +
            app.name + " when you no longer need its data. Its backups are not deleted.\n";
 }
 
@@ -220,6 +236,24 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
+int printSwap(const Globals& globals, const Json& object, const api::ScalableApp& app,
+              const Json& restored) {
+    const auto manifest = swapManifest(object, app, restored);
+    if (!manifest) {
+        return complain(manifest.error().message, kFailed);
+    }
+    if (globals.output != "text") {
+        std::cout << render(*manifest, globals.output);
+        return kOk;
+    }
+    std::cout << "# All of " << app.name << " on the restored data. Stop " << app.name
+              << " before you apply this.\n"
+                 "# Generated Secrets and Services have the new name here. Change it yourself in "
+                 "your own\n# ConfigMaps, Secrets, Ingresses and NetworkPolicies.\n"
+              << render(*manifest, "yaml");
+    return kOk;
+}
+
 // `named`: null for an application from a file.
 int print(const Globals& globals, const Json& object, const api::ScalableApp& present,
           const RestoreFlags& flags, const NamedApp* named = nullptr) {
@@ -232,6 +266,9 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
+    if (flags.swap) {
+        return printSwap(globals, object, app, *manifest);
+    }
     const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
     const bool isOwn = app.uid == present.uid;
     auto notes = repositoriesNote(present, app.uid) +
@@ -241,8 +278,8 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
                  " and its PVCs,\n# as docs/disaster-recovery.md shows.\n";
     }
     if (globals.output == "text") {
-        std::cout << notesFor(app, asRfc3339(flags.time)) << notes << stepsFor(app, *manifest)
-                  << render(*manifest, "yaml");
+        std::cout << notesFor(app, asRfc3339(flags.time)) << notes
+                  << stepsFor(app, *manifest, flags) << render(*manifest, "yaml");
     } else {
         std::cerr << notes;
         std::cout << render(*manifest, globals.output);

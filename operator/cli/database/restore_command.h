@@ -1,5 +1,5 @@
-// `kubectl scalableapp restore NAME [--time T] [--name NEW]`: prints the manifest of a new application
-// with the data of a backup, and the steps to swap. It changes nothing.
+// `kubectl scalableapp restore NAME [--time T] [--name NEW] [--swap]`: prints the manifest of a new
+// application with the data of a backup, and the steps to swap. It changes nothing.
 //
 //   auto manifest = cli::restoreManifest(object, app, flags);
 //
@@ -20,6 +20,7 @@ struct RestoreFlags {
     std::string time;
     std::string newName;
     std::string repository = {};  // the UID that names a folder in the bucket
+    bool swap = false;
 };
 
 // The application as the owner of the repository that `--repository` names. Error: there is no such

@@ -100,6 +100,8 @@ void declareRestore(CLI::App& app, CommandLine& line) {
         ->add_option("--repository", flags->repository,
                      "a folder of `backup list`; default: its own")
         ->type_name("UID");
+    command->add_flag("--swap", flags->swap,
+                      "the complete manifest, to take the place of the original");
     command->add_option("-f,--filename", flags->file, "its manifest, if the application is gone")
         ->type_name("FILE");
     addOutput(*command, line.globals);

@@ -1,11 +1,11 @@
-#include "cli/copy/addresses.h"
+#include "cli/common/addresses.h"
 
 #include <algorithm>
 #include <initializer_list>
 
 #include "base/lower_case.h"
 
-namespace cli::copying {
+namespace cli {
 namespace {
 
 constexpr std::string_view kHostCharacters = ".-_abcdefghijklmnopqrstuvwxyz0123456789";
@@ -59,9 +59,9 @@ bool isLiteralPassword(std::string_view text) {
 
 }  // namespace
 
-Addresses::Addresses(const api::ScalableApp& source, const Flags& flags,
+Addresses::Addresses(const api::ScalableApp& source, NewAddress target,
                      std::set<std::string> services)
-    : source_(source), flags_(flags), services_(std::move(services)) {}
+    : source_(source), target_(std::move(target)), services_(std::move(services)) {}
 
 // Empty: it is not the address of one of the source's Services, or of a pod behind one.
 std::string Addresses::ofService(const std::string& name, bool isHost,
@@ -71,7 +71,7 @@ std::string Addresses::ofService(const std::string& name, bool isHost,
     if (!first.starts_with(source_.name)) {
         return "";
     }
-    const auto own = flags_.name + first.substr(source_.name.size());
+    const auto own = target_.name + first.substr(source_.name.size());
     if (!services_.contains(first)) {
         const bool isPod = rest.starts_with("." + first.substr(0, first.rfind('-')));
         const auto service = isPod ? ofService(rest.substr(1), isHost, port) : "";
@@ -87,8 +87,7 @@ std::string Addresses::ofService(const std::string& name, bool isHost,
     if (!isComplete && !((isHost || looksLikeHost) && (rest.empty() || rest == space))) {
         return "";
     }
-    return rest.empty() ? own
-                        : own + "." + namespaceOfCopy(source_, flags_) + rest.substr(space.size());
+    return rest.empty() ? own : own + "." + target_.namespace_ + rest.substr(space.size());
 }
 
 std::string Addresses::rewritten(const std::string& text, const std::string& variable) const {
@@ -106,7 +105,7 @@ std::string Addresses::rewritten(const std::string& text, const std::string& var
         const auto use = useBetween(view.substr(0, at), view.substr(end), setting);
         const bool isPublic = name == balancer.host || std::ranges::count(balancer.hosts, name) > 0;
         const auto own =
-            isPublic ? flags_.host
+            isPublic ? target_.host
                      : ofService(name, use == NameUse::Host, portAtStartOf(view.substr(end)));
         if (use != NameUse::Other && !own.empty()) {
             out.append(text, copied, at - copied).append(own);
@@ -139,4 +138,4 @@ bool containsPassword(const std::string& text) {
     return false;
 }
 
-}  // namespace cli::copying
+}  // namespace cli

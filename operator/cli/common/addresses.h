@@ -1,6 +1,7 @@
-// Finds the source's addresses in a text, and replaces them with those of the copy.
+// Finds the source's addresses in a text, and replaces them with those of a copy or a restored
+// application.
 //
-//   const cli::copying::Addresses addresses(source, flags, {"shop", "shop-pg-rw"});
+//   const cli::Addresses addresses(source, {"pr-12", "prod", ""}, {"shop", "shop-pg-rw"});
 //   addresses.rewritten("http://shop/api");            // "http://pr-12/api"
 //   addresses.rewritten("shop.production", "MODULE");  // unchanged
 //
@@ -12,14 +13,20 @@
 #include <string>
 #include <string_view>
 
-#include "cli/copy/draft.h"
+#include "api/scalable_app.h"
 
-namespace cli::copying {
+namespace cli {
+
+struct NewAddress {
+    std::string name;
+    std::string namespace_;
+    std::string host;  // in place of the public host names; empty: they stay
+};
 
 class Addresses {
   public:
     // `services`: those of the source. Without any, only its public host names are replaced.
-    Addresses(const api::ScalableApp& source, const Flags& flags,
+    Addresses(const api::ScalableApp& source, NewAddress target,
               std::set<std::string> services = {});
 
     // `variable`: the name of the variable that has this value, if any.
@@ -29,11 +36,11 @@ class Addresses {
     std::string ofService(const std::string& name, bool isHost, std::string_view port) const;
 
     const api::ScalableApp& source_;
-    const Flags& flags_;
+    NewAddress target_;
     std::set<std::string> services_;
 };
 
 // A literal one in a URL or a connection string.
 bool containsPassword(const std::string& text);
 
-}  // namespace cli::copying
+}  // namespace cli
