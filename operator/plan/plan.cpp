@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/load_count.h"
@@ -14,6 +15,8 @@
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/release/candidate.h"
+#include "plan/release/kept_parts.h"
+#include "plan/release/migrated.h"
 #include "plan/release/releases.h"
 #include "plan/release/unrecorded.h"
 #include "plan/stateful/kept_template.h"
@@ -39,12 +42,7 @@ bool sameObject(const Json& a, const Json& b) {
 }
 
 bool ownedByApp(const Json& child, const ScalableApp& app) {
-    for (const auto& owner : base::arrayAt(child, "/metadata/ownerReferences")) {
-        if (base::boolAt(owner, "/controller") == true && textAt(owner, "/uid") == app.uid) {
-            return !app.uid.empty();
-        }
-    }
-    return false;
+    return !app.uid.empty() && api::controllerOf(child).uid == app.uid;
 }
 
 Json hashed(Json object) {
@@ -153,6 +151,7 @@ class Planner {
                 stay(tier.lingering(app_, observed_));
             }
         }
+        awaitHeldRelease(reports);
         stay(releases_.droppedWorkers());
         findRemovals();
         std::ranges::move(scratchVolumeAnnotations(observed_),
@@ -188,6 +187,8 @@ class Planner {
         TierReport report{.tier = &tier, .state = tier.state(app, observed_)};
         allowForStart(report.state, observed_.now);
         warnOfStuckResizes(tier.name, observed_, report.state);
+        std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
+                          std::back_inserter(report.state.warnings));
         if (report.state.pollEvery) {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
         }
@@ -239,6 +240,21 @@ class Planner {
             refuse(*wanted.problemOfPart, report);
         }
         return report;
+    }
+
+    // A hold ends with what the last status recorded, so the tier that holds the release is done one
+    // plan before the other tiers get that release. They look settled meanwhile.
+    void awaitHeldRelease(std::vector<TierReport>& reports) const {
+        if (releases_.heldBy() == HeldBy::Nothing) {
+            return;
+        }
+        const auto* holder = releases_.heldBy() == HeldBy::Migration ? kMigrationTier : kCanaryTier;
+        for (auto& report : reports) {
+            if (report.tier->name == std::string_view(holder) && report.state.settled) {
+                report.state.settled = false;
+                report.state.doing = "RollingOut";
+            }
+        }
     }
 
     void refuse(const Cause& problem, TierReport& report) {

@@ -14,7 +14,7 @@ Json replicaSet(const char* deployment, const char* revision, Json web) {
     return {
         {"metadata",
          {{"annotations", {{"deployment.kubernetes.io/revision", revision}}},
-          {"ownerReferences", Json::array({{{"name", deployment}}})}}},
+          {"ownerReferences", Json::array({{{"name", deployment}, {"controller", true}}})}}},
         {"spec",
          {{"template",
            {{"spec", {{"containers", Json::array({{{"name", "mesh"}, {"image", "m"}}, web})}}}}}}}};

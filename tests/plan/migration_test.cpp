@@ -141,7 +141,7 @@ TEST(Migration, ThatFailsIsTheCause) {
     endJob(release.begin(), "Failed");
     release.seen.children.push_back(*base::parseJson(
         R"({"kind":"Pod","metadata":{"name":"p","labels":{"scalableapp.dev/tier":"migration"},
-            "ownerReferences":[{"uid":"second"}]},
+            "ownerReferences":[{"uid":"second","controller":true}]},
             "status":{"phase":"Failed","containerStatuses":[
                 {"name":"task","state":{"terminated":{"exitCode":3}}}]}})"));
     auto plan = plan::planApp(release.next, release.seen);
@@ -162,7 +162,7 @@ TEST(Migration, ThatFailsIsTheCauseAtOnceAndNoSidecarIs) {
     release.begin();
     release.seen.children.push_back(*base::parseJson(
         R"({"kind":"Pod","metadata":{"name":"p","labels":{"scalableapp.dev/tier":"migration"},
-            "ownerReferences":[{"uid":"second"}]},
+            "ownerReferences":[{"uid":"second","controller":true}]},
             "status":{"phase":"Running","initContainerStatuses":[
                 {"name":"shipper","state":{"terminated":{"exitCode":137}}}],
             "containerStatuses":[{"name":"task","state":{"terminated":{"exitCode":3}}}]}})"));
@@ -216,7 +216,7 @@ constexpr const char* kHasNoImage =
 
 void addMigrationPod(plan::Observed& seen, const char* status) {
     auto pod = *base::parseJson(R"({"kind":"Pod","metadata":{"name":"p",
-        "labels":{"scalableapp.dev/tier":"migration"},"ownerReferences":[{"uid":"second"}]}})");
+        "labels":{"scalableapp.dev/tier":"migration"},"ownerReferences":[{"uid":"second","controller":true}]}})");
     pod["status"] = *base::parseJson(status);
     seen.children.push_back(pod);
 }

@@ -1,9 +1,12 @@
 #include "cli/release/restart_command.h"
 
 #include <algorithm>
+#include <chrono>
 #include <iostream>
+#include <thread>
 
 #include "api/labels.h"
+#include "api/object.h"
 #include "base/clock.h"
 #include "base/json.h"
 #include "cli/common/lookup.h"
@@ -39,6 +42,20 @@ Json restartPatch(const std::string& tier) {
         return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
     }
     return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
+}
+
+// A restart does not change the application's generation, so `kubectl wait` would accept the Ready
+// condition from before it.
+void awaitRestartInStatus(const NamedApp& app) {
+    constexpr std::chrono::seconds kLongestWait{5};
+    constexpr std::chrono::milliseconds kBetweenReads{100};
+    const auto until = std::chrono::steady_clock::now() + kLongestWait;
+    while (std::chrono::steady_clock::now() < until) {
+        if (const auto now = app.again(); now && !api::hasCondition((*now)->json(), "Ready")) {
+            return;
+        }
+        std::this_thread::sleep_for(kBetweenReads);
+    }
 }
 
 }  // namespace
@@ -77,6 +94,7 @@ int restartCommand(const Globals& globals, const RestartFlags& flags) {
         if (!names) {
             return complain(names.error().message, kFailed);
         }
+        awaitRestartInStatus(app);
         std::cout << (globals.output == "text"
                           ? app.key.name + " gets new pods; to follow it: kubectl scalableapp " +
                                 "status " + app.key.name + " -w\n"

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "api/labels.h"
+#include "api/object.h"
 #include "cli/common/lookup.h"
 
 namespace cli {
@@ -19,8 +20,7 @@ const kube::ResourceType kReplicaSets{"apps", "v1", "replicasets", "ReplicaSet",
 constexpr const char* kFields[] = {"image", "command", "args"};
 
 std::string ownerOf(const Json& replicaSet) {
-    const auto& owners = base::arrayAt(replicaSet, "/metadata/ownerReferences");
-    return owners.empty() ? "" : textAt(owners.front(), "/name");
+    return std::string(api::controllerOf(replicaSet).name);
 }
 
 EarlierRelease releaseOf(const Json& replicaSet) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/pod.h"
 #include "plan/common/web_groups.h"
 
 namespace plan {
@@ -76,7 +77,7 @@ std::string unfinished(const Workload& workload, int64_t wanted, int64_t availab
 std::vector<const Json*> readyPodsOf(const std::vector<const Json*>& children) {
     std::vector<const Json*> out;
     for (const auto* child : children) {
-        if (base::stringAt(*child, "/kind") == "Pod" && isReadyPod(*child)) {
+        if (base::stringAt(*child, "/kind") == "Pod" && api::isReadyPod(*child)) {
             out.push_back(child);
         }
     }

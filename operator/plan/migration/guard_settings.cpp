@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
@@ -25,7 +26,7 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
             tier == kMigrationTier) {
             continue;
         }
-        auto release = intentHash({{"image", base::textAt(child, "/spec/containers/0/image")}});
+        auto release = intentHash({{"image", base::textAt(api::mainContainer(child), "/image")}});
         if (release == before) {
             return before;
         }

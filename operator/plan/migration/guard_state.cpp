@@ -100,9 +100,10 @@ void explainByGuard(const ScalableApp& app, const GuardRecord& record, const Jso
     cause.reason = stop->reason;
     if (stop->reason == kMigrationBreaksRelease) {
         cause.detail = "the guard rolled it back, because the running release would fail: " +
-                       findingText(*stop) +
-                       "; first release code that works with this change, or " + accept + " (" +
-                       basisText(record) + ")";
+                       findingText(*stop) + " (" + basisText(record) +
+                       "); first release code that works with this change. If you cannot, take a "
+                       "backup, turn maintenance on, and " +
+                       accept + "; without maintenance, requests fail until the rollout ends";
     } else if (stop->reason == kMigrationBlocks) {
         cause.detail = "the guard ended it: " + findingText(*stop) +
                        "; shorten its locks, raise `migration.guard.maxBlockSeconds`, or " + accept;

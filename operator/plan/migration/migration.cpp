@@ -197,28 +197,30 @@ bool migrationWanted(const ScalableApp& app) {
 }  // namespace
 
 Tier migrationTier() {
-    return {.name = kMigrationTier,
-            .condition = "Migrated",
-            .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
-            .plansCandidate = true,
-            .wanted = migrationWanted,
-            .intents = migrationIntents,
-            .state = stateWithRetryCommand,
-            .recover = recoverMigration,
-            .lingering = underWay,
-            .remedies = {
-                {"MigrationFailed",
-                 "fix the error in its log; to run it again unchanged, delete only the Job that "
-                 "the message names"},
-                {kMigrationBlocked,
-                 "end the transaction that the message names, and then delete only the Job that it "
-                 "names"},
-                {kMigrationBlocks,
-                 "change the migration so that it holds its locks for less time, raise "
-                 "`migration.guard.maxBlockSeconds`, or set `migration.guard.accept` to the image"},
-                {kMigrationBreaksRelease,
-                 "first release code that works with the change, or set `migration.guard.accept` "
-                 "to the image"}}};
+    return {
+        .name = kMigrationTier,
+        .condition = "Migrated",
+        .pods = TierPods{.role = PodRole::Task, .logsRank = 3},
+        .plansCandidate = true,
+        .wanted = migrationWanted,
+        .intents = migrationIntents,
+        .state = stateWithRetryCommand,
+        .recover = recoverMigration,
+        .lingering = underWay,
+        .remedies = {
+            {"MigrationFailed",
+             "fix the error in its log; to run it again unchanged, delete only the Job that "
+             "the message names"},
+            {kMigrationBlocked,
+             "end the transaction that the message names, and then delete only the Job that it "
+             "names"},
+            {kMigrationBlocks,
+             "change the migration so that it holds its locks for less time, raise "
+             "`migration.guard.maxBlockSeconds`, or set `migration.guard.accept` to the image"},
+            {kMigrationBreaksRelease,
+             "first release code that works with the change; or run `kubectl scalableapp backup "
+             "now $APP -n $NS` and `kubectl scalableapp maintenance on $APP -n $NS`, and then set "
+             "`migration.guard.accept` to the image"}}};
 }
 
 }  // namespace plan

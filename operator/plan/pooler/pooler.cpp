@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_status.h"
@@ -117,6 +118,10 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     TierState out;
     out.serving = ready > 0;
     out.doing = unfinished(workload, replicas, ready, replicas);
+    // The application's pods get the pooler's address only when the status has recorded `bound`.
+    if (out.doing.empty() && !poolerIsBound(app)) {
+        out.doing = "RollingOut";
+    }
     out.settled = out.doing.empty();
     out.progress = countOf(ready, replicas);
     out.cause = rootCause(workload);
@@ -153,7 +158,7 @@ bool connectsThroughPooler(const ScalableApp& app, const Json& pod) {
     if (base::viewAt(pod, "/kind") != "Pod" || phase == "Succeeded" || phase == "Failed") {
         return false;
     }
-    const auto& variables = base::arrayAt(pod, "/spec/containers/0/env");
+    const auto& variables = base::arrayAt(api::mainContainer(pod), "/env");
     return std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
         return base::viewAt(variable, "/valueFrom/secretKeyRef/name") == poolerName(app);
     });

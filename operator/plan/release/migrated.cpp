@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
@@ -101,19 +102,18 @@ bool previousReleaseServes(const api::ScalableApp& app) {
 }
 
 const Json* unfinishedMigration(const Observed& observed, const std::vector<const Json*>& except) {
-    auto isExcepted = [&](const Json& object, const char* uid) {
-        return std::ranges::any_of(except, [&](const Json* job) {
-            return base::viewAt(*job, "/metadata/uid") == base::viewAt(object, uid);
-        });
+    auto isExcepted = [&](std::string_view uid) {
+        return std::ranges::any_of(
+            except, [&](const Json* job) { return base::viewAt(*job, "/metadata/uid") == uid; });
     };
     for (const auto* job : jobsOf(observed, kMigrationTier)) {
-        if (!isFinished(*job) && !isExcepted(*job, "/metadata/uid")) {
+        if (!isFinished(*job) && !isExcepted(base::viewAt(*job, "/metadata/uid"))) {
             return job;
         }
     }
     for (const auto* child : childrenOf(observed, kMigrationTier)) {
         if (base::viewAt(*child, "/kind") == "Pod" && isActivePod(*child) &&
-            !isExcepted(*child, "/metadata/ownerReferences/0/uid")) {
+            !isExcepted(api::controllerOf(*child).uid)) {
             return child;
         }
     }

@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "api/labels.h"
+#include "api/object.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/rollout.h"
 #include "plan/common/worker_routes.h"
 #include "plan/diff.h"
-#include "plan/pod_cause.h"
 #include "plan/release/serving.h"
 
 namespace plan {
@@ -25,17 +25,40 @@ bool hasWorkerNamed(const ScalableApp& app, const std::string& name) {
     return std::ranges::count(app.workers, name, &api::Worker::name) > 0;
 }
 
-// An outdated store must not bring back a tier that has been removed.
+// No pod can depend on a tier that has never got a volume.
+bool hasNeverRun(const std::vector<const Json*>& children) {
+    bool hasClaims = false;
+    for (const auto* child : children) {
+        if (base::viewAt(*child, "/kind") == "PersistentVolumeClaim") {
+            if (base::viewAt(*child, "/status/phase") != "Pending") {
+                return false;
+            }
+            hasClaims = true;
+        }
+    }
+    return hasClaims && readyPodsOf(children).empty();
+}
+
+int64_t countLive(const std::vector<const Json*>& children, std::string_view kind) {
+    return std::ranges::count_if(children, [&](const Json* child) {
+        return base::viewAt(*child, "/kind") == kind && !api::isDeleting(*child);
+    });
+}
+
+// An outdated store must not bring back a tier that has been removed. Deleting a StatefulSet is how a
+// user removes one whose rollout cannot end.
 void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
-    const auto forget = [&](const char* tier, auto& settings) {
-        if (std::ranges::none_of(childrenOf(observed, tier), [](const Json* child) {
-                return base::viewAt(*child, "/kind") == "Service";
-            })) {
+    const auto forget = [&](const char* tier, auto& settings, int64_t sets = 1) {
+        const auto children = childrenOf(observed, tier);
+        if (countLive(children, "Service") == 0 || countLive(children, "StatefulSet") < sets ||
+            hasNeverRun(children)) {
             settings.reset();
         }
     };
+    const bool hasTwoSets =
+        outgoing.cache && outgoing.cache->purpose == api::CachePurpose::CacheAndSession;
     forget("database", outgoing.database);
-    forget("cache", outgoing.cache);
+    forget("cache", outgoing.cache, hasTwoSets ? 2 : 1);
     forget("queue", outgoing.queue);
     forget("bucket", outgoing.bucket);
 }
@@ -65,7 +88,7 @@ bool hasSameRoute(const api::Worker& one, const api::Worker& other) {
 
 // Pods that fail after their rollout has ended hold nothing back.
 bool hasEndedRollout(const Json& deployment) {
-    const auto* progressing = conditionOf(deployment, "Progressing");
+    const auto* progressing = api::conditionOf(deployment, "Progressing");
     const bool hasCompleted =
         progressing != nullptr && base::viewAt(*progressing, "/reason") == "NewReplicaSetAvailable";
     return hasRolledOutTo(
@@ -117,18 +140,24 @@ bool allWorkersExist(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-bool tierHasRolledOut(const Tier& tier, const ScalableApp& app, const Observed& observed) {
+std::string unfinishedRolloutOf(const Tier& tier, const ScalableApp& app,
+                                const Observed& observed) {
     const auto wanted = tier.intents(app, observed);
-    return !wanted.problem && !wanted.problemOfPart &&
-           std::ranges::all_of(wanted.objects, [&](const Json& object) {
-               if (base::viewAt(object, "/kind") != "Deployment") {
-                   return true;
-               }
-               const auto* present =
-                   findChild(observed, "Deployment", base::textAt(object, "/metadata/name"));
-               return present != nullptr && hasEndedRollout(*present) &&
-                      annotationOf(*present, kHashAnnotation) == intentHash(object);
-           });
+    if (wanted.problem || wanted.problemOfPart) {
+        return "`" + std::string(tier.name) + "` is corrected";
+    }
+    for (const auto& object : wanted.objects) {
+        if (base::viewAt(object, "/kind") != "Deployment") {
+            continue;
+        }
+        const auto name = base::textAt(object, "/metadata/name");
+        const auto* present = findChild(observed, "Deployment", name);
+        if (present == nullptr || !hasEndedRollout(*present) ||
+            annotationOf(*present, kHashAnnotation) != intentHash(object)) {
+            return "Deployment " + name + " has rolled out";
+        }
+    }
+    return "";
 }
 
 bool webPodsAreDraining(const Observed& observed) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "api/scalable_app.h"
@@ -29,8 +30,10 @@ std::vector<const base::Json*> objectsOfDroppedWorkers(const api::ScalableApp& s
 // False while a new worker waits for a dropped singleton to end, and is not planned yet.
 bool allWorkersExist(const api::ScalableApp& app, const Observed& observed);
 
-// Its Deployments exist as `app` asks for them, and have replaced their pods.
-bool tierHasRolledOut(const Tier& tier, const api::ScalableApp& app, const Observed& observed);
+// What is left to wait for, to follow "until". Empty: the tier's Deployments exist as `app` asks for
+// them, and have replaced their pods.
+std::string unfinishedRolloutOf(const Tier& tier, const api::ScalableApp& app,
+                                const Observed& observed);
 
 // A Deployment no longer counts a terminating pod, which still answers requests.
 bool webPodsAreDraining(const Observed& observed);

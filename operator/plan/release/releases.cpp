@@ -106,7 +106,8 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
         annotationOf(*stored, kServingAnnotation) != servingText_) {
         keepPartsOf(servingReleaseIn(stored), spec);
     }
-    if (withDropped_ && isRolledOut()) {
+    awaitedRollout_ = withDropped_ ? unfinishedRollout() : "";
+    if (awaitedRollout_.empty()) {
         withDropped_.reset();
         outgoingText_.clear();
     }
@@ -129,13 +130,20 @@ bool Releases::keepPartsOf(const std::optional<ScalableApp>& stored, const Scala
     return true;
 }
 
-bool Releases::isRolledOut() const {
-    return allWorkersExist(serving(), observed_) && !webPodsAreDraining(observed_) &&
-           std::ranges::all_of(tiers(), [&](const Tier& tier) {
-               const std::string_view name = tier.name;
-               return (name != "web" && name != "workers") ||
-                      tierHasRolledOut(tier, plannedBy(tier), observed_);
-           });
+std::string Releases::unfinishedRollout() const {
+    for (const auto& tier : tiers()) {
+        const std::string_view name = tier.name;
+        if (name != "web" && name != "workers") {
+            continue;
+        }
+        if (auto rest = unfinishedRolloutOf(tier, plannedBy(tier), observed_); !rest.empty()) {
+            return rest;
+        }
+    }
+    if (!allWorkersExist(serving(), observed_)) {
+        return "the new workers have started";
+    }
+    return webPodsAreDraining(observed_) ? "the old web pods have ended" : "";
 }
 
 void Releases::findServingRelease(const ScalableApp& spec) {

@@ -36,6 +36,8 @@ class Releases {
     const api::ScalableApp& plannedBy(const Tier& tier) const;
 
     bool keepsDroppedParts() const { return withDropped_.has_value(); }
+    // What they wait for, to follow "until".
+    const std::string& awaitedRollout() const { return awaitedRollout_; }
 
     // Their objects stay unchanged, with the image and the environment of their own release.
     std::vector<const base::Json*> droppedWorkers() const;
@@ -52,13 +54,14 @@ class Releases {
     void serveRecorded(const api::ScalableApp& spec, const api::ScalableApp& recorded);
     void findOutgoingRelease(const api::ScalableApp& spec);
     bool keepPartsOf(const std::optional<api::ScalableApp>& stored, const api::ScalableApp& spec);
-    bool isRolledOut() const;
+    std::string unfinishedRollout() const;
 
     const Observed& observed_;
     api::ScalableApp candidate_;
     HeldBy heldBy_;
     std::string servingText_;  // as in the store
     std::string outgoingText_;
+    std::string awaitedRollout_;
     std::optional<api::ScalableApp> withDropped_;
     // The rest is used only during a hold.
     api::ScalableApp serving_;

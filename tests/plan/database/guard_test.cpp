@@ -157,6 +157,7 @@ TEST_F(Guard, ARefusalIsFinalUntilTheImageIsAccepted) {
     EXPECT_EQ(migrated("reason"), "MigrationBreaksRelease");
     EXPECT_THAT(migrated("message"), AllOf(HasSubstr(kMissingColumn),
                                            HasSubstr("`migration.guard.accept` to \"shop:1\"")));
+    EXPECT_THAT(migrated("message"), HasSubstr("take a backup, turn maintenance on"));
     run(kAlone, guarded(R"({"accept": "shop:0"})"));
     EXPECT_EQ(recorded("run"), first);
     EXPECT_FALSE(breaksPrevious());

@@ -34,7 +34,8 @@ TEST_F(CanaryCorrections, PodsOfTheTemplateBeforeItEarnNoPromotion) {
     auto older = *cluster_.find("Pod", "canary-0");
     older["metadata"]["name"] = "older";
     older["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
-    older["metadata"]["ownerReferences"] = Json::array({{{"kind", "ReplicaSet"}, {"uid", "old"}}});
+    older["metadata"]["ownerReferences"] =
+        Json::array({{{"kind", "ReplicaSet"}, {"uid", "old"}, {"controller", true}}});
     cluster_.seen.children.push_back(older);
     pass(60s);
     EXPECT_EQ(recordedStep() + share(), "Starting");

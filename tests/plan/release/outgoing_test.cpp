@@ -1,6 +1,7 @@
 // What a release drops stays until it is rolled out.
 #include <gmock/gmock.h>
 
+#include "base/lower_case.h"
 #include "cli/release/settings_rollback.h"
 #include "plan/common/annotations.h"
 #include "plan/objects.h"
@@ -70,6 +71,15 @@ class DroppedParts : public testing::Test {
     bool hasWorker(const std::string& name) { return !podOf("shop-worker-" + name).empty(); }
     bool hasRedis() { return cluster_.has("Service", "shop-sessions"); }
 
+    std::string warnings() const { return base::arrayAt(cluster_.last.status, "/warnings").dump(); }
+
+    void deleteByHand(const std::string& kind, const std::string& name) {
+        std::erase_if(cluster_.seen.children, [&](const Json& child) {
+            return child["kind"] == kind && child["metadata"]["name"] == name;
+        });
+        steps();
+    }
+
     Json whole() const {
         return {{"metadata", {{"name", "shop"}, {"generation", 1}}},
                 {"spec", spec_},
@@ -110,7 +120,8 @@ TEST_F(DroppedParts, EveryKindStaysAndARollbackRestoresIt) {
          R"({"cache":{"purpose":"Cache"},"queue":{"queues":[{"name":"a"}]}})",
          R"({"database":{"external":{"secretName":"d"}},"bucket":{"external":{"secretName":"b"}}})"}) {
         SCOPED_TRACE(patch);
-        install(R"({"web":{"image":"shop:1"},"database":{},"cache":{"purpose":"CacheAndSession"},
+        install(R"({"web":{"image":"shop:1"},"database":{},
+            "cache":{"purpose":"CacheAndSession","highlyAvailable":false},
             "bucket":{},"queue":{"queues":[{"name":"a"},{"name":"b"}]},
             "workers":[{"name":"chat","http":{"port":80,"path":"/chat"}}]})");
         const auto first = spec_;
@@ -134,6 +145,54 @@ TEST_F(DroppedParts, EveryKindStaysAndARollbackRestoresIt) {
         finish();
         EXPECT_LT(cluster_.names("Service").size(), services.size());
         EXPECT_EQ(podOf("shop-web"), web);
+    }
+}
+
+TEST_F(DroppedParts, AreReportedWithTheCommandThatRemovesThemAtOnce) {
+    const std::string everyKind = R"({"web":{"image":"shop:1"},"database":{},"bucket":{},
+        "cache":{"purpose":"CacheAndSession","highlyAvailable":false},"queue":{"queues":[{"name":"a"}]},
+        "workers":[{"name":"mail"}]})";
+    for (const auto& [patch, kind, name] :
+         {std::tuple<std::string, std::string, std::string>(R"("database":null)", "StatefulSet",
+                                                            "shop-pg"),
+          {R"("cache":{"purpose":"Cache"})", "StatefulSet", "shop-sessions"},
+          {R"("cache":null)", "StatefulSet", "shop-redis"},
+          {R"("queue":null)", "StatefulSet", "shop-rabbitmq"},
+          {R"("bucket":null)", "StatefulSet", "shop-bucket"},
+          {R"("workers":null)", "Deployment", "shop-worker-mail"}}) {
+        SCOPED_TRACE(patch);
+        install(everyKind);
+        stall(R"({"web":{"image":"shop:2"},)" + patch + "}");
+        EXPECT_THAT(
+            warnings(),
+            HasSubstr(
+                "until Deployment shop-web has rolled out; to remove it now: kubectl delete " +
+                base::lowerCase(kind) + " " + name + " -n ns"));
+        deleteByHand(kind, name);
+        EXPECT_FALSE(cluster_.has(kind, name));
+        EXPECT_THAT(warnings(), Not(HasSubstr("RemovalPending")));
+    }
+}
+
+TEST_F(DroppedParts, AreReportedWhileTheirReleaseIsHeld) {
+    install(kFirst);
+    edit(R"({"web":{"image":"shop:2"},"cache":null,"migration":{"command":["migrate"]}})");
+    EXPECT_THAT(warnings(), HasSubstr("keeps running while the release is held"));
+    edit(R"({"web":{"image":"shop:1"},"migration":null})");
+    EXPECT_FALSE(hasRedis());
+}
+
+TEST_F(DroppedParts, ATierThatNeverGotAVolumeGoesAtOnce) {
+    for (const std::string phase : {"Pending", "Bound"}) {
+        install(kFirst);
+        const auto& set = *cluster_.find("StatefulSet", "shop-sessions");
+        Json claim{
+            {"kind", "PersistentVolumeClaim"},
+            {"metadata", {{"name", "data-shop-sessions-0"}, {"labels", set["metadata"]["labels"]}}},
+            {"status", {{"phase", phase}}}};
+        cluster_.seen.children.push_back(std::move(claim));
+        stall(R"({"cache":null})");
+        EXPECT_EQ(hasRedis(), phase == "Bound");
     }
 }
 

@@ -83,6 +83,21 @@ TEST_F(CanaryInTwoRegions, AChangeOfOnlyItsOwnEnvironmentNeedsAPromotion) {
     EXPECT_EQ(recordedStep(), "Promoted");
 }
 
+TEST_F(CanaryInTwoRegions, AWithdrawalOutlastsAHandoverAndAnEditOfAJob) {
+    release("shop:2");
+    hear(withdrawn_);
+    cluster_.app.remembered.region.writable = true;
+    steps();
+    auto spec = *cluster_.app.rawSpec;
+    spec["jobs"][0]["schedule"] = cluster_.app.jobs[0].schedule = "@hourly";
+    cluster_.app.rawSpec = std::make_shared<const Json>(spec);
+    ++cluster_.app.generation;
+    steps();
+    EXPECT_EQ(recordedStep() + " " + image(), "Withdrawn shop:1");
+    request("retry");
+    EXPECT_EQ(recordedStep(), "Testing");
+}
+
 TEST_F(CanaryInTwoRegions, AnUndecidedTestMovesWithAHandover) {
     release("shop:2");
     hear(testing_);

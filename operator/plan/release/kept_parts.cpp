@@ -1,0 +1,82 @@
+#include "plan/release/kept_parts.h"
+
+#include <algorithm>
+
+#include "plan/common/children.h"
+#include "plan/common/worker_routes.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+
+struct WorkloadOfPart {
+    std::string part;  // as people know it from the spec
+    std::string kind;
+    std::string name;
+    bool operator==(const WorkloadOfPart&) const = default;
+};
+
+std::vector<WorkloadOfPart> workloadsOfParts(const ScalableApp& app, const std::string& tier) {
+    std::vector<WorkloadOfPart> out;
+    const auto addSet = [&](bool exists, const char* part, const char* suffix) {
+        if (exists) {
+            out.push_back({part, "statefulset", app.name + suffix});
+        }
+    };
+    if (tier == "database") {
+        addSet(app.database.has_value(), "`database`", "-pg");
+    } else if (tier == "queue") {
+        addSet(app.queue.has_value(), "`queue`", "-rabbitmq");
+    } else if (tier == "bucket") {
+        addSet(app.bucket && app.bucket->isOwn(), "`bucket`", "-bucket");
+    } else if (tier == "cache" && app.cache) {
+        const auto purpose = app.cache->purpose;
+        addSet(purpose != api::CachePurpose::Session, "the Redis for the cache", "-redis");
+        addSet(purpose != api::CachePurpose::Cache, "the Redis for sessions", "-sessions");
+    } else if (tier == "workers") {
+        for (const auto& worker : app.workers) {
+            out.push_back(
+                {"the worker " + worker.name, "deployment", workerName(app, worker.name)});
+        }
+    }
+    return out;
+}
+
+std::string endOfKeptPart(const Releases& releases, const WorkloadOfPart& kept) {
+    const auto& app = releases.candidate();
+    const bool deletesData =
+        kept.kind == "statefulset" && app.deletionPolicy == api::DeletionPolicy::Delete;
+    return "until " + releases.awaitedRollout() + "; to remove it now" +
+           (deletesData ? ", with its PVCs" : "") + ": kubectl delete " + kept.kind + " " +
+           kept.name + " -n " + app.namespace_;
+}
+
+}  // namespace
+
+std::vector<Warning> keptPartWarnings(const Releases& releases, const std::string& tier,
+                                      const Observed& observed) {
+    std::vector<Warning> out;
+    if (!releases.keepsDroppedParts() && releases.heldBy() == HeldBy::Nothing) {
+        return out;
+    }
+    const auto wanted = workloadsOfParts(releases.candidate(), tier);
+    const auto held = workloadsOfParts(releases.candidate().serving(), tier);
+    for (const auto& kept : workloadsOfParts(releases.serving(), tier)) {
+        const char* kind = kept.kind == "statefulset" ? "StatefulSet" : "Deployment";
+        if (std::ranges::count(wanted, kept) > 0 ||
+            findChild(observed, kind, kept.name) == nullptr) {
+            continue;
+        }
+        out.push_back(
+            {.reason = "RemovalPending",
+             .message = kept.part + " is no longer in the spec, but keeps running " +
+                        (std::ranges::count(held, kept) > 0
+                             ? "while the release is held; to remove it sooner, apply the "
+                               "serving release without it"
+                             : endOfKeptPart(releases, kept))});
+    }
+    return out;
+}
+
+}  // namespace plan
