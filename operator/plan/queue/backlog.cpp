@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/root_cause.h"
@@ -106,7 +107,7 @@ std::vector<const Json*> runningBrokers(const Observed& observed) {
 
 std::vector<const Json*> readyBrokers(const Observed& observed) {
     auto out = runningBrokers(observed);
-    std::erase_if(out, [](const Json* broker) { return !isReadyPod(*broker); });
+    std::erase_if(out, [](const Json* broker) { return !api::isReadyPod(*broker); });
     return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/queue/backlog.h"
@@ -39,12 +40,12 @@ void keepOneCluster(const ScalableApp& app, const Observed& observed, TierIntent
         auto claim = std::find_if(claims.begin(), claims.end(), [&](const Json* one) {
             return textAt(*one, "/metadata/name") == "data-" + name;
         });
-        if (isReadyPod(*broker) && claim != claims.end() && !hasMember(**claim)) {
+        if (api::isReadyPod(*broker) && claim != claims.end() && !hasMember(**claim)) {
             out.annotations.push_back(annotationPatch(**claim, kMemberAnnotation, "true"));
         }
     }
     const auto* first = findChild(observed, "Pod", brokerAt(app, 0));
-    if (!founded && first != nullptr && !isReadyPod(*first) &&
+    if (!founded && first != nullptr && !api::isReadyPod(*first) &&
         annotationOf(*first, kMayFoundAnnotation).empty()) {
         out.annotations.push_back(annotationPatch(*first, kMayFoundAnnotation, "true"));
     }

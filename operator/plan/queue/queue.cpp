@@ -61,10 +61,25 @@ std::optional<Cause> problem(const ScalableApp& app, const Observed& observed) {
     return upgradeProblem(app, observed);
 }
 
+TierState stateWithPendingUpgrade(const ScalableApp& app, const Observed& observed) {
+    auto out = queueState(app, observed);
+    if (auto wait = upgradeAwaitsFlags(app, observed); wait && out.settled) {
+        out.settled = false;
+        out.doing = wait->reason;
+        out.cause = std::move(wait);
+    }
+    return out;
+}
+
 TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     addBrokerSecrets(app, observed, out);
     out.problem = problem(app, observed);
+    if (const auto wait = out.problem ? std::nullopt : upgradeAwaitsFlags(app, observed)) {
+        auto unchanged = app;
+        unchanged.queue->image = wait->subject;
+        return queueIntents(unchanged, observed);
+    }
     auto pod = brokerPod(app);
     if (!pod && !out.problem) {
         out.problem = invalidPatch(pod.error().message);
@@ -145,7 +160,7 @@ Tier queueTier() {
         .diagram = TierDiagram{.rank = 8, .after = {"web"}, .rows = queueRows},
         .wanted = queueWanted,
         .intents = queueIntents,
-        .state = queueState,
+        .state = stateWithPendingUpgrade,
         .hop = queueHop,
         .probePort = "metrics",
         .polls = polls,
@@ -160,6 +175,9 @@ Tier queueTier() {
                       "remove those that are not needed: kubectl -n $NS exec $APP-rabbitmq-0 -- "
                       "rabbitmqctl clear_policy NAME"},
                      {"UnsupportedUpgrade", "set `queue.image` to the version in the message"},
+                     {"FeatureFlagsPending",
+                      "wait, or see why a flag cannot be enabled: kubectl -n $NS exec "
+                      "$APP-rabbitmq-0 -- rabbitmqctl enable_feature_flag all"},
                      {"LoginRefused",
                       "restore the Secret `scalableapp-key` in the operator's namespace, as it was "
                       "when the brokers were made"},

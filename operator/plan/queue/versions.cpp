@@ -4,6 +4,7 @@
 #include <charconv>
 #include <set>
 
+#include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/queue/backlog.h"
@@ -68,6 +69,22 @@ std::optional<Series> furthestFrom(Series data) {
         return Series{4, 2};
     }
     return data == Series{4, 2} ? std::optional(Series{4, 3}) : std::nullopt;
+}
+
+// Empty: no broker has answered.
+std::optional<std::vector<std::string>> disabledStableFlags(const Observed& observed) {
+    const auto answer = observed.answers.find(kFlagPoll);
+    const auto flags = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
+    if (!flags || !flags->is_array()) {
+        return std::nullopt;
+    }
+    std::vector<std::string> out;
+    for (const auto& flag : *flags) {
+        if (textAt(flag, "/state") == "disabled" && textAt(flag, "/stability") == "stable") {
+            out.push_back(textAt(flag, "/name"));
+        }
+    }
+    return out;
 }
 
 Cause unsupported(const ScalableApp& app, const Series& data, const std::string& remedy) {
@@ -160,26 +177,45 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
     return managementPolls(std::move(out), wasDeclared(app) && !justRolledOut);
 }
 
+std::optional<Cause> upgradeAwaitsFlags(const ScalableApp& app, const Observed& observed) {
+    const auto* set = findChild(observed, "StatefulSet", brokerName(app));
+    if (set == nullptr || observed.assumeServing) {
+        return std::nullopt;
+    }
+    const auto image = textAt(*set, "/spec/template/spec/containers/0/image");
+    const auto wanted = seriesOfImage(app.queue->image);
+    const auto data = oldestSeries(app, observed);
+    // An image of the wanted release or a later one may be corrected, even if no broker starts.
+    if (!wanted || !data || *wanted <= std::max(*data, seriesOfImage(image).value_or(*data))) {
+        return std::nullopt;
+    }
+    const auto disabled = disabledStableFlags(observed);
+    if (disabled && disabled->empty()) {
+        return std::nullopt;
+    }
+    return Cause{.reason = "FeatureFlagsPending",
+                 .subject = image,
+                 .detail = "RabbitMQ " + wanted->text() + " needs every stable feature flag, and " +
+                           (disabled ? base::oneLine(disabled->front()) + " is disabled"
+                                     : "they can be checked only when all brokers are ready"),
+                 .since = ""};
+}
+
 std::vector<PodRequest> featureFlagCommands(const Observed& observed) {
-    auto answer = observed.answers.find(kFlagPoll);
-    auto flags = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
     std::set<std::string> versions;
     for (const auto* broker : readyBrokers(observed)) {
         versions.insert(versionOfBroker(observed, textAt(*broker, "/metadata/name")));
     }
     std::vector<PodRequest> out;
-    if (!flags || !flags->is_array() || versions.size() != 1 || versions.contains("")) {
+    const auto disabled = disabledStableFlags(observed);
+    if (!disabled || versions.size() != 1 || versions.contains("")) {
         return out;
     }
     constexpr size_t kMostAtOnce = 16;
-    for (const auto& flag : *flags) {
-        if (textAt(flag, "/state") == "disabled" && textAt(flag, "/stability") == "stable" &&
-            out.size() < kMostAtOnce) {
-            out.push_back(managementCommand(
-                *brokerToAsk(observed), "PUT",
-                "/api/feature-flags/" + pathSegment(textAt(flag, "/name")) + "/enable",
-                Json::object()));
-        }
+    for (size_t i = 0; i < std::min(disabled->size(), kMostAtOnce); ++i) {
+        out.push_back(managementCommand(
+            *brokerToAsk(observed), "PUT",
+            "/api/feature-flags/" + pathSegment((*disabled)[i]) + "/enable", Json::object()));
     }
     return out;
 }

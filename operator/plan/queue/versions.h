@@ -35,6 +35,10 @@ std::vector<AnnotationPatch> versionAnnotations(const Observed& observed);
 // Set when the tag of `queue.image` names a release that cannot start on the brokers' data.
 std::optional<Cause> upgradeProblem(const api::ScalableApp& app, const Observed& observed);
 
+// Set while the next release has to wait, because the brokers have not confirmed that every stable
+// feature flag is enabled. Its subject is the image that they keep meanwhile.
+std::optional<Cause> upgradeAwaitsFlags(const api::ScalableApp& app, const Observed& observed);
+
 // A release starts only on data whose stable feature flags are enabled, and RabbitMQ does not enable
 // new ones after an upgrade. The operator does, once all brokers run the same version.
 std::vector<PodRequest> featureFlagCommands(const Observed& observed);

@@ -82,11 +82,10 @@ void leads(plan::Observed& seen, int number, const std::string& queue) {
            "rabbitmq_detailed_queue_messages{vhost=\"/\",queue=\"" + queue + "\"} 0\n");
 }
 
-void declared(plan::Observed& seen, const api::ScalableApp& app) {
-    constexpr plan::Series kSeries{4, 3};
-    Json policies = Json::array({plan::fallbackPolicy(kSeries)});
+void declared(plan::Observed& seen, const api::ScalableApp& app, const plan::Series& series) {
+    Json policies = Json::array({plan::fallbackPolicy(series)});
     policies.back()["name"] = plan::kFallbackPolicy;
-    for (const auto& pair : plan::wantedQueues(app, kSeries)) {
+    for (const auto& pair : plan::wantedQueues(app, series)) {
         for (const auto& [name, policy] : {pair.queue, pair.deadLetters}) {
             policies.push_back(policy);
             policies.back()["name"] = name;

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "plan/plan.h"
+#include "plan/queue/versions.h"
 
 namespace plan_test {
 
@@ -25,8 +26,9 @@ void answer(plan::Observed& seen, const std::string& question, const std::string
 // That broker reports the queue's length, as only its leader does.
 void leads(plan::Observed& seen, int number, const std::string& queue);
 
-// The answers of brokers of RabbitMQ 4.3 that have everything of this app, with its limits in force.
-void declared(plan::Observed& seen, const api::ScalableApp& app);
+// The answers of brokers of this release that have everything of this app, with its limits in force.
+void declared(plan::Observed& seen, const api::ScalableApp& app,
+              const plan::Series& series = {4, 3});
 
 // The answers of brokers that have nothing yet.
 void undeclared(plan::Observed& seen, const api::ScalableApp& app);

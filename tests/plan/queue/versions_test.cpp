@@ -19,15 +19,19 @@ api::ScalableApp on(const std::string& image) {
     return queued(R"({"image":")" + image + "\"}");
 }
 
-std::vector<std::string> refusals(const std::string& data, const std::string& from,
-                                  const std::string& to) {
-    auto seen = seenWith(on(from), 3);
+plan::Observed withData(const std::string& data, const std::string& image) {
+    auto seen = seenWith(on(image), 3);
     for (auto& child : seen.children) {
         if (child["kind"] == "PersistentVolumeClaim") {
             child["metadata"]["annotations"][kVersion] = data;
         }
     }
-    return plan::planApp(on(to), seen).refusals;
+    return seen;
+}
+
+std::vector<std::string> refusals(const std::string& data, const std::string& from,
+                                  const std::string& to) {
+    return plan::planApp(on(to), withData(data, from)).refusals;
 }
 
 TEST(BrokerVersions, AreRecordedOnTheVolumes) {
@@ -61,6 +65,28 @@ TEST(BrokerVersions, OtherChangesOfTheImagePass) {
     EXPECT_THAT(refusals("4.3", "rabbitmq:4.9", "rabbitmq:4.3.5"), IsEmpty()) << "a typo's cure";
     EXPECT_THAT(refusals("4.3", "rabbitmq:4.3.5", "team/broker:1.0"), IsEmpty());
     EXPECT_THAT(refusals("3.10", "rabbitmq:4.3.5", "rabbitmq:4.3.5"), IsEmpty()) << "it runs";
+}
+
+TEST(BrokerVersions, TheNextReleaseWaitsForEveryStableFeatureFlag) {
+    auto seen = withData("4.2", "rabbitmq:4.2.9");
+    declared(seen, on("rabbitmq:4.2.9"), {4, 2});
+    runs(seen, "4.2.9");
+    plan::Plan planned;
+    const auto imageFor = [&](const std::string& wanted) {
+        planned = plan::planApp(on(wanted), seen);
+        return base::textAt(object(planned, "StatefulSet"),
+                            "/spec/template/spec/containers/0/image");
+    };
+    EXPECT_EQ(imageFor("rabbitmq:4.3.5"), "rabbitmq:4.2.9") << "no broker has listed them";
+    answer(seen, "queue/feature-flags",
+           R"([{"name":"new","state":"disabled","stability":"stable"}])");
+    EXPECT_EQ(imageFor("rabbitmq:4.2.10"), "rabbitmq:4.2.10");
+    EXPECT_EQ(imageFor("rabbitmq:4.3.5"), "rabbitmq:4.2.9");
+    EXPECT_EQ(planned.commands.size(), 1U);
+    EXPECT_THAT(base::arrayAt(planned.status, "/conditions").dump(), HasSubstr("new is disabled"));
+    answer(seen, "queue/feature-flags",
+           R"([{"name":"new","state":"enabled","stability":"stable"}])");
+    EXPECT_EQ(imageFor("rabbitmq:4.3.5"), "rabbitmq:4.3.5");
 }
 
 TEST(BrokerVersions, TheOldestBrokerDecidesOnPolicies) {
