@@ -89,6 +89,11 @@ std::string didYouMean(const std::string& text, const std::vector<std::string>& 
             best = candidate;
         }
     }
+    // A field without its unit, such as `size` for `sizeGiB`.
+    const auto isLonger = [&](const std::string& one) { return one.starts_with(text); };
+    if (best.empty() && text.size() > 2 && std::ranges::count_if(candidates, isLonger) == 1) {
+        return *std::ranges::find_if(candidates, isLonger);
+    }
     return best;
 }
 

@@ -50,6 +50,13 @@ const std::map<std::string, std::string>& others() {
         {"spec.service", "it is `loadBalancer.exposure`"},
         {"spec.cronJobs", "it is `jobs`"},
         {"spec.postgresql", "it is `database`"},
+        {"spec.postgres", "it is `database`"},
+        {"spec.db", "it is `database`"},
+        {"spec.pgbouncer", "it is `database.pooler`"},
+        {"spec.pooler", "it is `database.pooler`"},
+        {"spec.backup", "it is `database.backup`"},
+        {"spec.s3", "it is `bucket`"},
+        {"spec.valkey", "it is `cache`"},
         {"spec.redis", "it is `cache`"},
         {"spec.rabbitmq", "it is `queue`"}};
     return kOthers;

@@ -223,6 +223,7 @@ sections:
       QueueNotReplicated: ["A client declared a classic queue before it was added to `queues`. Stop that client first.", "move its messages, and run `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl delete_queue QUEUE`"]
       PolicyOverridden: ["One of your policies overrides the queue's, and lacks `dead-letter-exchange` or `delivery-limit`.", "add the key, or run `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl clear_policy POLICY`"]
       TooManyPolicies: ["The list of policies is larger than 1 MiB.", "remove unused ones with `kubectl exec NAME-rabbitmq-0 -- rabbitmqctl clear_policy POLICY`"]
+      FeatureFlagsPending: "The upgrade of RabbitMQ waits until every stable feature flag is enabled."
       UnsupportedUpgrade: "RabbitMQ cannot go directly to the version of the new image."
       LoginRefused: "The brokers reject the operator's password."
       BrokersHaveData: "`queue.replicas` is 1, but the volumes of three brokers exist."
@@ -296,6 +297,9 @@ sections:
     reasons:
       NoResourceRequests: "Web pods or workers request neither CPU nor memory, so they start slowly on a busy node and are evicted first."
       InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](application.md#warnings)."
+      CertificateExpiring: "The certificate of `database.tls.secretName` expires within 14 days."
+      CertificateNotValid: "The certificate of `database.tls.secretName` has expired, or is not valid yet."
+      RemovalPending: "A data tier or a worker is no longer in the spec, but [still runs](releases.md#dropped-tiers-and-workers)."
       ScalingHeld: "Requests pile up, but [more web pods would not help](#held-scaling)."
       BalancerConfigOutdated: "The load balancers keep the configuration of an [earlier operator](upgrading.md#what-an-upgrade-restarts)."
       EdgeConfigOutdated: "The edges keep the configuration of an earlier operator."

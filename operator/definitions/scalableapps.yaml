@@ -591,7 +591,7 @@ spec:
                     required: [set]
                     properties:
                       set: {description: "Name of the set in `sets`; `NAME/move` and the like for work that its pods carry out.", type: string, maxLength: 63}
-                      kind: {description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`, `Migration`, `Preparation`.", type: string, maxLength: 63}
+                      kind: {description: "`Switchover`, `Cutover`, `CancelImport`, `MajorUpgrade`; while they run, `Move`, `Split`, `Handover`, `Restore`, `Migration`, `Preparation`, `ScaleDown`.", type: string, maxLength: 63}
                       step: {description: "Current step. The last one is `Succeeded` or `Failed`.", type: string, maxLength: 63}
                       message: {description: "What the step waits for, or the result.", type: string, maxLength: 1024}
                       startedAt: {<<: *time, description: "When the operation began."}

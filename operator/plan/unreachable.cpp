@@ -6,11 +6,12 @@
 #include <string>
 
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/common/worker_routes.h"
 #include "plan/pod/pod_template.h"
-#include "plan/pod_cause.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -53,8 +54,8 @@ bool isLivePod(const Json& child) {
 }
 
 bool isMarked(const Json& pod) {
-    const auto* ready = conditionOf(pod, "Ready");
-    return ready != nullptr && base::viewAt(*ready, "/reason") == kReason && !isReadyPod(pod);
+    const auto* ready = api::conditionOf(pod, "Ready");
+    return ready != nullptr && base::viewAt(*ready, "/reason") == kReason && !api::isReadyPod(pod);
 }
 
 int64_t portNamed(const Json& pod, const char* name) {
@@ -72,15 +73,15 @@ std::string groupOf(const Tier& tier, const Json& pod) {
     if (isOfHttpWorker(pod)) {
         return tier.name + ("/" + pod.at("metadata").at("labels").value(api::kRoleLabel, ""));
     }
-    const bool member = base::viewAt(pod, "/metadata/ownerReferences/0/kind") == "StatefulSet";
-    return member ? textAt(pod, "/metadata/ownerReferences/0/name") : tier.name;
+    const auto owner = api::controllerOf(pod);
+    return owner.kind == "StatefulSet" ? std::string(owner.name) : tier.name;
 }
 
 // The zones in which Kubernetes still sends traffic to a node that has missed its renewal.
 std::set<std::string> suspectZones(const Observed& observed) {
     std::set<std::string> out;
     for (const auto& child : observed.children) {
-        if (isLivePod(child) && onOverdueNode(child, observed) && isReadyPod(child)) {
+        if (isLivePod(child) && onOverdueNode(child, observed) && api::isReadyPod(child)) {
             out.insert(zoneLabelOf(child));
         }
     }
@@ -105,10 +106,10 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
             Probe probe{pod, groupOf(tier, *pod), portNamed(*pod, tier.probePort)};
             probe.runsApplication = tier.pods && tier.pods->role == PodRole::Program;
             const bool overdue = onOverdueNode(*pod, observed);
-            if (probe.port == 0 || !(isReadyPod(*pod) || (isMarked(*pod) && !overdue))) {
+            if (probe.port == 0 || !(api::isReadyPod(*pod) || (isMarked(*pod) && !overdue))) {
                 continue;
             }
-            probe.suspect = isReadyPod(*pod) && (overdue || zones.contains(zoneLabelOf(*pod)));
+            probe.suspect = api::isReadyPod(*pod) && (overdue || zones.contains(zoneLabelOf(*pod)));
             if (probe.suspect) {
                 witnessesWanted[probe.group] = kWitnesses;
             }
@@ -130,7 +131,7 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
 
 // The tests make it fail if the kubelet has written the condition since the plan saw it.
 Patch readinessPatch(const Json& pod, Json condition, base::WallTime now) {
-    const auto* present = conditionOf(pod, "Ready");
+    const auto* present = api::conditionOf(pod, "Ready");
     const auto index = present - &base::arrayAt(pod, "/status/conditions").front();
     const std::string path = "/status/conditions/" + std::to_string(index);
     auto operations = Json::array();
@@ -156,7 +157,7 @@ Patch readinessPatch(const Json& pod, Json condition, base::WallTime now) {
 
 // A readiness gate belongs to another controller, so the kubelet has to decide about such a pod.
 bool wouldBeReady(const Json& pod) {
-    const auto* containers = conditionOf(pod, "ContainersReady");
+    const auto* containers = api::conditionOf(pod, "ContainersReady");
     return containers != nullptr && base::viewAt(*containers, "/status") == "True" &&
            base::arrayAt(pod, "/spec/readinessGates").empty();
 }
@@ -184,7 +185,7 @@ std::vector<Patch> readinessPatches(const ScalableApp& app, const Observed& obse
     std::set<std::string> groupsThatServe;
     std::set<std::string> zonesThatAnswer;
     for (const auto& probe : probes) {
-        if (answers(*probe.pod) && isReadyPod(*probe.pod)) {
+        if (answers(*probe.pod) && api::isReadyPod(*probe.pod)) {
             groupsThatServe.insert(probe.group);
             zonesThatAnswer.insert(zoneLabelOf(*probe.pod));
         }

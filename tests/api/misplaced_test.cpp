@@ -30,6 +30,8 @@ TEST(Misplaced, FieldsAreRefusedWithTheirPlace) {
          "`workers[].overrides.nodeSelector`"},
         {R"({"web":{"image":"a"},"database":{"tolerations":[]}})",
          "`database.overrides.tolerations`"},
+        {R"({"web":{"image":"a"},"postgres":{}})", "it is `database`"},
+        {R"({"web":{"image":"a"},"database":{"storage":{"size":"10Gi"}}})", "\"sizeGiB\""},
         {R"({"web":{"image":"a"},"ingress":{}})", "exposure: Ingress"},
         {R"({"web":{"image":"a"},"replicas":2})", "`web.replicas`"},
         {R"({"web":{"image":"a"},"serviceAccountName":"x"})", "`web.overrides.serviceAccountName`"},

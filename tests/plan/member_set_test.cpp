@@ -21,7 +21,7 @@ Json child(const char* kind, const std::string& name) {
             {"metadata",
              {{"name", name},
               {"uid", name},
-              {"ownerReferences", Json::array({{{"uid", "shop-pg"}}})},
+              {"ownerReferences", Json::array({{{"uid", "shop-pg"}, {"controller", true}}})},
               {"labels", {{"scalableapp.dev/tier", "database"}}}}},
             {"spec", {{"resources", {{"requests", {{"storage", "1Gi"}}}}}}},
             {"status", {{"phase", "Bound"}, {"updateRevision", "new"}, {"readyReplicas", 2}}}};

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "api/pod.h"
 #include "plan/objects.h"
 #include "plan/root_cause.h"
 
@@ -69,7 +70,7 @@ class Unreachable : public testing::Test {
         }
         NameList out;
         for (const auto& child : seen_.children) {
-            if (!plan::isReadyPod(child)) {
+            if (!api::isReadyPod(child)) {
                 out.push_back(base::textAt(child, "/metadata/name"));
             }
         }

@@ -12,6 +12,7 @@
 #include "cli/plan/as_applied.h"
 #include "cli/plan/ceilings.h"
 #include "cli/plan/changes.h"
+#include "cli/plan/empty_fields.h"
 #include "cli/plan/steps.h"
 #include "plan/adoption.h"
 #include "plan/backup/volume.h"
@@ -345,6 +346,9 @@ void warnOfWiring(const std::vector<Manifest>& apps) {
         for (const auto& mistake : plan::wiringMistakes(manifest.app)) {
             std::cerr << "warning: " << manifest.app.name << ": " << mistake.warning.message
                       << "\n";
+        }
+        for (const auto& warning : emptyFieldWarnings(manifest)) {
+            std::cerr << "warning: " << manifest.app.name << ": " << warning << "\n";
         }
         if (const auto small = plan::smallBackupVolume(manifest.app); !small.empty()) {
             std::cerr << "warning: " << manifest.app.name << ": " << small << "\n";

@@ -1,5 +1,6 @@
 #include "cli/status/remedies.h"
 
+#include "api/pod.h"
 #include "base/json.h"
 #include "plan/common/filled.h"
 #include "plan/failures.h"
@@ -28,22 +29,6 @@ std::string ofTiers(const std::string& reason) {
     return "";
 }
 
-// Without a name that of the application itself.
-const Json* statusOf(const Json& pod, const std::string& container) {
-    const auto& running = base::arrayAt(pod, "/status/containerStatuses");
-    if (container.empty()) {
-        return running.empty() ? nullptr : &running.front();
-    }
-    for (const auto* list : {&running, &base::arrayAt(pod, "/status/initContainerStatuses")}) {
-        for (const auto& one : *list) {
-            if (textAt(one, "/name") == container) {
-                return &one;
-            }
-        }
-    }
-    return nullptr;
-}
-
 const plan::Failure* explained(const std::string& reason, const Where& where) {
     const auto* byLog =
         where.lastWords.empty() ? nullptr : plan::failureOf(plan::Source::Log, "", where.lastWords);
@@ -61,7 +46,7 @@ std::string ofFailure(const plan::Failure& failure, const Where& where) {
         fix.clear();
     }
     std::string command = failure.command;
-    if (command.empty()) {
+    if (command.empty() || fix.find("kubectl ") != std::string::npos) {
         return fix;
     }
     std::string all = "-l " + podSelector(where.app, where.tier);
@@ -81,9 +66,9 @@ std::string ofFailure(const plan::Failure& failure, const Where& where) {
 std::string logsOf(const Json& pod, const std::string& container) {
     std::string out = textAt(pod, "/metadata/name");
     out += container.empty() ? "" : " -c " + container;
-    const auto* status = statusOf(pod, container);
-    bool ended = status != nullptr && base::at(*status, "/lastState/terminated") != nullptr;
-    return out + (ended ? " --previous" : "");
+    const auto status =
+        container.empty() ? api::mainContainerStatus(pod) : api::containerStatus(pod, container);
+    return out + (status.lastExit ? " --previous" : "");
 }
 
 std::string remedyFor(const std::string& reason, const Where& where) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "api/pod.h"
 #include "base/text.h"
 #include "plan/bucket/address.h"
 #include "plan/bucket/backup.h"
@@ -28,12 +29,7 @@ const Json* restorerStatus(const SetView& view) {
     if (view.pods.empty() || !outdatedMembers(view).empty()) {
         return nullptr;
     }
-    for (const auto& one : base::arrayAt(*view.pods.front(), "/status/initContainerStatuses")) {
-        if (base::viewAt(one, "/name") == kRestoreContainer) {
-            return &one;
-        }
-    }
-    return nullptr;
+    return api::containerStatusEntry(*view.pods.front(), kRestoreContainer);
 }
 
 // Within the bounds of the schema.

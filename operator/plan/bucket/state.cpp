@@ -4,6 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/text.h"
 #include "plan/bucket/address.h"
 #include "plan/bucket/backup.h"
@@ -117,11 +119,8 @@ bool gatewayIsReady(const Json* pod) {
     };
     // All containers are ready in a pod that is not: its node is lost.
     const bool lost =
-        !isReadyPod(*pod) && std::all_of(containers.begin(), containers.end(), isReady);
-    return !lost && base::at(*pod, "/metadata/deletionTimestamp") == nullptr &&
-           std::any_of(containers.begin(), containers.end(), [&](const Json& one) {
-               return base::viewAt(one, "/name") == kBucketContainer && isReady(one);
-           });
+        !api::isReadyPod(*pod) && std::all_of(containers.begin(), containers.end(), isReady);
+    return !lost && !api::isDeleting(*pod) && api::containerStatus(*pod, kBucketContainer).ready;
 }
 
 // While the pod does not answer, the last figure stands.

@@ -39,7 +39,8 @@ Json redisSet(const ScalableApp& app, const CacheSet& set, const SetView& view,
                         .inputs = cachePodInputs(app, set, addresses)});
 }
 
-std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& observed) {
+std::optional<Cause> persistenceProblem(const ScalableApp& app, const CacheSet& set,
+                                        const Observed& observed) {
     const auto* there = statefulSetOf(set, observed);
     if (there == nullptr ||
         set.persistent != base::arrayAt(*there, "/spec/volumeClaimTemplates").empty()) {
@@ -48,7 +49,8 @@ std::optional<Cause> persistenceProblem(const CacheSet& set, const Observed& obs
     return Cause{.reason = "PersistenceFixed",
                  .subject = "",
                  .detail = "`cache.persistence` cannot change while " + set.name +
-                           " exists; revert it, or remove `cache`, apply, and add it again",
+                           " exists; revert it, or, to start empty: kubectl delete statefulset " +
+                           set.name + " -n " + app.namespace_,
                  .since = "",
                  .needsHelp = true};
 }
@@ -60,18 +62,23 @@ std::optional<Cause> classProblem(const ScalableApp& app, const CacheSet& set,
     if (!set.persistent || asked.empty()) {
         return std::nullopt;
     }
-    for (const auto* volume : observeSet(memberSetOf(set), observed).claims) {
+    const auto claims = observeSet(memberSetOf(set), observed).claims;
+    std::string deletion = "kubectl delete -n " + app.namespace_ + " statefulset/" + set.name;
+    for (const auto* volume : claims) {
+        deletion += " pvc/" + base::textAt(*volume, "/metadata/name");
+    }
+    for (const auto* volume : claims) {
         auto name = base::textAt(*volume, "/metadata/name");
         auto actual = base::textAt(*volume, "/spec/storageClassName");
         if (actual != asked) {
-            return Cause{.reason = "StorageClassFixed",
-                         .subject = "",
-                         .detail = "`cache.storage.storageClassName` is \"" + asked +
-                                   "\", but PVC " + name + " has " +
-                                   (actual.empty() ? "no class" : "the class \"" + actual + "\"") +
-                                   ", which cannot change",
-                         .since = "",
-                         .needsHelp = true};
+            return Cause{
+                .reason = "StorageClassFixed",
+                .subject = "",
+                .detail = "`cache.storage.storageClassName` is \"" + asked + "\", but PVC " + name +
+                          " has " + (actual.empty() ? "no class" : "the class \"" + actual + "\"") +
+                          ", which cannot change; set it back, or, to start empty: " + deletion,
+                .since = "",
+                .needsHelp = true};
         }
     }
     return std::nullopt;
@@ -82,7 +89,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     const AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
                             .operator_ = {kRedisPort, kMembersPort}};
     for (const auto& asked : cacheSets(app)) {
-        auto problem = persistenceProblem(asked, observed);
+        auto problem = persistenceProblem(app, asked, observed);
         problem = problem ? problem : classProblem(app, asked, observed);
         if (problem) {
             refusePart(std::move(*problem), out);
@@ -178,10 +185,11 @@ Tier cacheTier() {
                 {"CacheFull", "delete keys, give them a TTL, or raise `cache.memoryMiB`"},
                 {"CannotPersist", "raise `cache.storage.sizeGiB`"},
                 {"PersistenceFixed",
-                 "revert `cache.persistence`, or remove `cache`, apply, and add it again"},
+                 "revert `cache.persistence`; or, to start empty, delete the StatefulSet that the "
+                 "message names"},
                 {"StorageClassFixed",
-                 "set `cache.storage.storageClassName` back; or, to start empty, remove `cache`, "
-                 "apply, run kubectl -n $NS delete pvc -l $PODS, and add `cache` again"}}};
+                 "set `cache.storage.storageClassName` back; or, to start empty, delete the "
+                 "StatefulSet and the PVCs that the message names"}}};
 }
 
 }  // namespace plan

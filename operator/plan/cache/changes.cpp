@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/rollout.h"
 #include "plan/diff.h"
@@ -24,21 +25,15 @@ std::string peersInTemplate(const Json& statefulSet) {
 // All are there and have the same data: one of them can go.
 bool complete(const CacheSet& set, const Observed& observed) {
     auto pods = podsOf(set, observed);
-    bool ready =
-        std::all_of(pods.begin(), pods.end(), [](const Json* pod) { return isReadyPod(*pod); });
+    bool ready = std::all_of(pods.begin(), pods.end(),
+                             [](const Json* pod) { return api::isReadyPod(*pod); });
     return ready && pods.size() == static_cast<size_t>(set.replicas) &&
            (set.replicas == 1 || viewOf(set, observed).replicas >= set.replicas - 1);
 }
 
 // It has nothing in memory that could be lost.
 bool isIdle(const Json& pod) {
-    for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
-        if (base::textAt(container, "/name") == "redis" &&
-            base::at(container, "/state/running") != nullptr) {
-            return false;
-        }
-    }
-    return true;
+    return !api::containerStatus(pod, "redis").running;
 }
 
 }  // namespace

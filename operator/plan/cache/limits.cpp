@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "api/pod.h"
 #include "plan/root_cause.h"
 
 namespace plan {
@@ -62,7 +63,7 @@ std::string limitCommand(int64_t memoryMiB) {
 std::vector<PodRequest> limitPolls(const CacheSet& set, const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto* pod : unlimitedPods(set, observed)) {
-        if (isReadyPod(*pod)) {
+        if (api::isReadyPod(*pod)) {
             out.push_back(request(set, *pod, "limits", "CONFIG GET maxmemory-clients"));
             out.back().every = kLimitsEvery;
         }

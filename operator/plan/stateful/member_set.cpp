@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 
@@ -53,7 +54,7 @@ std::vector<const Json*> outdatedMembers(const SetView& view) {
     }
     auto out = view.pods;
     std::erase_if(out, [&](const Json* pod) {
-        return textAt(*pod, "/metadata/ownerReferences/0/uid") != textAt(set, "/metadata/uid") ||
+        return !api::isControlledBy(*pod, set) ||
                textAt(*pod, "/metadata/labels/controller-revision-hash") == revision;
     });
     return out;

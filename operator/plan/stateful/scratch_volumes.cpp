@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "api/object.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 
@@ -28,13 +29,13 @@ std::string scratchVolumesOf(const base::Json& pod) {
 std::vector<AnnotationPatch> scratchVolumeAnnotations(const Observed& observed) {
     std::vector<AnnotationPatch> out;
     for (const auto& pod : observed.children) {
-        if (base::viewAt(pod, "/kind") != "Pod" ||
-            base::viewAt(pod, "/metadata/ownerReferences/0/kind") != "StatefulSet" ||
-            base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+        if (base::viewAt(pod, "/kind") != "Pod" || api::isDeleting(pod)) {
             continue;
         }
-        const auto* set = findChild(observed, "StatefulSet",
-                                    base::textAt(pod, "/metadata/ownerReferences/0/name"));
+        const auto owner = api::controllerOf(pod);
+        const auto* set = owner.kind == "StatefulSet"
+                              ? findChild(observed, "StatefulSet", std::string(owner.name))
+                              : nullptr;
         const auto* podTemplate = set == nullptr ? nullptr : base::at(*set, "/spec/template");
         if (podTemplate == nullptr || !annotationOf(*podTemplate, kEvictableVolumes).empty()) {
             continue;
