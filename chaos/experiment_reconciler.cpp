@@ -5,6 +5,7 @@
 
 #include "api/chaos.h"
 #include "api/condition.h"
+#include "api/object.h"
 #include "base/json.h"
 #include "base/lower_case.h"
 #include "chaos/after_error.h"
@@ -23,12 +24,6 @@ using kube::ErrorKind;
 
 int64_t generationOf(const base::Json& run) {
     return base::intAt(run, "/spec/generation").value_or(0);
-}
-
-bool ownedBy(const base::Json& run, const std::string& uid) {
-    const auto& owners = base::arrayAt(run, "/metadata/ownerReferences");
-    return std::any_of(owners.begin(), owners.end(),
-                       [&](const base::Json& owner) { return textAt(owner, "/uid") == uid; });
 }
 
 bool isDone(const base::Json& run) {
@@ -338,7 +333,7 @@ runtime::Outcome ExperimentReconciler::reconcile(const kube::ObjectKey& key,
     std::vector<base::Json> runs;
     for (const auto& item : list->items) {
         auto run = item->json();
-        if (ownedBy(run, (*object)->meta().uid)) {
+        if (api::controllerOf(run).uid == (*object)->meta().uid) {
             runs.push_back(std::move(run));
         }
     }

@@ -119,7 +119,9 @@ class ContainerKill final : public Fault {
         auto patch = base::Json::array(
             {{{"op", "test"}, {"path", "/metadata/uid"}, {"value", pod.uid}},
              {{"op", "test"}, {"path", "/metadata/resourceVersion"}, {"value", pod.version}},
-             {{"op", "replace"}, {"path", "/spec/containers/0/image"}, {"value", image}}});
+             {{"op", "replace"},
+              {"path", "/spec/containers/" + std::to_string(pod.container.index) + "/image"},
+              {"value", image}}});
         if (pod.annotated) {
             patch.push_back({{"op", "add"},
                              {"path", "/metadata/annotations/scalableapp.dev~1chaos-struck"},

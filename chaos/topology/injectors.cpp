@@ -1,14 +1,15 @@
 #include "chaos/topology/injectors.h"
 
+#include "api/pod.h"
 #include "base/json.h"
 #include "chaos/freeze/protocol.h"
 
 namespace chaos::topology {
 namespace {
 
-ProcessUser processUserAt(const base::Json& object, const std::string& container) {
-    return {base::intAt(object, container + "/securityContext/runAsUser"),
-            base::intAt(object, container + "/securityContext/runAsGroup")};
+ProcessUser processUserOf(const base::Json& container) {
+    return {base::intAt(container, "/securityContext/runAsUser"),
+            base::intAt(container, "/securityContext/runAsGroup")};
 }
 
 std::string injectorFlag(const base::Json& container, const std::string& prefix) {
@@ -28,7 +29,7 @@ Injector parseInjector(const base::Json& pod, const base::Json& container) {
     out.runUid = injectorFlag(container, "--run-uid=");
     out.containerId = injectorFlag(container, "--container=");
     base::parseTime(injectorFlag(container, "--until="), out.until);
-    out.user = processUserAt(container, "");
+    out.user = processUserOf(container);
     for (const auto& status : base::arrayAt(pod, "/status/ephemeralContainerStatuses")) {
         if (base::textAt(status, "/name") != out.name) {
             continue;
@@ -45,15 +46,11 @@ Injector parseInjector(const base::Json& pod, const base::Json& container) {
 
 Injection parseInjection(const base::Json& pod) {
     Injection out;
-    out.container = base::textAt(pod, "/spec/containers/0/name");
-    out.user = processUserAt(pod, "/spec/containers/0");
+    out.container = base::textAt(api::mainContainer(pod), "/name");
+    out.user = processUserOf(api::mainContainer(pod));
     out.hostPid = base::boolAt(pod, "/spec/hostPID").value_or(false);
-    for (const auto& status : base::arrayAt(pod, "/status/containerStatuses")) {
-        if (base::textAt(status, "/name") == out.container &&
-            base::at(status, "/state/running") != nullptr) {
-            const auto id = base::textAt(status, "/containerID");
-            out.containerId = id.substr(id.rfind('/') + 1);
-        }
+    if (const auto status = api::mainContainerStatus(pod); status.running) {
+        out.containerId = status.containerId.substr(status.containerId.rfind('/') + 1);
     }
     for (const auto& container : base::arrayAt(pod, "/spec/ephemeralContainers")) {
         ++out.ephemeralContainers;

@@ -1,6 +1,7 @@
 #include "chaos/topology/tenant.h"
 
 #include "api/labels.h"
+#include "api/object.h"
 #include "base/json.h"
 #include "chaos/topology/topology.h"
 
@@ -13,15 +14,6 @@ bool isStatic(const base::Json& pod) {
     return annotations != nullptr && annotations->contains(kMirrorAnnotation);
 }
 
-std::string ownerOf(const base::Json& pod, const char* kind) {
-    for (const auto& owner : base::arrayAt(pod, "/metadata/ownerReferences")) {
-        if (base::stringAt(owner, "/kind") == kind) {
-            return base::stringAt(owner, "/uid").value_or("");
-        }
-    }
-    return "";
-}
-
 }  // namespace
 
 Tenant parseTenant(const base::Json& pod) {
@@ -29,11 +21,12 @@ Tenant parseTenant(const base::Json& pod) {
     out.namespace_ = base::stringAt(pod, "/metadata/namespace").value_or("");
     out.name = base::stringAt(pod, "/metadata/name").value_or("");
     out.app = labelOf(pod, api::kAppLabel);
-    out.runUid = ownerOf(pod, "ChaosRun");
+    const auto owner = api::controllerOf(pod);
+    out.runUid = owner.kind == "ChaosRun" ? owner.uid : "";
     out.ended = parsePod(pod, {}).ended;
     // As kubeadm and those who follow it label what they start from files.
     out.controlPlane = isStatic(pod) && labelOf(pod, "tier") == "control-plane";
-    out.ofNode = !out.controlPlane && (isStatic(pod) || !ownerOf(pod, "DaemonSet").empty());
+    out.ofNode = !out.controlPlane && (isStatic(pod) || owner.kind == "DaemonSet");
     return out;
 }
 

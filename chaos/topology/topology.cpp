@@ -6,6 +6,8 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "api/scalable_app.h"
 #include "api/sharding.h"
 #include "base/json.h"
@@ -15,15 +17,6 @@ namespace chaos::topology {
 namespace {
 
 constexpr const char* kSharding = "sharding";
-
-bool readyPod(const base::Json& pod) {
-    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
-        if (base::stringAt(condition, "/type") == "Ready") {
-            return base::stringAt(condition, "/status") == "True";
-        }
-    }
-    return false;
-}
 
 bool endedPod(const base::Json& pod) {
     auto phase = base::stringAt(pod, "/status/phase");
@@ -39,18 +32,12 @@ bool endedPod(const base::Json& pod) {
 
 void readContainer(const base::Json& pod, Pod& out) {
     out.version = base::stringAt(pod, "/metadata/resourceVersion").value_or("");
-    out.container.image = base::stringAt(pod, "/spec/containers/0/image").value_or("");
-    auto name = base::stringAt(pod, "/spec/containers/0/name");
-    for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
-        if (base::stringAt(container, "/name") == name) {
-            out.container.imageId = base::stringAt(container, "/imageID").value_or("");
-            out.container.restarts = base::intAt(container, "/restartCount").value_or(0);
-            base::WallTime started;
-            if (base::parseTime(base::textAt(container, "/state/running/startedAt"), started)) {
-                out.container.startedAt = started;
-            }
-        }
-    }
+    const auto status = api::mainContainerStatus(pod);
+    out.container = {.index = api::mainContainerIndex(pod),
+                     .image = base::textAt(api::mainContainer(pod), "/image"),
+                     .imageId = status.imageId,
+                     .restarts = status.restarts,
+                     .startedAt = status.runningSince};
     const auto* annotations = base::at(pod, "/metadata/annotations");
     out.annotated = annotations != nullptr;
     auto struck = out.annotated ? annotations->value(kStruckAnnotation, "") : "";
@@ -75,11 +62,9 @@ void readPodTimes(const base::Json& pod, Pod& out) {
     if (base::parseTime(base::textAt(pod, "/metadata/creationTimestamp"), time)) {
         out.createdAt = time;
     }
-    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
-        if (base::stringAt(condition, "/type") == "Ready" &&
-            base::parseTime(base::textAt(condition, "/lastTransitionTime"), time)) {
-            out.readyChangedAt = time;
-        }
+    const auto* ready = api::conditionOf(pod, "Ready");
+    if (ready != nullptr && base::parseTime(base::viewAt(*ready, "/lastTransitionTime"), time)) {
+        out.readyChangedAt = time;
     }
 }
 
@@ -228,7 +213,7 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     if (!out.role.empty()) {  // labels are in lower case, words of the API are not
         out.role[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(out.role[0])));
     }
-    out.ready = readyPod(pod);
+    out.ready = api::isReadyPod(pod);
     out.ended = endedPod(pod);
     readContainer(pod, out);
     readPodTimes(pod, out);
@@ -296,7 +281,7 @@ Node parseNode(const base::Json& node) {
     out.zone = labelOf(node, kZoneLabel);
     const auto* labels = base::at(node, "/metadata/labels");
     out.controlPlane = labels != nullptr && labels->contains(kControlPlaneLabel);
-    out.ready = readyPod(node);
+    out.ready = api::hasCondition(node, "Ready");
     out.unschedulable = base::boolAt(node, "/spec/unschedulable").value_or(false);
     out.taints = base::arrayAt(node, "/spec/taints");
     if (const auto* annotations = base::at(node, "/metadata/annotations")) {

@@ -40,6 +40,7 @@ inline constexpr const char* kStruckAnnotation = "scalableapp.dev/chaos-struck";
 
 // The first container of a pod: of a tier's pods, the one that serves.
 struct Container {
+    size_t index = 0;  // in `spec.containers`
     std::string image;
     std::string imageId;  // of what runs, as its status says
     int64_t restarts = 0;

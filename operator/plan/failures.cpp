@@ -82,7 +82,6 @@ std::vector<Failure> unconfigured() {
          kConfigMaps, true},
         {Config, kReason, "subpath", kReason, "",
          "correct `subPath` in `$TIER.overrides.podTemplatePatch`", kDescribe, true},
-        // The kubelet waits only a second for a Secret or ConfigMap, and then tries again.
         {Config, kReason, "failed to sync", kReason, "",
          "wait for the kubelet to retry: the API server was slow", kDescribe},
         {Config, kReason, "", kReason, "", "", kDescribe, true},
@@ -241,8 +240,6 @@ std::vector<Failure> givenUp() {
 std::vector<Failure> unplaced() {
     using enum Source;
     constexpr const char* kReason = "Unschedulable";
-    constexpr const char* kAtVolume =
-        "let the pod run where its volume is: uncordon or bring back a node there, or add room";
     return {
         {Placement, "", "bound to non-existent", kReason, "",
          "restore the PVC's volume, or delete the PVC and the pod to start with an empty one",
@@ -254,9 +251,9 @@ std::vector<Failure> unplaced() {
          "stop the other pod that uses the PVC, or use one that pods can share", kClaims},
         // Before the rest, because no change to the other nodes helps. The words depend on the
         // version of Kubernetes and on the kind of volume.
-        {Placement, "", "persistentvolume's node affinity", kReason, "", kAtVolume, kClaims},
-        {Placement, "", "volume node affinity", kReason, "", kAtVolume, kClaims},
-        {Placement, "", "no available volume zone", kReason, "", kAtVolume, kClaims},
+        {Placement, "", "persistentvolume's node affinity", kReason, "", kRunAtVolume, kClaims},
+        {Placement, "", "volume node affinity", kReason, "", kRunAtVolume, kClaims},
+        {Placement, "", "no available volume zone", kReason, "", kRunAtVolume, kClaims},
         {Placement, "", "persistentvolumeclaim \"", kReason, "",
          "create that PVC, or correct the volume", "kubectl -n $NS get pvc"},
         {Placement, "", "unbound immediate", kReason, "",
@@ -362,9 +359,8 @@ std::vector<Failure> unmade() {
          "set `allowVolumeExpansion: true` in the StorageClass, where its driver can grow volumes",
          "kubectl get storageclasses"},
         {Spec, "", "", "ClaimPending", "",
-         "create or fix that StorageClass, or to use another one remove the tier, delete its "
-         "pending "
-         "PVCs and add it again",
+         "create or fix that StorageClass. If the tier has no data yet, it can get another class: "
+         "remove it from the spec, apply, delete its pending PVCs, and add it again",
          kClaims},
         {Spec, "", "", "ImageLacksPrograms", "",
          "set `$TIER.image` to an image with the server's programs, or leave it out", "", true},

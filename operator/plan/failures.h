@@ -43,6 +43,10 @@ struct Failure {
     bool needsHelp = false;  // no retry of the platform can heal it
 };
 
+// For a member of a StatefulSet, root_cause.cpp adds what to do if the node is gone.
+inline constexpr const char* kRunAtVolume =
+    "let the pod run where its volume is: uncordon or bring back a node there, or add room";
+
 const std::vector<Failure>& failures();
 
 // The first that fits; null: none does.

@@ -1,12 +1,14 @@
 #include "plan/pod_cause.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <regex>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/clock.h"
 #include "base/redact.h"
 #include "base/text.h"
@@ -101,7 +103,7 @@ std::chrono::seconds patienceOf(const Json& container) {
 
 // The pod's Ready condition has not changed since that time, so it has not been ready since.
 bool unreadySince(const Json& pod, const std::string& time) {
-    const auto* ready = conditionOf(pod, "Ready");
+    const auto* ready = api::conditionOf(pod, "Ready");
     const auto changed = ready == nullptr ? "" : textAt(*ready, "/lastTransitionTime");
     return !changed.empty() && changed <= time;
 }
@@ -110,7 +112,7 @@ bool unreadySince(const Json& pod, const std::string& time) {
 // cause. The margin is for a kubelet that reports a crash only after the restart.
 bool servedSinceRestart(const Json& pod, const Json& container) {
     constexpr std::chrono::seconds kReportingDelay{10};
-    const auto* ready = conditionOf(pod, "Ready");
+    const auto* ready = api::conditionOf(pod, "Ready");
     base::WallTime started;
     base::WallTime unready;
     return ready != nullptr && base::parseTime(textAt(*ready, "/lastTransitionTime"), unready) &&
@@ -126,6 +128,15 @@ bool endedWithItsNode(const Json& status) {
     return reason == "Unknown" || reason == "ContainerStatusUnknown";
 }
 
+bool isTimeout(const std::string& failure) {
+    return contains(failure, "deadline exceeded") || contains(failure, "timeout");
+}
+
+// The kubelet waits only a second for a Secret or ConfigMap, and then tries again.
+bool isSlowApiServer(const std::string& message) {
+    return contains(message, "failed to sync");
+}
+
 // A first start, or one after a reboot, whose probes fail only as those of any program that is not
 // up yet.
 bool isBooting(const Json& pod, const Json& status, const std::string& failure) {
@@ -135,13 +146,11 @@ bool isBooting(const Json& pod, const Json& status, const std::string& failure) 
         return false;
     }
     if (base::boolAt(status, "/started") != false && !rebooted) {
-        return failure.starts_with("Startup probe") &&
+        return (failure.empty() || failure.starts_with("Startup probe") || isTimeout(failure)) &&
                unreadySince(pod, textAt(status, "/state/running/startedAt"));
     }
-    return failure.empty() ||
-           std::ranges::any_of(
-               std::array{"connection refused", "deadline exceeded", "timeout", "statuscode: 503"},
-               [&](const char* words) { return contains(failure, words); });
+    return failure.empty() || isTimeout(failure) || contains(failure, "connection refused") ||
+           contains(failure, "statuscode: 503");
 }
 
 // What the kubelet's HTTP client said, without the URL, which differs between pods.
@@ -156,30 +165,30 @@ std::string clientErrorIn(const std::string& failure) {
 
 PodCause unanswered(const Json& pod, const Json& status) {
     const auto* container = specOf(pod, textAt(status, "/name", kWebContainer));
-    const auto& all = base::arrayAt(pod, "/spec/containers");
-    if (container == nullptr && !all.empty()) {
-        container = &all.front();
+    if (container == nullptr) {
+        container = &api::mainContainer(pod);
     }
     // Of a container that has not started there is no other probe yet.
     std::string probe = "/readinessProbe/httpGet";
-    if (container != nullptr && base::boolAt(status, "/started") == false &&
+    if (base::boolAt(status, "/started") == false &&
         base::at(*container, "/startupProbe/httpGet") != nullptr) {
         probe = "/startupProbe/httpGet";
     }
-    std::string path = container == nullptr ? "" : textAt(*container, probe + "/path");
+    std::string path = textAt(*container, probe + "/path");
     std::string message = probeFailureOf(pod, status);
     if (isBooting(pod, status, message)) {
-        return {
-            Source::Nowhere,
-            {.reason = "Starting",
-             .subject = "",
-             .detail = path.empty() ? "waiting for its probe"
-                                    : "waiting for GET " + path + probedPort(*container, probe) +
-                                          (contains(message, "connection refused")
-                                               ? ", where nothing listens yet"
-                                               : ""),
-             .since = "",
-             .starting = true}};
+        std::string detail = "waiting for GET " + path + probedPort(*container, probe);
+        if (contains(message, "connection refused")) {
+            detail += ", where nothing listens yet";
+        } else if (message.starts_with("Readiness probe") && isTimeout(message)) {
+            detail += ", which does not answer in time yet";
+        }
+        return {Source::Nowhere,
+                {.reason = "Starting",
+                 .subject = "",
+                 .detail = path.empty() ? "waiting for its probe" : detail,
+                 .since = "",
+                 .starting = true}};
     }
     Cause cause = causeOf(*failureOf(Source::Probe, "", message), "");
     cause.detail = cause.detail.empty() ? clientErrorIn(message) : cause.detail;
@@ -262,7 +271,9 @@ std::optional<PodCause> waiting(const Json& pod, const Json& container, const Js
     // "... (pod: "shop-web-x_ns(uid)", container: web)": the pods of one cause count together.
     message = message.substr(0, message.find(" (pod: \""));
     if (const auto* failure = failureOf(Source::Config, reason, message)) {
-        return PodCause{Source::Config, causeOf(*failure, message)};
+        PodCause out{Source::Config, causeOf(*failure, message)};
+        out.cause.starting = isSlowApiServer(message);
+        return out;
     }
     return std::nullopt;
 }
@@ -322,7 +333,7 @@ PodCause starting(const Json& pod) {
         const auto* failure =
             failureOf(Source::Event,
                       tiny.empty() ? textAt(event, "/reason") : "FailedCreatePodSandBox", message);
-        if (failure != nullptr) {
+        if (failure != nullptr && !isSlowApiServer(message)) {
             return {Source::Event, causeOf(*failure, message)};
         }
     }
@@ -336,22 +347,36 @@ PodCause starting(const Json& pod) {
     return {Source::Nowhere, std::move(out)};
 }
 
+// The statuses in the order in which they are asked for a cause: init containers, which the others
+// wait for, then the main container, then sidecars.
+std::vector<const Json*> statusesByImportance(const Json& pod, bool withInitContainers) {
+    std::vector<const Json*> out;
+    for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
+        out.push_back(&container);
+    }
+    const auto* main = api::mainContainerStatusEntry(pod);
+    std::ranges::stable_partition(out, [&](const Json* one) { return one == main; });
+    if (withInitContainers) {
+        auto next = out.begin();
+        for (const auto& container : base::arrayAt(pod, "/status/initContainerStatuses")) {
+            next = out.insert(next, &container) + 1;
+        }
+    }
+    return out;
+}
+
 // No container has failed.
 PodCause notReady(const Json& pod) {
-    const Json* running = nullptr;
-    bool ready = true;
-    const auto& containers = base::arrayAt(pod, "/status/containerStatuses");
-    for (const auto& container : containers) {
-        bool runs = base::at(container, "/state/running") != nullptr;
-        bool isReady = base::boolAt(container, "/ready") == true;
-        if (runs && (running == nullptr || (ready && !isReady))) {
-            running = &container;
-        }
-        ready = ready && isReady;
-    }
-    if (running == nullptr) {
+    const auto containers = statusesByImportance(pod, false);
+    const auto isReady = [](const Json* one) { return base::boolAt(*one, "/ready") == true; };
+    const bool ready = std::ranges::all_of(containers, isReady);
+    const auto failing = std::ranges::find_if(containers, [&](const Json* one) {
+        return base::at(*one, "/state/running") != nullptr && (ready || !isReady(one));
+    });
+    if (failing == containers.end()) {
         return starting(pod);
     }
+    const Json* running = *failing;
     if (ready) {
         auto cause = causeOf(*failureOf(Source::Node, "NodeNotReady", ""), "");
         cause.subject = textAt(pod, "/spec/nodeName");
@@ -363,15 +388,6 @@ PodCause notReady(const Json& pod) {
 }
 
 }  // namespace
-
-const Json* conditionOf(const Json& object, const char* type) {
-    for (const auto& condition : base::arrayAt(object, "/status/conditions")) {
-        if (base::stringAt(condition, "/type") == type) {
-            return &condition;
-        }
-    }
-    return nullptr;
-}
 
 const Json* eventOf(const Json& object, const char* reason) {
     for (const auto& event : base::arrayAt(object, "/events")) {
@@ -392,10 +408,10 @@ Cause causeOf(const Failure& failure, const std::string& message) {
 }
 
 std::optional<PodCause> podCause(const Json& pod) {
-    if (isReadyPod(pod)) {
+    if (api::isReadyPod(pod)) {
         return std::nullopt;
     }
-    const auto* scheduled = conditionOf(pod, "PodScheduled");
+    const auto* scheduled = api::conditionOf(pod, "PodScheduled");
     if (scheduled != nullptr && textAt(*scheduled, "/status") == "False") {
         std::string message = textAt(*scheduled, "/message");
         for (const char* after : {"preemption:", "no new claims to deallocate"}) {
@@ -404,20 +420,14 @@ std::optional<PodCause> podCause(const Json& pod) {
         return PodCause{Source::Placement,
                         causeOf(*failureOf(Source::Placement, "", message), message)};
     }
-    size_t containers = 0;
-    std::optional<PodCause> out;
-    for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
-        for (const auto& container : base::arrayAt(pod, list)) {
-            ++containers;
-            if (!out && (out = containerCause(pod, container))) {
-                out->cause.container = textAt(container, "/name");
-            }
+    const auto containers = statusesByImportance(pod, true);
+    for (const auto* container : containers) {
+        if (auto out = containerCause(pod, *container)) {
+            out->cause.container = containers.size() > 1 ? textAt(*container, "/name") : "";
+            return out;
         }
     }
-    if (out && containers == 1) {
-        out->cause.container.clear();
-    }
-    return out ? out : notReady(pod);
+    return notReady(pod);
 }
 
 }  // namespace plan

@@ -28,7 +28,6 @@ std::optional<PodCause> podCause(const base::Json& pod);
 Cause causeOf(const Failure& failure, const std::string& message);
 
 // Null: there is none.
-const base::Json* conditionOf(const base::Json& object, const char* type);
 const base::Json* eventOf(const base::Json& object, const char* reason);
 
 }  // namespace plan

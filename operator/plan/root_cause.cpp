@@ -9,8 +9,11 @@
 #include <tuple>
 #include <utility>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/clock.h"
 #include "plan/common/annotations.h"
+#include "plan/common/children.h"
 #include "plan/failures.h"
 #include "plan/pod/web_pods.h"
 #include "plan/pod_cause.h"
@@ -21,23 +24,8 @@ namespace {
 using base::Json;
 using base::textAt;
 
-bool holds(const Json& object, const char* type) {
-    const auto* condition = conditionOf(object, type);
-    return condition != nullptr && textAt(*condition, "/status") == "True";
-}
-
-bool ownedBy(const Json& object, const Json& owner) {
-    std::string uid = textAt(owner, "/metadata/uid");
-    for (const auto& reference : base::arrayAt(object, "/metadata/ownerReferences")) {
-        if (base::boolAt(reference, "/controller") == true && textAt(reference, "/uid") == uid) {
-            return true;
-        }
-    }
-    return false;
-}
-
 std::string sinceOf(const Json& pod) {
-    const auto* ready = conditionOf(pod, "Ready");
+    const auto* ready = api::conditionOf(pod, "Ready");
     std::string since = ready == nullptr ? "" : textAt(*ready, "/lastTransitionTime");
     return since.empty() ? textAt(pod, "/metadata/creationTimestamp") : since;
 }
@@ -45,7 +33,7 @@ std::string sinceOf(const Json& pod) {
 // --- pods that cannot even be made
 
 std::optional<Cause> creationFailure(const Json& object) {
-    const auto* condition = conditionOf(object, "ReplicaFailure");
+    const auto* condition = api::conditionOf(object, "ReplicaFailure");
     // A StatefulSet has no such condition.
     const auto* event = eventOf(object, "FailedCreate");
     bool told = condition != nullptr && textAt(*condition, "/status") == "True";
@@ -85,7 +73,7 @@ std::optional<Cause> givenUpCause(const Workload& workload) {
         }
         for (const auto* other : workload.pods) {
             base::WallTime made;
-            if (!isReadyPod(*other) &&
+            if (!api::isReadyPod(*other) &&
                 base::parseTime(textAt(*other, "/metadata/creationTimestamp"), made) &&
                 made >= end - kReplaced && made <= end + kReplaced) {
                 auto out = causeOf(*failure, textAt(*pod, "/status/message"));
@@ -125,12 +113,35 @@ std::optional<Cause> claimFailure(const Workload& workload) {
 void blameImage(const Json& pod, Cause& cause) {
     bool missing = cause.detail.starts_with("exit code 127") ||
                    contains(cause.detail, "executable file not found");
-    bool ofServer =
-        cause.container.empty() || cause.container == textAt(pod, "/spec/containers/0/name");
+    const auto& server = api::mainContainer(pod);
+    bool ofServer = cause.container.empty() || cause.container == textAt(server, "/name");
     if (missing && ofServer) {
         cause = causeOf(*failureIn("ImageLacksPrograms", ""), cause.detail);
-        cause.subject = textAt(pod, "/spec/containers/0/image");
+        cause.subject = textAt(server, "/image");
     }
+}
+
+// The scheduler's message is the same for a node that is cordoned and for one that was deleted.
+std::string adviceForLostNode(const Json& set, const std::string& pod) {
+    const auto volume = textAt(set, "/spec/volumeClaimTemplates/0/metadata/name");
+    if (volume.empty()) {
+        return "";
+    }
+    const std::string gone = ". If that node is gone for good, ";
+    const auto deletion = "kubectl delete -n " + textAt(set, "/metadata/namespace") + " pvc/" +
+                          volume + "-" + pod + " pod/" + pod;
+    if (base::intAt(set, "/spec/replicas") > 1) {
+        return gone +
+               "check that another member serves, and give up the volume. The member then copies "
+               "the data from the others, and what only it had is lost: " +
+               deletion;
+    }
+    // A database does not start empty after it has had data.
+    if (const auto tier = tierIn(tierOf(set)); tier == "database" || tier == "sharding") {
+        return gone + "so is the only copy of the data, in PVC " + volume + "-" + pod +
+               ": restore a backup with kubectl scalableapp restore";
+    }
+    return gone + "so is the only copy of the data. Restore a backup, or start empty: " + deletion;
 }
 
 int64_t revisionOf(const Json& object) {
@@ -243,10 +254,6 @@ Told toldIn(const std::string& message) {
     return out;
 }
 
-bool isReadyPod(const Json& pod) {
-    return base::at(pod, "/metadata/deletionTimestamp") == nullptr && holds(pod, "Ready");
-}
-
 Workload workloadOf(const std::string& deployment, const std::vector<const Json*>& children) {
     Workload out;
     for (const auto* child : children) {
@@ -255,7 +262,7 @@ Workload workloadOf(const std::string& deployment, const std::vector<const Json*
             textAt(*child, "/metadata/name") == deployment) {
             out.deployment = child;
         }
-        if (textAt(*child, "/kind") == "Pod" && isReadyPod(*child)) {
+        if (textAt(*child, "/kind") == "Pod" && api::isReadyPod(*child)) {
             out.readyPods.push_back(child);
         }
     }
@@ -268,8 +275,8 @@ Workload workloadOf(const std::string& deployment, const std::vector<const Json*
     }
     int64_t revision = revisionOf(*out.deployment);
     for (const auto* child : children) {
-        if (textAt(*child, "/kind") == "ReplicaSet" && ownedBy(*child, *out.deployment) &&
-            revisionOf(*child) == revision) {
+        if (textAt(*child, "/kind") == "ReplicaSet" &&
+            api::isControlledBy(*child, *out.deployment) && revisionOf(*child) == revision) {
             out.current = child;
         }
     }
@@ -283,7 +290,7 @@ Workload workloadOf(const std::string& deployment, const std::vector<const Json*
         auto phase = textAt(*child, "/status/phase");
         if (textAt(*child, "/kind") != "Pod" || phase == "Succeeded" ||
             base::at(*child, "/metadata/deletionTimestamp") != nullptr ||
-            !ownedBy(*child, *out.current)) {
+            !api::isControlledBy(*child, *out.current)) {
             continue;
         }
         (phase == "Failed" ? out.givenUp : out.pods).push_back(child);
@@ -337,7 +344,10 @@ std::optional<Cause> rootCause(const Workload& workload) {
     if (causes.empty()) {
         return std::nullopt;
     }
-    const auto& deepest = causes.begin()->second;
+    auto& deepest = causes.begin()->second;
+    if (deepest.fix == kRunAtVolume) {
+        deepest.fix += adviceForLostNode(*workload.deployment, deepest.pod);
+    }
     auto givenUp = deepest.starting ? givenUpCause(workload) : std::nullopt;
     return givenUp ? givenUp : deepest;
 }

@@ -87,6 +87,4 @@ std::optional<Cause> causeOfPod(const base::Json& pod);
 // `events`: a list of {"reason": ..., "message": ...}.
 bool needsEvents(const base::Json& object);
 
-bool isReadyPod(const base::Json& pod);
-
 }  // namespace plan

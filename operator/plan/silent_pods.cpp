@@ -4,9 +4,9 @@
 #include <chrono>
 #include <set>
 
+#include "api/object.h"
 #include "base/clock.h"
 #include "plan/common/requeue.h"
-#include "plan/pod_cause.h"
 
 namespace plan {
 
@@ -23,7 +23,7 @@ void warnOfSilentPods(const std::vector<const base::Json*>& readyPods, const std
         }
         // Silence while it was starting does not count.
         base::WallTime began = since->second;
-        const auto* ready = conditionOf(*pod, "Ready");
+        const auto* ready = api::conditionOf(*pod, "Ready");
         if (base::WallTime changed;
             ready != nullptr &&
             base::parseTime(base::textAt(*ready, "/lastTransitionTime"), changed)) {

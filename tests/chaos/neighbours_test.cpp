@@ -33,8 +33,10 @@ Json named(const std::string& namespace_, const std::string& name, const Json& m
 }
 
 Json ownedBy(const char* kind) {
-    return {{"ownerReferences",
-             Json::array({{{"apiVersion", "apps/v1"}, {"kind", kind}, {"uid", "owner-1"}}})}};
+    return {{"ownerReferences", Json::array({{{"apiVersion", "apps/v1"},
+                                              {"kind", kind},
+                                              {"uid", "owner-1"},
+                                              {"controller", true}}})}};
 }
 
 Json controlPlanePod() {

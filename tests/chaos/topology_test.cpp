@@ -31,6 +31,18 @@ TEST(Topology, ADatabaseElsewhereIsNoneToWriteInto) {
     EXPECT_TRUE(hasDatabase(R"({"import":{}})", "Done"));
 }
 
+TEST(Topology, FaultsAimAtTheTiersContainerAndNotAtAnInjectedOne) {
+    const auto pod = topology::parsePod(parse(R"({
+        "spec": {"containers": [{"name": "istio-proxy", "image": "mesh:1"}, {"name": "web", "image": "shop:1"}]},
+        "status": {"containerStatuses": [{"name": "istio-proxy", "containerID": "cri://a", "state": {"running": {}}},
+            {"name": "web", "containerID": "cri://b", "restartCount": 2, "state": {"running": {}}}]}})"),
+                                        {});
+    EXPECT_EQ(pod.container.index, 1U);
+    EXPECT_EQ(pod.container.image, "shop:1");
+    EXPECT_EQ(pod.container.restarts, 2);
+    EXPECT_EQ(pod.injection.containerId, "b");
+}
+
 TEST(Topology, APodAsARunSeesIt) {
     auto pod = topology::parsePod(parse(R"({
         "metadata": {"name": "p", "uid": "u", "labels": {"scalableapp.dev/role": "Primary"},
@@ -41,7 +53,6 @@ TEST(Topology, APodAsARunSeesIt) {
                                   {{"n", "z2"}});
     EXPECT_EQ(pod.zone, "z2");
     EXPECT_EQ(pod.role, "Primary");
-    EXPECT_TRUE(pod.ready);
     EXPECT_FALSE(pod.serving()) << "a pod that is being deleted gets no new visitors";
     EXPECT_FALSE(pod.ended);
     // When it was asked for, not when the grace is over.

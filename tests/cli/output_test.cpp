@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -50,7 +51,7 @@ constexpr const char* kDeployment = R"({"apiVersion":"apps/v1","kind":"Deploymen
 constexpr const char* kReplicaSet = R"({"apiVersion":"apps/v1","kind":"ReplicaSet",
     "metadata":{"name":"shop-web-1","namespace":"ns","uid":"s","resourceVersion":"1",
                 "annotations":{"deployment.kubernetes.io/revision":"1"},
-                "ownerReferences":[{"name":"shop-web"}]},
+                "ownerReferences":[{"name":"shop-web","controller":true}]},
     "spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop:0"}]}}}})";
 
 std::string listOf(const char* item) {
@@ -120,11 +121,7 @@ class EveryVerb : public testing::Test {
     EveryVerb() : server_(answer) {
         char name[] = "/tmp/scalableapp-output-XXXXXX";
         folder_ = mkdtemp(name);
-        write("config",
-              "apiVersion: v1\nkind: Config\ncurrent-context: c\n"
-              "contexts: [{name: c, context: {cluster: c, user: u, namespace: ns}}]\n"
-              "clusters: [{name: c, cluster: {server: '" +
-                  server_.url() + "'}}]\nusers: [{name: u, user: {}}]\n");
+        useServer(server_);
         auto app = *base::parseJson(kWholeApp);
         app.erase("status");
         app["metadata"] = {{"name", "shop"}};
@@ -133,9 +130,21 @@ class EveryVerb : public testing::Test {
     }
     ~EveryVerb() override { std::filesystem::remove_all(folder_); }
 
+    void useServer(const support::HttpStub& server) const {
+        write("config",
+              "apiVersion: v1\nkind: Config\ncurrent-context: c\n"
+              "contexts: [{name: c, context: {cluster: c, user: u, namespace: ns}}]\n"
+              "clusters: [{name: c, cluster: {server: '" +
+                  server.url() + "'}}]\nusers: [{name: u, user: {}}]\n");
+    }
+
     std::string file(const std::string& name) const { return folder_ + "/" + name; }
 
-    std::string lastBody() const { return server_.requests().back().body; }
+    std::string lastBody() const {
+        auto requests = server_.requests();
+        std::erase_if(requests, [](const auto& one) { return one.body.empty(); });
+        return requests.back().body;
+    }
 
     void expectJson(const std::vector<std::string>& words) const {
         std::vector<std::string> argv{KUBECTL_SCALABLEAPP};
@@ -282,6 +291,39 @@ TEST_F(EveryVerb, RestartAsksTheOperatorForNewProxies) {
         ASSERT_FALSE(HasFailure());
         EXPECT_NE(lastBody().find("scalableapp.dev/restart-requested"), std::string::npos) << tier;
     }
+}
+
+TEST_F(EveryVerb, RestartReturnsOnceTheStatusShowsIt) {
+    constexpr int kReadsWhileReady = 4;
+    std::atomic<int> reads = 0;
+    const support::HttpStub late(
+        [&](const support::StubRequest& request, support::StubReply& reply) {
+            if (request.target.find("/scalableapps/") == std::string::npos) {
+                return answer(request, reply);
+            }
+            auto app = *base::parseJson(kWholeApp);
+            app["status"]["conditions"][0].update(
+                {{"type", "Ready"}, {"status", ++reads <= kReadsWhileReady ? "True" : "False"}});
+            reply.send(200, base::dumpJson(app));
+        });
+    useServer(late);
+    expectJson({"restart", "shop"});
+    EXPECT_EQ(reads, kReadsWhileReady + 1);
+}
+
+TEST_F(EveryVerb, RestoreNamesTheCommandThatPrintsTheSwap) {
+    const auto steps = e2e::run({KUBECTL_SCALABLEAPP, "restore", "shop", "--name", "new", "--time",
+                                 "2027-01-01 10:00:00+00", "--kubeconfig", file("config")})
+                           .out;
+    const auto begin = steps.find("restore shop -n ns ");
+    ASSERT_NE(begin, std::string::npos) << steps;
+    auto argv = words(steps.substr(begin, steps.find(">swap.yaml") - begin));
+    argv.insert(argv.begin(), KUBECTL_SCALABLEAPP);
+    argv.insert(argv.end(), {"-o", "json", "--kubeconfig", file("config")});
+    const auto swap = base::parseJson(e2e::run(argv).out).value();
+    EXPECT_EQ(base::textAt(swap, "/metadata/name"), "new");
+    EXPECT_EQ(base::textAt(swap, "/spec/database/restore/targetTime"), "2027-01-01T10:00:00+00:00");
+    EXPECT_EQ(base::textAt(swap, "/spec/loadBalancer/host"), "shop.example");
 }
 
 TEST_F(EveryVerb, PrintsItWithItsOtherFlagsToo) {

@@ -73,7 +73,7 @@ class SuiteCommand : public testing::Test {
     void runHas(const std::string& name, const Json& status, const char* app = "shop") {
         cluster.answer(experimentPath(name), {{200, stored("ChaosExperiment", name)}});
         auto run = stored("ChaosRun", name + "-1");
-        run["metadata"]["ownerReferences"] = Json::array({{{"uid", name}}});
+        run["metadata"]["ownerReferences"] = Json::array({{{"uid", name}, {"controller", true}}});
         run["spec"]["app"] = app;
         run["status"] = status;
         cluster.answer(std::string(kGroupPath) + "chaosruns/shop-suite-" + name + "-1",

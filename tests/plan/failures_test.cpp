@@ -370,6 +370,48 @@ TEST(Failures, ASlowApiServerDoesNotStallAPodThatStarts) {
     EXPECT_TRUE(stalls(R"(secret "keys" not found)"));
 }
 
+TEST(Failures, AHealthyStartOnABusyNodeIsNoFailure) {
+    EXPECT_THAT(told(warned("FailedMount", "failed to sync secret cache: timed out waiting")),
+                HasSubstr("web: Starting"));
+    const Json runs{{"started", true},
+                    {"state", {{"running", {{"startedAt", "2026-01-01T00:00:04Z"}}}}}};
+    auto late = warned("Unhealthy", "Readiness probe failed: context deadline exceeded", runs);
+    for (auto one : {pod(runs), late}) {
+        one["status"]["conditions"] =
+            Json::array({{{"type", "Ready"},
+                          {"status", "False"},
+                          {"lastTransitionTime", "2026-01-01T00:00:00Z"}}});
+        EXPECT_THAT(told(one), AllOf(HasSubstr("web: Starting"), Not(HasSubstr("`web.port`"))));
+        one["status"]["conditions"][0]["lastTransitionTime"] = "2026-01-01T00:05:00Z";
+        EXPECT_THAT(told(one), HasSubstr("web: NotReady")) << "it has served before";
+    }
+}
+
+TEST(Failures, AMemberWhoseNodeIsGoneIsToldWhatToDeleteAndWhatThatLoses) {
+    auto member = unplaced(
+        "0/5 nodes are available: 5 node(s) didn't match PersistentVolume's node affinity.");
+    member["metadata"]["name"] = "shop-0";
+    const auto fixOf = [&](const std::string& tier, int replicas) {
+        const Json set{
+            {"kind", "StatefulSet"},
+            {"metadata", {{"namespace", "ns"}, {"labels", {{"scalableapp.dev/tier", tier}}}}},
+            {"spec",
+             {{"replicas", replicas},
+              {"volumeClaimTemplates", Json::array({{{"metadata", {{"name", "data"}}}}})}}}};
+        plan::Workload workload;
+        workload.deployment = workload.current = &set;
+        workload.pods = {&member};
+        workload.upToDate = true;
+        return plan::rootCause(workload).value().told(tier).fix;
+    };
+    const auto deletion = HasSubstr("kubectl delete -n ns pvc/data-shop-0 pod/shop-0");
+    EXPECT_THAT(fixOf("database", 3),
+                AllOf(deletion, HasSubstr("copies the data from the others")));
+    EXPECT_THAT(fixOf("queue", 1), AllOf(deletion, HasSubstr("the only copy of the data")));
+    EXPECT_THAT(fixOf("database", 1), AllOf(Not(deletion), HasSubstr("restore a backup")));
+    EXPECT_THAT(told(member), Not(HasSubstr("gone for good"))) << "a web pod has no PVC of its own";
+}
+
 TEST(Failures, ARebootIsNoCrash) {
     for (const auto& end :
          {terminated("Unknown", 255), terminated("ContainerStatusUnknown", 137)}) {

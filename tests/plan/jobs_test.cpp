@@ -36,7 +36,7 @@ class JobRuns : public testing::Test {
         job["metadata"].update(
             {{"name", name}, {"uid", name}, {"creationTimestamp", base::formatTime(seen.now)}});
         Json pod{{"kind", "Pod"}, {"metadata", job["metadata"]}};
-        pod["metadata"]["ownerReferences"] = Json::array({{{"uid", name}}});
+        pod["metadata"]["ownerReferences"] = Json::array({{{"uid", name}, {"controller", true}}});
         pod["status"] = *base::parseJson(podStatus);
         seen.children.push_back(job);
         seen.children.push_back(pod);

@@ -8,6 +8,7 @@
 #include <future>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "plan/root_cause.h"
 #include "reconcile/operator.h"
 #include "reconcile/resources.h"
@@ -93,7 +94,7 @@ class Standby : public testing::Test {
     std::vector<std::string> notReady() const {
         std::vector<std::string> out;
         for (const auto& pod : server_->all(test::typeOf("Pod"))) {
-            if (!plan::isReadyPod(pod)) {
+            if (!api::isReadyPod(pod)) {
                 out.push_back(base::textAt(pod, "/metadata/name"));
             }
         }

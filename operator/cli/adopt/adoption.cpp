@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/object.h"
 #include "cli/adopt/draft.h"
 #include "cli/adopt/pod.h"
 #include "cli/adopt/tools.h"
@@ -17,14 +18,13 @@ using base::Json;
 
 // Who would make anew, or change back, what goes over; empty: nobody.
 std::string masterOf(const Json& object) {
-    for (const auto& owner : base::arrayAt(object, "/metadata/ownerReferences")) {
-        if (base::boolAt(owner, "/controller") == true) {
-            return base::textAt(object, "/kind") + " \"" + nameOf(object) + "\" belongs to " +
-                   base::textAt(owner, "/kind") + " \"" + base::textAt(owner, "/name") +
-                   "\", which would recreate it: remove it from there first";
-        }
+    const auto owner = api::controllerOf(object);
+    if (owner.kind.empty()) {
+        return "";
     }
-    return "";
+    return base::textAt(object, "/kind") + " \"" + nameOf(object) + "\" belongs to " +
+           std::string(owner.kind) + " \"" + std::string(owner.name) +
+           "\", which would recreate it: remove it from there first";
 }
 
 std::string imageOf(const Running& running, const std::string& container) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/object.h"
 #include "base/label_selector.h"
 
 namespace cli::adopt {
@@ -123,13 +124,10 @@ std::vector<const Json*> budgetsOf(const Running& running) {
 
 std::vector<std::string> replicaSetsOf(const Running& running) {
     std::vector<std::string> out;
-    auto uid = base::textAt(running.deployment, "/metadata/uid");
     for (const auto& set : running.replicaSets) {
-        for (const auto& owner : base::arrayAt(set, "/metadata/ownerReferences")) {
-            if (base::textAt(owner, "/uid") == uid &&
-                base::intAt(set, "/spec/replicas").value_or(0) > 0) {
-                out.push_back(nameOf(set));
-            }
+        if (api::isControlledBy(set, running.deployment) &&
+            base::intAt(set, "/spec/replicas").value_or(0) > 0) {
+            out.push_back(nameOf(set));
         }
     }
     return out;

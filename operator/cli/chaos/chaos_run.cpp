@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "api/condition.h"
+#include "api/object.h"
 #include "chaos/experiment_reconciler.h"
 #include "chaos/kinds.h"
 #include "chaos/report/report.h"
@@ -23,11 +24,6 @@ constexpr int kPatience = 30;
 
 bool resilient(const Json& run) {
     return base::textAt(run, "/status/verdict") == "Resilient";
-}
-
-bool isRunOf(const Json& run, const Json& experiment) {
-    return base::textAt(run, "/metadata/ownerReferences/0/uid") ==
-           base::textAt(experiment, "/metadata/uid");
 }
 
 // The runs of one generation of an experiment, as far as they were followed.
@@ -126,7 +122,7 @@ base::Status awaitRun(const ChaosCluster& cluster, const Json& experiment,
         // Read first, so that "no run will come" is never newer than the look at the run.
         auto now = cluster.client.get(kChaosExperiments, key, {});
         auto run = cluster.client.get(kChaosRuns, {key.namespace_, name}, {});
-        if (run && isRunOf((*run)->json(), experiment)) {
+        if (run && api::isControlledBy((*run)->json(), experiment)) {
             return {};
         }
         if (!now && !now.error().transient()) {

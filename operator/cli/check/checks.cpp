@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "api/object.h"
 #include "base/json.h"
 
 namespace cli {
@@ -14,13 +15,6 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kZonePointer = "/metadata/labels/topology.kubernetes.io~1zone";
-
-bool holds(const Json& object, const char* condition) {
-    const auto& all = base::arrayAt(object, "/status/conditions");
-    return std::any_of(all.begin(), all.end(), [&](const Json& one) {
-        return textAt(one, "/type") == condition && textAt(one, "/status") == "True";
-    });
-}
 
 std::string counted(size_t count, const std::string& word) {
     return std::to_string(count) + " " + word + (count == 1 ? "" : "s");
@@ -85,7 +79,7 @@ Check metricsCheck(const Json* apiService) {
         return {Verdict::Warning, "no metrics API",
                 "`autoscaling` needs it: install metrics-server"};
     }
-    if (!holds(*apiService, "Available")) {
+    if (!api::hasCondition(*apiService, "Available")) {
         return {Verdict::Warning, "the metrics API does not answer",
                 "`autoscaling` needs it: kubectl describe apiservice v1beta1.metrics.k8s.io"};
     }
@@ -96,7 +90,7 @@ Check nodesCheck(const std::vector<Json>& nodes) {
     std::set<std::string> zones;
     size_t ready = 0;
     for (const auto& node : nodes) {
-        if (holds(node, "Ready")) {
+        if (api::hasCondition(node, "Ready")) {
             ++ready;
             zones.insert(textAt(node, kZonePointer));
         }
@@ -131,7 +125,7 @@ Check definitionCheck(const std::string& name, const Json* definition) {
             Verdict::Bad, "definition " + name + " is missing",
             "helm install scalableapp charts/scalableapp, or: kubectl apply --server-side -f crds"};
     }
-    if (!holds(*definition, "Established")) {
+    if (!api::hasCondition(*definition, "Established")) {
         return {Verdict::Bad, "definition " + name + " is not established",
                 "kubectl describe crd " + name};
     }
@@ -169,7 +163,7 @@ Check appsCheck(const std::vector<Json>& apps) {
     size_t ready = 0;
     std::string first;
     for (const auto& app : apps) {
-        if (holds(app, "Ready")) {
+        if (api::hasCondition(app, "Ready")) {
             ++ready;
         } else if (first.empty()) {
             first = "kubectl scalableapp status " + textAt(app, "/metadata/name") + " -n " +

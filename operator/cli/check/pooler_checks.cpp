@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "cli/common/pod_state.h"
 #include "plan/database/names.h"
 #include "plan/pooler/binding.h"
@@ -62,7 +63,7 @@ std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
     std::vector<base::Json> members;
     for (const auto& object : pods->items) {
         if (auto pod = object->json();
-            isServing(pod) && labelOf(pod, api::kTierLabel) == plan::kDatabaseTier) {
+            api::isReadyPod(pod) && labelOf(pod, api::kTierLabel) == plan::kDatabaseTier) {
             members.push_back(std::move(pod));
         }
     }

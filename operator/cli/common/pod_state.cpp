@@ -27,16 +27,6 @@ std::string podState(const base::Json& pod) {
     return base::stringAt(pod, "/status/phase").value_or("Unknown");
 }
 
-bool isServing(const base::Json& pod) {
-    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
-        if (base::stringAt(condition, "/type") == "Ready") {
-            return base::stringAt(condition, "/status") == "True" &&
-                   base::at(pod, "/metadata/deletionTimestamp") == nullptr;
-        }
-    }
-    return false;
-}
-
 std::string labelOf(const base::Json& object, const char* label) {
     const auto* labels = base::at(object, "/metadata/labels");
     if (labels == nullptr) {

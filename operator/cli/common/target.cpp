@@ -4,6 +4,7 @@
 #include <iostream>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/lookup.h"
@@ -157,7 +158,7 @@ kube::ApiResult<std::vector<Endpoint>> endpointsOf(const Target& target, const S
     }
     std::vector<Endpoint> out;
     for (const auto& pod : *pods) {
-        if (isServing(pod)) {
+        if (api::isReadyPod(pod)) {
             out.push_back({base::textAt(pod, "/metadata/name"), writePortOf(server, pod)});
         }
     }

@@ -6,6 +6,7 @@
 #include <cstdio>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/quantity.h"
 #include "cli/common/pod_state.h"
 #include "plan/cache/sets.h"
@@ -123,13 +124,14 @@ std::optional<double> quantityAt(const base::Json& object, const std::string& po
 }
 
 PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usage) {
+    const auto& main = api::mainContainer(pod);
     PodLoad out{.name = base::textAt(pod, "/metadata/name"),
                 .tier = labelOf(pod, api::kTierLabel),
                 .set = labelOf(pod, api::kSetLabel),
                 .role = labelOf(pod, api::kRoleLabel),
-                .ready = isServing(pod),
-                .cpuRequest = quantityAt(pod, "/spec/containers/0/resources/requests/cpu"),
-                .cpuLimit = quantityAt(pod, "/spec/containers/0/resources/limits/cpu")};
+                .ready = api::isReadyPod(pod),
+                .cpuRequest = quantityAt(main, "/resources/requests/cpu"),
+                .cpuLimit = quantityAt(main, "/resources/limits/cpu")};
     // Not by the role label, which a primary on a lost node keeps.
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
         out.primary = out.primary || base::textAt(set, "/primary") == out.name;
@@ -137,7 +139,7 @@ PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usa
     if (const auto found = usage.ofPod.find(out.name); found != usage.ofPod.end()) {
         out.proxyCpuShare = proxyCpuShareOf(out.tier, pod, found->second);
         for (const auto& container : base::arrayAt(found->second, "/containers")) {
-            if (base::textAt(container, "/name") == base::textAt(pod, "/spec/containers/0/name")) {
+            if (base::textAt(container, "/name") == base::textAt(main, "/name")) {
                 out.cpu = quantityAt(container, "/usage/cpu");
                 out.memory = quantityAt(container, "/usage/memory");
             }

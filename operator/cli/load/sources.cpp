@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/json.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/redis_login.h"
@@ -202,8 +204,8 @@ std::optional<Source> sourceOf(const base::Json& pod) {
                       .parse = parseFields};
     }
     // These tiers also have the pods of Jobs.
-    const bool isMember = base::textAt(pod, "/metadata/ownerReferences/0/kind") == "StatefulSet" &&
-                          base::textAt(pod, "/spec/containers/0/name") == "postgres";
+    const bool isMember = api::controllerOf(pod).kind == "StatefulSet" &&
+                          base::viewAt(api::mainContainer(pod), "/name") == "postgres";
     if ((tier == plan::kDatabaseTier || tier == plan::kShardingTier) && isMember) {
         return Source{.container = "postgres",
                       .command = shellScript(std::string(kLoadPostgresSh)),

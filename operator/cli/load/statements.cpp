@@ -4,6 +4,7 @@
 #include <sstream>
 #include <tuple>
 
+#include "api/pod.h"
 #include "base/redact.h"
 #include "cli/common/pod_state.h"
 #include "cli/load/embedded.h"
@@ -136,7 +137,7 @@ StatementReader::StatementReader(const base::Result<Kubectl>& kubectl,
     }
     commandLine_ = kubectl->commandLine();
     for (const auto& pod : pods) {
-        const auto source = isServing(pod) ? sourceOf(pod) : std::nullopt;
+        const auto source = api::isReadyPod(pod) ? sourceOf(pod) : std::nullopt;
         if (source && source->container == plan::kPostgresContainer &&
             outputs_.size() < kMostMeters) {
             const auto name = base::textAt(pod, "/metadata/name");

@@ -4,6 +4,8 @@
 #include <map>
 
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "cli/common/pod_state.h"
 #include "cli/page/figures.h"
 #include "cli/status/causes.h"
@@ -97,7 +99,7 @@ bool isPodOf(const Json& pod, const Row& row) {
     // Finished Jobs of a tier, such as an upgrade's, serve nothing.
     return labelOf(pod, api::kTierLabel) == row.tier &&
            (row.set.empty() || labelOf(pod, api::kSetLabel) == row.set) &&
-           base::textAt(pod, "/metadata/ownerReferences/0/kind") != "Job";
+           api::controllerOf(pod).kind != "Job";
 }
 
 Json podOf(const AppStatus& status, const Json& pod, const std::string& primary,
@@ -133,8 +135,8 @@ Json rowOf(const AppStatus& status, const Row& row, const load::Load& load) {
     for (const auto& pod : status.pods) {
         if (isPodOf(pod, row)) {
             pods.push_back(podOf(status, pod, primary, load));
-            primaryServes |= pods.back()["primary"] == true && isServing(pod);
-            ready += isServing(pod) ? 1 : 0;
+            primaryServes |= pods.back()["primary"] == true && api::isReadyPod(pod);
+            ready += api::isReadyPod(pod) ? 1 : 0;
         }
     }
     const auto wanted = std::max(

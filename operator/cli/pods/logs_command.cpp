@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/clock.h"
 #include "cli/common/lookup.h"
 #include "cli/common/pod_state.h"
@@ -53,7 +54,7 @@ std::string selectorOfLogs(const LogsFlags& flags) {
 
 void addSources(const base::Json& pod, const LogsFlags& flags, std::vector<LogSource>& out) {
     const auto name = base::textAt(pod, "/metadata/name");
-    const auto mainContainer = base::textAt(pod, "/spec/containers/0/name");
+    const auto mainContainer = base::textAt(api::mainContainer(pod), "/name");
     for (const char* list : {"/status/initContainerStatuses", "/status/containerStatuses"}) {
         for (const auto& status : base::arrayAt(pod, list)) {
             const auto container = base::textAt(status, "/name");

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/stored_release.h"
@@ -35,7 +36,7 @@ class OneOffPod {
     }
 
     const std::string& name() const { return key_.name; }
-    std::string container() const { return base::textAt(json_, "/spec/containers/0/name"); }
+    std::string container() const { return base::textAt(api::mainContainer(json_), "/name"); }
 
     // A transient error keeps what was read before.
     base::Status refresh() {
@@ -50,12 +51,8 @@ class OneOffPod {
 
     // Of the command's container: "running", "terminated" or "waiting". Null: it is in another one.
     const base::Json* state(const std::string& which) const {
-        for (const auto& status : base::arrayAt(json_, "/status/containerStatuses")) {
-            if (base::textAt(status, "/name") == container()) {
-                return base::at(status, "/state/" + which);
-            }
-        }
-        return nullptr;
+        const auto* status = api::mainContainerStatusEntry(json_);
+        return status == nullptr ? nullptr : base::at(*status, "/state/" + which);
     }
 
     // containerd reports a missing program as an end with StartError, CRI-O as a reason to wait.
@@ -207,7 +204,8 @@ Target withImagesOfServers(Target target) {
         const auto pods = podsOf(target.client, {app.namespace_, app.name},
                                  std::string(api::kTierLabel) + "=" + tier);
         if (pods && !pods->empty()) {
-            server->image = base::textAt(pods->front(), "/spec/containers/0/image", server->image);
+            server->image =
+                base::textAt(api::mainContainer(pods->front()), "/image", server->image);
         }
     };
     follow(app.cache, "cache");

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/pod_state.h"
 #include "cli/servers/rotation.h"
@@ -61,7 +62,7 @@ std::string whyNot(const Target& target, const FollowedSecret& secret, const Jso
                " belongs to a cache of the first release, whose members share the application's "
                "password: rotate the others with --tier, or remove `cache` and add it again";
     }
-    if (!isServing(pod)) {
+    if (!api::isReadyPod(pod)) {
         return nameOf(pod) + " is not ready: see `kubectl scalableapp status " + app.name + "`";
     }
     // A server that has just started writes the file some seconds after it gets ready.

@@ -4,8 +4,9 @@
 #include <map>
 
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "cli/common/pod_state.h"
-#include "plan/pod_cause.h"
 
 namespace cli {
 namespace {
@@ -15,7 +16,7 @@ constexpr std::chrono::seconds kLongestStatusLag{30};
 
 // Terminating is not enough: a StatefulSet counts such a pod for as long as it is ready.
 bool wasUnreadyBefore(const base::Json& pod, base::WallTime limit) {
-    const auto* ready = plan::conditionOf(pod, "Ready");
+    const auto* ready = api::conditionOf(pod, "Ready");
     base::WallTime since;
     return (ready == nullptr || base::viewAt(*ready, "/status") != "True") &&
            base::parseTime(ready == nullptr ? base::viewAt(pod, "/metadata/creationTimestamp")
@@ -37,7 +38,7 @@ std::string whyOutOfDate(const base::Json& app, const std::vector<base::Json>& p
     for (const auto& pod : pods) {
         auto& counts = tiers[labelOf(pod, api::kTierLabel)];
         ++counts.all;
-        counts.ready += isServing(pod) ? 1 : 0;
+        counts.ready += api::isReadyPod(pod) ? 1 : 0;
         counts.longUnready += wasUnreadyBefore(pod, now - kLongestStatusLag) ? 1 : 0;
     }
     std::string out;

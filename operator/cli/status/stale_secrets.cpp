@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/json.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/tier_lists.h"
@@ -53,12 +54,12 @@ std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods) 
 
 bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods) {
     const auto name = base::textAt(secret, "/metadata/name");
-    const auto written = lastWriteOf(secret);
-    return labelOf(secret, api::kAppLabel).empty() &&
+    base::WallTime written;
+    return base::parseTime(lastWriteOf(secret), written) &&
+           labelOf(secret, api::kAppLabel).empty() &&
            std::ranges::any_of(pods, [&](const base::Json& pod) {
-               const auto started =
-                   base::textAt(pod, "/status/containerStatuses/0/state/running/startedAt");
-               return !started.empty() && started < written && secretsReadBy(pod).contains(name);
+               const auto started = api::mainContainerStatus(pod).runningSince;
+               return started && *started < written && secretsReadBy(pod).contains(name);
            });
 }
 

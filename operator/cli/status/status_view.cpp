@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "api/labels.h"
+#include "api/pod.h"
 #include "base/json.h"
 #include "base/redact.h"
 #include "base/text.h"
@@ -28,8 +29,8 @@ PodRow rowOf(const base::Json& pod, const std::map<std::string, std::string>& zo
     row.zone = zone != zoneOfNode.end() ? zone->second : labelOf(pod, kZoneLabel);
     row.state = podState(pod);
     row.createdAt = base::stringAt(pod, "/metadata/creationTimestamp").value_or("");
-    row.ready = isServing(pod);
-    row.image = base::stringAt(pod, "/spec/containers/0/image").value_or("");
+    row.ready = api::isReadyPod(pod);
+    row.image = base::textAt(api::mainContainer(pod), "/image");
     for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
         row.restarts += base::intAt(container, "/restartCount").value_or(0);
     }
@@ -103,13 +104,13 @@ Hop nameHop(const base::Json& app, const std::optional<NameLookup>& lookup,
 // that is not ready; null: there is none.
 const base::Json* podOf(const plan::Told& told, const std::vector<base::Json>& pods) {
     for (const auto& pod : pods) {
-        if (base::textAt(pod, "/metadata/name") == told.pod && !isServing(pod)) {
+        if (base::textAt(pod, "/metadata/name") == told.pod && !api::isReadyPod(pod)) {
             return &pod;
         }
     }
     const base::Json* out = nullptr;
     for (const auto& pod : pods) {
-        if (labelOf(pod, api::kTierLabel) != told.tier || isServing(pod)) {
+        if (labelOf(pod, api::kTierLabel) != told.tier || api::isReadyPod(pod)) {
             continue;
         }
         auto cause = plan::causeOfPod(pod);

@@ -4,6 +4,8 @@
 #include <map>
 #include <set>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "base/json.h"
 #include "cli/common/pod_state.h"
 
@@ -23,13 +25,12 @@ struct State {
 };
 
 State appState(const Json& app) {
-    for (const auto& condition : base::arrayAt(app, "/status/conditions")) {
-        if (textAt(condition, "/type") == "Ready") {
-            bool ready = textAt(condition, "/status") == "True";
-            return {ready ? "Ready" : textAt(condition, "/message"), ready};
-        }
+    const auto* condition = api::conditionOf(app, "Ready");
+    if (condition == nullptr) {
+        return {"not seen by an operator yet", false};
     }
-    return {"not seen by an operator yet", false};
+    const bool ready = api::hasCondition(app, "Ready");
+    return {ready ? "Ready" : textAt(*condition, "/message"), ready};
 }
 
 State replicaState(const Json& object) {
@@ -40,7 +41,7 @@ State replicaState(const Json& object) {
 
 State podWords(const Json& pod) {
     std::string words = podState(pod);
-    bool serving = isServing(pod);
+    bool serving = api::isReadyPod(pod);
     if (words == "Running" && !serving) {
         words = "Running, not ready";
     }
@@ -89,15 +90,6 @@ State stateOf(const Json& object) {
     return found == kByKind.end() ? State{} : found->second(object);
 }
 
-std::string controllerOf(const Json& object) {
-    for (const auto& owner : base::arrayAt(object, "/metadata/ownerReferences")) {
-        if (base::boolAt(owner, "/controller") == true) {
-            return textAt(owner, "/uid");
-        }
-    }
-    return "";
-}
-
 using Owned = std::multimap<std::string, const Json*>;
 
 TreeNode nodeOf(const Json& object, const State& state, const Owned& owned) {
@@ -139,7 +131,7 @@ TreeNode treeOf(const Json& app, const std::vector<Json>& children) {
     }
     Owned owned;
     for (const auto& child : children) {
-        std::string owner = controllerOf(child);
+        std::string owner(api::controllerOf(child).uid);
         if (!isLeftover(child)) {
             owned.emplace(known.contains(owner) ? owner : root, &child);
         }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -33,7 +35,7 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
     const auto workload = workloadOf(canaryName(app), children);
     // The id leaves out ports, health checks, resources and volumes. The ReplicaSet does not.
     const auto isCurrent = [&](const Json& pod) {
-        const auto owner = base::viewAt(pod, "/metadata/ownerReferences/0/uid");
+        const auto owner = api::controllerOf(pod).uid;
         return annotationOf(pod, kReleaseIdAnnotation) == release &&
                (owner.empty() || workload.current == nullptr ||
                 owner == base::viewAt(*workload.current, "/metadata/uid"));
@@ -45,7 +47,7 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
         }
         const bool overdue = observed.overdueNodes.contains(base::textAt(*pod, "/spec/nodeName"));
         const bool terminating = base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
-        const bool ready = isReadyPod(*pod);
+        const bool ready = api::isReadyPod(*pod);
         // A terminating pod still passes the balancers' checks, and they keep their last server.
         if (!isCurrent(*pod) && (terminating ? isActivePod(*pod) && !overdue : ready)) {
             out.onlyCurrentPods = false;

@@ -18,6 +18,8 @@ using std::chrono::seconds;
 
 // People abort for what the canary cannot see, so another test of that release would pass.
 constexpr const char* kAbortedByPerson = "Aborted";
+// The other region does not learn why, so after a handover this counts as an abort.
+constexpr const char* kWithdrawnByPrimary = "WithdrawnByPrimaryRegion";
 constexpr int64_t kEnoughVisitors = 100;
 constexpr int64_t kMostRestarts = 1;
 constexpr int64_t kMostInterruptions = 2;
@@ -61,7 +63,11 @@ class CanarySteps {
     }
 
   private:
-    bool isAborted() const { return record_.isWithdrawn() && record_.reason == kAbortedByPerson; }
+    bool isAborted() const {
+        return record_.isWithdrawn() &&
+               (record_.reason == kAbortedByPerson ||
+                (record_.reason == kWithdrawnByPrimary && writesHere(app_)));
+    }
 
     void advance() {
         const auto step = record_.step;
@@ -93,7 +99,7 @@ class CanarySteps {
         } else if (record_.isWithdrawn()) {
             advance();
         } else if (verdict == RegionVerdict::Withdrawn) {
-            withdraw("WithdrawnByPrimaryRegion", "the primary region has withdrawn it");
+            withdraw(kWithdrawnByPrimary, "the primary region has withdrawn it");
             record_.replicas = 0;
         } else if (record_.step != kAwaitingRegion) {
             reset(kAwaitingRegion);

@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <map>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/cdn/groups.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
@@ -31,15 +33,6 @@ std::string digestOf(const Json& content) {
 
 int64_t edgeRevisionOf(const Json& deployment) {
     return std::strtoll(annotationOf(deployment, kRevision).c_str(), nullptr, 10);
-}
-
-std::string ownerOf(const Json& child) {
-    for (const auto& owner : base::arrayAt(child, "/metadata/ownerReferences")) {
-        if (base::boolAt(owner, "/controller") == true) {
-            return textAt(owner, "/uid");
-        }
-    }
-    return "";
 }
 
 // The web tier as it is, against what its pods are to be.
@@ -109,10 +102,10 @@ class Content {
     }
 
     bool isCurrent(const Json& pod) const {
-        auto set = replicaSets_.find(ownerOf(pod));
+        auto set = replicaSets_.find(std::string(api::controllerOf(pod).uid));
         const Json* deployment = nullptr;
         if (set != replicaSets_.end()) {
-            auto found = deployments_.find(ownerOf(*set->second));
+            auto found = deployments_.find(std::string(api::controllerOf(*set->second).uid));
             deployment = found == deployments_.end() ? nullptr : found->second;
         }
         if (deployment != nullptr) {
@@ -125,13 +118,13 @@ class Content {
     // Of a Deployment that is gone: by what it runs.
     bool answersTheSame(const Json& pod) const {
         auto wanted = webTemplate(app_, "");
-        const auto* asked = wanted ? base::at(*wanted, "/spec/containers/0") : nullptr;
-        const auto* runs = base::at(pod, "/spec/containers/0");
-        if (asked == nullptr || runs == nullptr) {
+        const auto& runs = api::mainContainer(pod);
+        if (!wanted || runs.empty()) {
             return false;
         }
+        const auto& asked = api::mainContainer(*wanted);
         return std::all_of(kContent.begin(), kContent.end(), [&](const char* field) {
-            return asked->value(field, Json()) == runs->value(field, Json());
+            return asked.value(field, Json()) == runs.value(field, Json());
         });
     }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/root_cause.h"
 
@@ -63,7 +64,7 @@ std::vector<const Json*> servingEdges(const Observed& observed) {
     std::vector<const Json*> out;
     for (const auto* child : childrenOf(observed, kEdgeTier)) {
         bool going = base::at(*child, "/metadata/deletionTimestamp") != nullptr;
-        if (base::stringAt(*child, "/kind") == "Pod" && (going || isReadyPod(*child)) &&
+        if (base::stringAt(*child, "/kind") == "Pod" && (going || api::isReadyPod(*child)) &&
             !isPastItsTime(*child, observed.now)) {
             out.push_back(child);
         }
@@ -75,7 +76,7 @@ std::vector<const Json*> startingEdges(const Observed& observed) {
     std::vector<const Json*> out;
     for (const auto* child : childrenOf(observed, kEdgeTier)) {
         bool going = base::at(*child, "/metadata/deletionTimestamp") != nullptr;
-        if (base::stringAt(*child, "/kind") == "Pod" && !going && !isReadyPod(*child) &&
+        if (base::stringAt(*child, "/kind") == "Pod" && !going && !api::isReadyPod(*child) &&
             base::stringAt(*child, "/status/phase") == "Running") {
             out.push_back(child);
         }

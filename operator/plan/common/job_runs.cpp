@@ -2,10 +2,11 @@
 
 #include <algorithm>
 
-#include "api/condition.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/log_excerpt.h"
-#include "plan/pod_cause.h"
+#include "plan/root_cause.h"
 
 namespace plan {
 namespace {
@@ -24,18 +25,14 @@ std::vector<const Json*> newestFirst(std::vector<const Json*> objects) {
 std::vector<const Json*> allPodsOf(const Json& job, const Observed& observed) {
     auto out = childrenOf(observed, tierOf(job));
     std::erase_if(out, [&](const Json* child) {
-        return textAt(*child, "/kind") != "Pod" ||
-               textAt(*child, "/metadata/ownerReferences/0/uid") != textAt(job, "/metadata/uid");
+        return textAt(*child, "/kind") != "Pod" || !api::isControlledBy(*child, job);
     });
     return newestFirst(std::move(out));
 }
 
 bool programStarted(const Json& pod) {
-    const auto& containers = base::arrayAt(pod, "/status/containerStatuses");
-    return std::any_of(containers.begin(), containers.end(), [](const Json& container) {
-        return base::at(container, "/state/running") != nullptr ||
-               base::at(container, "/state/terminated") != nullptr;
-    });
+    const auto program = api::mainContainerStatus(pod);
+    return program.running || program.exit.has_value();
 }
 
 const Json* failedIn(const Json& pod, const char* list) {
@@ -60,21 +57,12 @@ std::vector<const Json*> jobsOf(const Observed& observed, const std::string& tie
 
 std::vector<const Json*> podsOfJob(const Json& job, const Observed& observed) {
     auto out = allPodsOf(job, observed);
-    std::erase_if(out, [](const Json* pod) {
-        const auto* disrupted = conditionOf(*pod, "DisruptionTarget");
-        return disrupted != nullptr && textAt(*disrupted, "/status") == "True";
-    });
+    std::erase_if(out, [](const Json* pod) { return api::hasCondition(*pod, "DisruptionTarget"); });
     return out;
 }
 
 const Json* endedAs(const Json& job, const char* how) {
-    for (const auto& condition : base::arrayAt(job, "/status/conditions")) {
-        if (base::textAt(condition, "/type") == how &&
-            base::textAt(condition, "/status") == api::kTrue) {
-            return &condition;
-        }
-    }
-    return nullptr;
+    return api::hasCondition(job, how) ? api::conditionOf(job, how) : nullptr;
 }
 
 bool isFinished(const Json& job) {
@@ -111,6 +99,10 @@ bool isUnderWay(const Json& job, const Observed& observed) {
 
 const Json* failedContainer(const std::vector<const Json*>& pods, bool initContainers) {
     for (const auto* pod : pods) {
+        // A sidecar is often killed when the program has failed.
+        if (const auto end = api::mainContainerStatus(*pod).exit; end && end->code != 0) {
+            return api::mainContainerStatusEntry(*pod);
+        }
         const auto* found = failedIn(*pod, "/status/containerStatuses");
         if (found == nullptr && initContainers) {
             found = failedIn(*pod, "/status/initContainerStatuses");

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "api/object.h"
 #include "plan/common/annotations.h"
 #include "plan/common/apportion.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
-#include "plan/pod_cause.h"
 
 namespace plan {
 namespace {
@@ -51,7 +51,7 @@ ZoneSeen seenOf(const WebGroup& group, const std::vector<const Json*>& children)
 
 // It had its pods, or its time to get them is over.
 bool hadItsTime(const Json& deployment) {
-    const auto* progressing = conditionOf(deployment, "Progressing");
+    const auto* progressing = api::conditionOf(deployment, "Progressing");
     auto reason = progressing == nullptr ? "" : textAt(*progressing, "/reason");
     return reason == "NewReplicaSetAvailable" || reason == "ProgressDeadlineExceeded";
 }
@@ -64,7 +64,7 @@ std::optional<base::WallTime> goneSince(const ZoneSeen& zone,
     }
     std::optional<base::WallTime> out;
     auto consider = [&](const Json& object, const char* type) {
-        const auto* condition = conditionOf(object, type);
+        const auto* condition = api::conditionOf(object, type);
         base::WallTime time;
         if (condition != nullptr && textAt(*condition, "/status") != "True" &&
             base::parseTime(textAt(*condition, "/lastTransitionTime"), time)) {

@@ -7,10 +7,11 @@
 #include <tuple>
 
 #include "api/condition.h"
+#include "api/object.h"
 #include "plan/common/requeue.h"
 #include "plan/database/names.h"
 #include "plan/database/parameters.h"
-#include "plan/pod_cause.h"
+#include "plan/root_cause.h"
 
 namespace plan {
 namespace {
@@ -42,7 +43,7 @@ std::optional<std::chrono::milliseconds> untilCausesChange(
         }
         waitFrom(condition->lastTransitionTime);
         for (const auto* pod : readyPods) {
-            waitFrom(base::textAt(*conditionOf(*pod, "Ready"), "/lastTransitionTime"));
+            waitFrom(base::textAt(*api::conditionOf(*pod, "Ready"), "/lastTransitionTime"));
         }
     }
     return out;
@@ -226,7 +227,7 @@ std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseClu
     }
     for (const auto* pod : readyPods) {
         const auto* member = cluster.find(base::textAt(*pod, "/metadata/name"));
-        auto readySince = base::textAt(*conditionOf(*pod, "Ready"), "/lastTransitionTime");
+        auto readySince = base::textAt(*api::conditionOf(*pod, "Ready"), "/lastTransitionTime");
         if (member != nullptr && member != cluster.primary() && member->state == "running" &&
             hadTimeToConnect(readySince, now)) {
             return Cause{.reason = "StandbyCannotFollow",

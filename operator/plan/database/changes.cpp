@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/database/names.h"
 #include "plan/database/observed.h"
@@ -31,12 +33,12 @@ std::string lastMemberOf(const std::string& set, int64_t count) {
 bool allWell(const DatabaseCluster& cluster, const std::vector<const Json*>& pods, int64_t count) {
     auto well = std::count_if(pods.begin(), pods.end(), [&](const Json* pod) {
         const auto* member = cluster.find(nameOf(*pod));
-        return isReadyPod(*pod) && member != nullptr &&
+        return api::isReadyPod(*pod) && member != nullptr &&
                (member->streams() || member == cluster.primary());
     });
     const bool neededOneLeaves = std::ranges::any_of(pods, [&](const Json* pod) {
         const auto* member = cluster.find(nameOf(*pod));
-        return !isReadyPod(*pod) && member != nullptr &&
+        return !api::isReadyPod(*pod) && member != nullptr &&
                (member->isSynchronous() || member == cluster.primary());
     });
     return cluster.primary() != nullptr && well == count && !neededOneLeaves;
@@ -78,7 +80,7 @@ ReplaceOrder replaceOrder(const DatabaseCluster& cluster, bool well) {
             .rank = [&cluster](const Json& pod) { return turnOf(cluster, nameOf(pod)); },
             .losesNothing =
                 [&cluster](const Json& pod) {
-                    return !isReadyPod(pod) && turnOf(cluster, nameOf(pod)) == 0;
+                    return !api::isReadyPod(pod) && turnOf(cluster, nameOf(pod)) == 0;
                 }};
 }
 
@@ -129,21 +131,13 @@ void promote(const Cluster& db, const SetView& view, const Observed& observed,
 // Patroni writes the annotation `status`, so this pod has passed its init container before. Its
 // replacement has not, and is therefore never replaced for the same reason.
 bool isStranded(const Json& pod) {
-    if (base::at(pod, "/metadata/deletionTimestamp") != nullptr ||
-        annotationOf(pod, "status").empty()) {
+    if (api::isDeleting(pod) || annotationOf(pod, "status").empty()) {
         return false;
     }
-    auto runs = [](const Json& status) {
-        return base::textAt(status, "/name") == kPostgresContainer &&
-               base::at(status, "/state/running") != nullptr;
-    };
-    auto fails = [](const Json& status) {
-        return base::textAt(status, "/name") == kInstallContainer &&
-               (base::intAt(status, "/state/terminated/exitCode") == 1 ||
-                base::textAt(status, "/state/waiting/reason") == "CrashLoopBackOff");
-    };
-    return std::ranges::none_of(base::arrayAt(pod, "/status/containerStatuses"), runs) &&
-           std::ranges::any_of(base::arrayAt(pod, "/status/initContainerStatuses"), fails);
+    const auto install = api::containerStatus(pod, kInstallContainer);
+    return !api::containerStatus(pod, kPostgresContainer).running &&
+           ((install.exit && install.exit->code == 1) ||
+            install.waitingReason == "CrashLoopBackOff");
 }
 
 }  // namespace

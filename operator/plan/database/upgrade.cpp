@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdlib>
 
+#include "api/object.h"
 #include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -145,8 +146,7 @@ bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& obser
     }
     // podsOfJob() would leave out an evicted pod.
     return std::ranges::none_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
-        return base::viewAt(*child, "/metadata/ownerReferences/0/name") ==
-                   base::viewAt(job, "/metadata/name") &&
+        return api::controllerOf(*child).name == base::viewAt(job, "/metadata/name") &&
                base::viewAt(*child, "/status/phase") != "Pending";
     });
 }

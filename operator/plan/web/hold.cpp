@@ -4,6 +4,7 @@
 #include <array>
 
 #include "api/condition.h"
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/common/polls.h"
@@ -34,8 +35,7 @@ int64_t waitingFor(const char* pointer, const Observed& observed) {
 bool isReadyMember(const base::Json& child) {
     const auto tier = tierOf(child);
     return (tier == kDatabaseTier || tier.starts_with(kShardingTier)) &&
-           base::viewAt(child, "/metadata/ownerReferences/0/kind") == "StatefulSet" &&
-           !readyPodsOf({&child}).empty();
+           api::controllerOf(child).kind == "StatefulSet" && !readyPodsOf({&child}).empty();
 }
 
 std::optional<ScalingHold> serverThatIsDown(const api::ScalableApp& app) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
@@ -28,19 +30,11 @@ int64_t countIn(const Json& object, const char* pointer) {
     return base::intAt(object, pointer).value_or(0);
 }
 
-bool isControlledBy(const Json& object, const Json& owner) {
-    const auto& owners = base::arrayAt(object, "/metadata/ownerReferences");
-    return std::any_of(owners.begin(), owners.end(), [&](const Json& reference) {
-        return base::boolAt(reference, "/controller") == true &&
-               textAt(reference, "/uid") == textAt(owner, "/metadata/uid");
-    });
-}
-
 std::vector<const Json*> controlledBy(const Json& owner, const char* kind,
                                       const std::vector<const Json*>& children) {
     std::vector<const Json*> out;
     for (const auto* child : children) {
-        if (textAt(*child, "/kind") == kind && isControlledBy(*child, owner)) {
+        if (textAt(*child, "/kind") == kind && api::isControlledBy(*child, owner)) {
             out.push_back(child);
         }
     }
@@ -220,7 +214,7 @@ class Resizer {
     std::string podProblem() {
         for (const auto* pod : pods_) {
             auto name = "pod " + textAt(*pod, "/metadata/name") + " ";
-            if (!isReadyPod(*pod) && !isStarting(*pod)) {
+            if (!api::isReadyPod(*pod) && !isStarting(*pod)) {
                 return name + "is not ready";
             }
             const auto* pending = pendingOf(*pod);

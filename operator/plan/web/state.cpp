@@ -5,6 +5,7 @@
 
 #include "api/condition.h"
 #include "api/labels.h"
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/requests.h"
 #include "plan/common/rollout.h"
@@ -270,12 +271,7 @@ void putZones(const ScalableApp& app, const Web& web, TierState& out) {
 
 // What an autoscaler says of its own work; null: nothing yet.
 const Json* scalingOf(const Json& autoscaler) {
-    for (const auto& condition : base::arrayAt(autoscaler, "/status/conditions")) {
-        if (base::textAt(condition, "/type") == "ScalingActive") {
-            return &condition;
-        }
-    }
-    return nullptr;
+    return api::conditionOf(autoscaler, "ScalingActive");
 }
 
 // Without pods there is nothing to measure, which is asked for.

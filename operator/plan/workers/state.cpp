@@ -4,6 +4,8 @@
 #include <list>
 
 #include "api/labels.h"
+#include "api/object.h"
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -12,8 +14,8 @@
 #include "plan/common/rollout.h"
 #include "plan/diff.h"
 #include "plan/pod/config.h"
-#include "plan/pod_cause.h"
 #include "plan/queue/backlog.h"
+#include "plan/root_cause.h"
 #include "plan/workers/backlog.h"
 #include "plan/workers/http.h"
 #include "plan/workers/unattended.h"
@@ -52,8 +54,7 @@ bool isOnlyScaled(const api::Worker& worker, const Workload& workload) {
     }
     // A rollout that has just begun also has equal annotations, and still the old pods' counts.
     auto isOlder = [&](const Json* pod) {
-        return isOf(worker, *pod, "Pod") && textAt(*pod, "/metadata/ownerReferences/0/uid") !=
-                                                textAt(*workload.current, "/metadata/uid");
+        return isOf(worker, *pod, "Pod") && !api::isControlledBy(*pod, *workload.current);
     };
     if (std::any_of(workload.readyPods.begin(), workload.readyPods.end(), isOlder)) {
         return false;
@@ -62,27 +63,35 @@ bool isOnlyScaled(const api::Worker& worker, const Workload& workload) {
         return annotationOf(*workload.deployment, annotation) ==
                annotationOf(*workload.current, annotation);
     };
-    return same(kHashAnnotation) && same(kConfigAnnotation);
+    // A restart changes only the pod template.
+    auto restartOf = [](const Json* object) {
+        return base::viewAt(
+            *object, "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt");
+    };
+    return same(kHashAnnotation) && same(kConfigAnnotation) &&
+           restartOf(workload.deployment) == restartOf(workload.current);
 }
 
 // Without a probe, a pod that crashes soon after each start is ready between two crashes. Returns
 // when such a pod has run long enough to be trusted; empty for any other pod.
 std::optional<base::WallTime> onProbationUntil(const api::Worker& worker, const Json& pod) {
     const std::chrono::seconds least(worker.health.minReadySeconds);
-    auto timeAt = [&](const std::string& field, base::WallTime& out) {
-        return base::parseTime(textAt(pod, "/status/containerStatuses/0/" + field), out);
-    };
-    base::WallTime began;
-    base::WallTime ended;
-    base::WallTime restarted;
-    bool crashedEarly = isReadyPod(pod) && timeAt("lastState/terminated/startedAt", began) &&
-                        timeAt("lastState/terminated/finishedAt", ended) &&
-                        timeAt("state/running/startedAt", restarted) && ended - began < least;
-    return crashedEarly ? std::optional(restarted + least) : std::nullopt;
+    const auto status = api::mainContainerStatus(pod);
+    const auto& crash = status.lastExit;
+    if (!api::isReadyPod(pod) || !status.runningSince || !crash || !crash->startedAt ||
+        !crash->finishedAt || *crash->finishedAt - *crash->startedAt >= least) {
+        return std::nullopt;
+    }
+    return *status.runningSince + least;
 }
 
 Json asUnready(Json pod) {
-    pod["status"]["containerStatuses"][0]["ready"] = false;
+    const auto worker = api::mainContainerStatus(pod).name;
+    for (auto& container : pod["status"]["containerStatuses"]) {
+        if (textAt(container, "/name") == worker) {
+            container["ready"] = false;
+        }
+    }
     for (auto& condition : pod["status"]["conditions"]) {
         if (textAt(condition, "/type") == "Ready") {
             condition["status"] = "False";
@@ -116,7 +125,7 @@ Workload correctedWorkload(const ScalableApp& app, const api::Worker& worker,
 
 // The first release has no old pods to wait for, yet it has to last `minReadySeconds` like any other.
 bool isUnproven(const Workload& workload, int64_t wanted, int64_t least) {
-    const auto* progressing = conditionOf(*workload.deployment, "Progressing");
+    const auto* progressing = api::conditionOf(*workload.deployment, "Progressing");
     return progressing != nullptr && textAt(*progressing, "/reason") != "NewReplicaSetAvailable" &&
            countAt(workload.deployment, "/status/availableReplicas") <
                std::min(wanted, std::max<int64_t>(least, 1));

@@ -110,7 +110,8 @@ class Sharded : public testing::Test {
     static Json primaryOf(const Json& set) {
         Json out{{"kind", "Pod"}, {"metadata", set["spec"]["template"]["metadata"]}};
         out["metadata"]["name"] = textAt(set, "/metadata/name") + "-0";
-        out["metadata"]["ownerReferences"] = Json::array({{{"uid", set["metadata"]["uid"]}}});
+        out["metadata"]["ownerReferences"] =
+            Json::array({{{"uid", set["metadata"]["uid"]}, {"controller", true}}});
         out["status"] = {{"phase", "Running"},
                          {"podIP", "10.0.0.1"},
                          {"conditions", Json::array({{{"type", "Ready"}, {"status", "True"}}})}};

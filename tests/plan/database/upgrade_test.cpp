@@ -146,7 +146,8 @@ TEST_F(Upgrade, TheOldVersionReturnsIfTheSwitchNeverStarts) {
     Json pod = jobs_.back()["spec"]["template"];
     pod["kind"] = "Pod";
     pod["status"]["phase"] = "Running";
-    pod["metadata"]["ownerReferences"][0]["name"] = jobs_.back()["metadata"]["name"];
+    pod["metadata"]["ownerReferences"][0] = {{"name", jobs_.back()["metadata"]["name"]},
+                                             {"controller", true}};
     jobs_.push_back(pod);
     settle();
     EXPECT_EQ(state(), "Upgrading postgres:15 0");

@@ -30,7 +30,7 @@ Json readyPod(const char* tier, const char* owner = "ReplicaSet") {
             {"metadata",
              {{"name", tier},
               {"labels", {{"scalableapp.dev/tier", tier}}},
-              {"ownerReferences", Json::array({{{"kind", owner}}})}}},
+              {"ownerReferences", Json::array({{{"kind", owner}, {"controller", true}}})}}},
             {"status",
              {{"phase", "Running"},
               {"podIP", "127.0.0.1"},

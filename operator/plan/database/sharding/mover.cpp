@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/condition.h"
+#include "api/pod.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
@@ -51,7 +52,7 @@ std::string holdOf(const ScalableApp& app, const Observed& observed) {
 bool hasDirectClients(const std::string& database, const Observed& observed) {
     const auto url = variableOf(database, "URL");
     return std::ranges::any_of(observed.children, [&](const Json& child) {
-        const auto& variables = base::arrayAt(child, "/spec/containers/0/env");
+        const auto& variables = base::arrayAt(api::mainContainer(child), "/env");
         return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
                std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
                    return base::viewAt(variable, "/name") == url && variable.contains("valueFrom");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/filled.h"
 #include "plan/common/web_groups.h"
@@ -51,12 +52,9 @@ int64_t secondsOf(const std::string& text) {
 
 // 0: it is not ready.
 int64_t readySince(const Json& pod) {
-    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
-        if (condition.value("type", "") == "Ready" && condition.value("status", "") == "True") {
-            return secondsOf(condition.value("lastTransitionTime", ""));
-        }
-    }
-    return 0;
+    return api::hasCondition(pod, "Ready")
+               ? secondsOf(base::textAt(*api::conditionOf(pod, "Ready"), "/lastTransitionTime"))
+               : 0;
 }
 
 int64_t lastContainerStart(const Json& pod) {
