@@ -43,7 +43,13 @@ class WholeArchive(BackedUpLab):
         member.patroni.wait()
 
     def await_promotion(self, member: Member) -> None:
-        eventually("it is the primary", lambda: member.sql("SELECT pg_is_in_recovery()") == "f", 300)
+        def is_primary() -> bool:
+            try:
+                return bool(member.sql("SELECT pg_is_in_recovery()") == "f")
+            except AssertionError:  # PostgreSQL has not started yet
+                return False
+
+        eventually("it is the primary", is_primary, 300)
 
     def archive_all_of(self, primary: Member) -> None:
         self.archive_after(0)
@@ -163,8 +169,10 @@ class OlderSnapshot(WholeArchive):
         time.sleep(5)  # PostgreSQL tries every second
         self.expect_every_row_in_a_restore()
 
+        # The operator confirms the instance together with a new repository. This one still has the original's segments.
         self.set_instance(primary.tags()["instance"])
-        eventually("it archives again when the operator has confirmed it", lambda: not self.waiting_on(primary), 180)
+        eventually("it tries to archive again", lambda: "snapshot" not in primary.tags()["archive"].get("error", "") and
+                   os.path.exists(primary.path("work/archive.conf")))
 
 
 if __name__ == "__main__":
