@@ -135,6 +135,9 @@ class OlderSnapshot(WholeArchive):
     def signal_all(self, member: Member, number: signal.Signals) -> None:
         sh("pkill", f"-{number.value}", "--group", str(member.group))
 
+    def archive_error(self, member: Member) -> str:
+        return str(member.tags().get("archive", {}).get("error", ""))
+
     def set_instance(self, instance: str) -> None:
         self.configure(scalableapp=json.dumps({**json.loads(self.config()["scalableapp"]), "archiveInstance": instance}))
 
@@ -165,13 +168,13 @@ class OlderSnapshot(WholeArchive):
         primary.launch()
         self.await_promotion(primary)
         primary.sql("INSERT INTO orders VALUES (-1)", "SELECT pg_switch_wal()")
-        eventually("it says why it does not archive", lambda: "snapshot" in primary.tags()["archive"]["error"])
+        eventually("it says why it does not archive", lambda: "snapshot" in self.archive_error(primary))
         time.sleep(5)  # PostgreSQL tries every second
         self.expect_every_row_in_a_restore()
 
         # The operator confirms the instance together with a new repository. This one still has the original's segments.
         self.set_instance(primary.tags()["instance"])
-        eventually("it tries to archive again", lambda: "snapshot" not in primary.tags()["archive"].get("error", "") and
+        eventually("it tries to archive again", lambda: "snapshot" not in self.archive_error(primary) and
                    os.path.exists(primary.path("work/archive.conf")))
 
 
