@@ -128,8 +128,9 @@ std::string adviceForLostNode(const Json& set, const std::string& pod) {
         return "";
     }
     const std::string gone = ". If that node is gone for good, ";
+    // kubectl may otherwise wait for the objects that the StatefulSet creates under the same names.
     const auto deletion = "kubectl delete -n " + textAt(set, "/metadata/namespace") + " pvc/" +
-                          volume + "-" + pod + " pod/" + pod;
+                          volume + "-" + pod + " pod/" + pod + " --wait=false";
     if (base::intAt(set, "/spec/replicas") > 1) {
         return gone +
                "check that another member serves, and give up the volume. The member then copies "

@@ -404,7 +404,7 @@ TEST(Failures, AMemberWhoseNodeIsGoneIsToldWhatToDeleteAndWhatThatLoses) {
         workload.upToDate = true;
         return plan::rootCause(workload).value().told(tier).fix;
     };
-    const auto deletion = HasSubstr("kubectl delete -n ns pvc/data-shop-0 pod/shop-0");
+    const auto deletion = HasSubstr("kubectl delete -n ns pvc/data-shop-0 pod/shop-0 --wait=false");
     EXPECT_THAT(fixOf("database", 3),
                 AllOf(deletion, HasSubstr("copies the data from the others")));
     EXPECT_THAT(fixOf("queue", 1), AllOf(deletion, HasSubstr("the only copy of the data")));

@@ -93,7 +93,7 @@ give_up_data() {
         return 1
     fi
     if [ "$count" -le 1 ]; then
-        say "the data cannot be repaired and there is no other copy; to start empty: kubectl -n ${SET%%.*} delete pvc/data-$POD pod/$POD"
+        say "the data cannot be repaired and there is no other copy; to start empty: kubectl -n ${SET%%.*} delete pvc/data-$POD pod/$POD --wait=false"
         return 1
     fi
     say "the data cannot be repaired: it is moved to $PWD/broken, and this member copies the primary"

@@ -236,7 +236,7 @@ std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseClu
                                    "; if its log says that the WAL was removed, let it clone the "
                                    "primary again: `kubectl -n " +
                                    app.namespace_ + " delete pvc/data-" + member->name + " pod/" +
-                                   member->name + "`",
+                                   member->name + " --wait=false`",
                          .since = ""};
         }
     }

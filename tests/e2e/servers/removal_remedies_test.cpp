@@ -14,12 +14,32 @@ using namespace e2e;
 
 class RemovalRemedies : public DatabaseTest {
   protected:
+    // The web pods run Perl from the database's image, and serve only if they have the variable.
     void applyTiers(const std::string& tiers, const std::string& needed) const {
-        apply(appYaml("shop",
-                      "replicas: 1, drainSeconds: 0, initContainers: [{name: needs, image: "
-                      "'base:1', command: [sh, -c, 'test -n \"$" +
-                          needed + "\"']}]") +
-              "  runAsUser: 1000\n" + tiers + "\n");
+        apply(R"(apiVersion: scalableapp.dev/v1alpha1
+kind: ScalableApp
+metadata: {name: shop}
+spec:
+  runAsUser: 1000
+  web:
+    image: postgres:17
+    replicas: 1
+    drainSeconds: 0
+    command:
+      - perl
+      - -MIO::Socket::INET
+      - -e
+      - |
+        $SIG{TERM} = sub { exit };
+        $status = $ENV{$ARGV[0]} ? 200 : 503;
+        $server = IO::Socket::INET->new(LocalPort => 8080, Listen => 9);
+        while ($client = $server->accept) {
+          sysread $client, $request, 4096;
+          print $client "HTTP/1.0 $status -\r\n\r\n";
+          close $client;
+        }
+    args: [)" +
+              needed + "]\n" + tiers + "\n");
     }
 
     // Runs the `kubectl delete` that the status prints after these words.
