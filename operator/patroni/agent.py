@@ -4,9 +4,10 @@ import dataclasses
 import logging
 import threading
 import time
+from collections.abc import Callable
 from typing import Any
 
-from . import contract, login_check, network, standby, waits
+from . import clients, contract, login_check, network, standby, waits
 from .backup import catch_up
 from .patching import Method, add_route, after_start, patch
 
@@ -153,9 +154,9 @@ def install(ha_class: Any, api_class: Any) -> Agent:
         ready = status.get("state") == "running" and (status.get("role") == "primary" or is_current)
         request._write_status_code_only(200 if ready else 503)
 
-    def report_waits(request: Any) -> None:
+    def report(measure: Callable[[Any], Any], request: Any) -> None:
         try:
-            status, body = 200, waits.of_member(request.query)
+            status, body = 200, measure(request.query)
         except Exception:  # the server is down, for which Patroni has exceptions of its own
             status, body = 503, {}
         request._write_json_response(status, body)
@@ -163,5 +164,6 @@ def install(ha_class: Any, api_class: Any) -> Agent:
     after_start(ha_class, start)
     patch(ha_class, "run_cycle", run_cycle_and_observe)
     add_route(api_class, "do_GET_health", readiness)  # the path of the readiness probe
-    add_route(api_class, "do_GET_waits", report_waits)
+    add_route(api_class, "do_GET_waits", lambda request: report(waits.of_member, request))
+    add_route(api_class, "do_GET_clients", lambda request: report(clients.of_member, request))
     return agent

@@ -1,5 +1,5 @@
 """`GET /waits` of members and poolers: how many clients the database keeps waiting. The operator adds no web pods while it does."""
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 # Shorter waits are ordinary: for a row that is being updated, or for a server connection that is being opened.
@@ -14,7 +14,8 @@ def of_member(query: Callable[[str], list[Any]]) -> dict[str, int]:
     return {"lockWaits": query(LOCK_WAITS)[0][0]}
 
 
-def of_pooler(pools: Iterable[Mapping[str, Any]]) -> dict[str, int]:
+def of_pooler(pools: Sequence[Mapping[str, Any]]) -> dict[str, int]:
     """pools: the rows of PgBouncer's SHOW POOLS."""
     return {"clientsWaiting": sum(pool["cl_waiting"] for pool in pools
-                                  if pool["maxwait"] * 1000 + pool["maxwait_us"] / 1000 >= LEAST_MILLISECONDS)}
+                                  if pool["maxwait"] * 1000 + pool["maxwait_us"] / 1000 >= LEAST_MILLISECONDS),
+            "clients": sum(pool["cl_active"] + pool["cl_waiting"] for pool in pools)}

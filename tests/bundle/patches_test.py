@@ -43,7 +43,7 @@ first_member.read_notes = lambda _: {}  # there is no API server
 runpy.run_path(sys.argv[1])["prepare"](sys.argv[2])
 print(certificates.OWN)"""
 ROUTES = {"RestApiHandler.do_" + name
-          for name in ("GET_fenced", "GET_health", "GET_reads", "GET_waits", "GET_writes", "POST_password", "POST_reconnect",
+          for name in ("GET_clients", "GET_fenced", "GET_health", "GET_reads", "GET_waits", "GET_writes", "POST_password", "POST_reconnect",
                        "POST_statements", "GET_testing", "GET_archived")}
 OF_PYTHON = {"time.sleep", "SpawnContext.Process"}
 

@@ -82,11 +82,19 @@ class Waits(TwoPoolers):
         return self.primary.evaluate("from scalableapp import sql, waits\nwith sql.superuser() as cursor:\n"
                                      "    result = waits.of_member(lambda query: sql.rows(cursor, query))")
 
+    def test_connections_are_counted_by_address(self) -> None:
+        for _ in range(3):
+            self.primary.session(URL, "SELECT 1;")
+        self.assertEqual(list(get("pooler", "/clients")["clients"].values()), [3])
+        direct = self.primary.evaluate("from scalableapp import clients, sql\nwith sql.superuser() as cursor:\n"
+                                       "    result = clients.of_member(lambda query: sql.rows(cursor, query))")
+        self.assertRegex(" ".join(direct["clients"]), r"^127\.[\d. ]+$")
+
     def test_a_locked_table_fills_the_pool(self) -> None:
         self.primary.session("postgresql://app:of-clients@pooler-2/app", "BEGIN; SELECT pg_advisory_xact_lock(1);")
         self.primary.start("psql", "-h", self.primary.folder, "-U", "app", "-c", "SELECT pg_advisory_lock(1)")
         eventually("it has waited", lambda: self.primary.sql("SELECT pid FROM pg_locks WHERE waitstart < now() - interval '0.5 s'"))
-        self.assertEqual((self.of_member(), get("pooler", "/waits")), ({"lockWaits": 0}, {"clientsWaiting": 0}))
+        self.assertEqual((self.of_member(), get("pooler", "/waits")["clientsWaiting"]), ({"lockWaits": 0}, 0))
 
         holder = self.primary.session("postgresql://app:of-clients@pooler-2/app", "BEGIN; LOCK TABLE orders;")
         clients = [self.primary.start("psql", URL, "-Atqc", "SELECT FROM orders") for _ in range(7)]
@@ -94,9 +102,10 @@ class Waits(TwoPoolers):
         eventually("the pool of five waits for the lock", lambda: self.of_member() == member, 30)
         # The pooler's own polls wait with them at times.
         eventually("the other two wait for the pool", lambda: get("pooler", "/waits")["clientsWaiting"] >= pooler["clientsWaiting"], 30)
+        self.assertGreaterEqual(get("pooler", "/waits")["clients"], pooler["clients"])
         self.end(holder)
         self.assertEqual([client.wait(30) for client in clients], [0] * 7)
-        self.assertEqual((self.of_member(), get("pooler", "/waits")), ({"lockWaits": 0}, dict.fromkeys(pooler, 0)))
+        self.assertEqual((self.of_member(), get("pooler", "/waits")["clientsWaiting"]), ({"lockWaits": 0}, 0))
 
 
 class Failover(TwoPoolers):

@@ -6,7 +6,9 @@ import sys
 import threading
 import time
 
-from .. import certificates, contract, http_api, logins, paths, waits
+import psycopg2
+
+from .. import certificates, clients, contract, http_api, login_check, logins, paths, waits
 from ..shards import number_of
 from . import failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
 from .configuration import Configuration
@@ -14,8 +16,17 @@ from .configuration import Configuration
 REFRESH_EVERY_SECONDS = 3
 
 
-def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
-    """A pod is not ready before a query has passed through it."""
+def lacks_only_a_slot(write_host: str) -> bool:
+    try:
+        with pgbouncer.connected(5, host=write_host, **pgbouncer.server_login()):
+            return False
+    except (psycopg2.Error, TimeoutError) as error:
+        return login_check.classify(str(error)) == "TooManyConnections"
+
+
+def await_first_login(ready: threading.Event, shards: routes.Routes, write_host: str) -> None:
+    """A pod is not ready before a query has passed through it, unless the application's pods hold every slot of the database. They
+    release them only by moving to a pooler that is ready."""
     host = "127.0.0.1" if paths.LISTEN == "0.0.0.0" else paths.LISTEN
 
     def serves() -> bool:
@@ -24,7 +35,7 @@ def await_first_login(ready: threading.Event, shards: routes.Routes) -> None:
         return any(pgbouncer.first_row("SELECT 1", 5, host=host, **{**login, "dbname": name}) is not None
                    for name in (login["dbname"], *one_of_each_cluster.values()))
 
-    while not (shards.is_known and serves()):
+    while not (shards.is_known and serves()) and not lacks_only_a_slot(write_host):
         time.sleep(1)
     ready.set()
 
@@ -54,7 +65,7 @@ def main() -> None:
     process = supervisor.Supervisor()
     signal.signal(signal.SIGTERM, lambda *_: process.stop())
     configuration, held = Configuration(settings), holds.Holds()
-    state, clients = health.Health(settings.write_host, process), sessions.Sessions()
+    state, pooled = health.Health(settings.write_host, process), sessions.Sessions()
     free = slots.Slots(settings.max_client_connections)
 
     def on_peers(found: list[str]) -> None:
@@ -71,16 +82,17 @@ def main() -> None:
     if settings.peers_host:
         threading.Thread(target=peers.follow, args=(settings.peers_host, on_peers), daemon=True).start()
     if settings.mode == "Transaction":
-        threading.Thread(target=clients.follow, daemon=True).start()
-    threading.Thread(target=await_first_login, args=(state.has_served, shards), daemon=True).start()
+        threading.Thread(target=pooled.follow, daemon=True).start()
+    threading.Thread(target=await_first_login, args=(state.has_served, shards, settings.write_host), daemon=True).start()
     threading.Thread(target=free.follow, daemon=True).start()
     threading.Thread(target=state.follow, daemon=True).start()
     threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if state.is_ready() else 503, {}),
                     "GET /serves": lambda _: (200 if state.serves() else 503, {}),
-                    "GET /findings": lambda _: (200, {**state.findings(), **clients.findings(), **free.findings()}),
+                    "GET /findings": lambda _: (200, {**state.findings(), **pooled.findings(), **free.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
+                    "GET /clients": lambda _: (200, clients.of_pooler(pgbouncer.show("CLIENTS"))),
                     "POST /pause": pauses.begin, "POST /resume": pauses.end, "POST /forced": region.announce,
                     "POST /routes": moving.refresh, "POST /moves/pause": moving.pause, "POST /moves/resume": moving.resume})
     sys.exit(process.run())
