@@ -71,11 +71,32 @@ struct PodAnswer {
 // so it must be pure and capture by value.
 using Digest = std::function<std::string(const PodAnswer&)>;
 
+// The totals of one pod since its start.
+struct RequestTotals {
+    int64_t arrived = 0;
+    int64_t served = 0;
+};
+
+// Requests a second, added up over the pods.
+struct RequestRates {
+    static constexpr std::chrono::seconds kOver{2};
+
+    double pending = 0;  // the gauge's latest reading
+    double arriving = 0;
+    double served = 0;
+    // The lowest of three intervals in a row. A spike of one second reaches at most two of them.
+    double leastArriving = 0;
+    // Of the minute before those intervals.
+    double arrivingBefore = 0;
+    double servedBefore = 0;
+};
+
 // The recent readings of a Gauge, added up over the pods.
 struct Level {
     double mean = 0;  // of the last kMeanOver
     // The highest mean of the last `peakOver`. Empty: it has not been read for that long.
     std::optional<double> peak = {};
+    std::optional<RequestRates> rates = {};  // empty: no pod has reported totals for long enough
 };
 
 // A number in a poll's answers that rises and falls, such as the requests in flight. The functions
@@ -87,6 +108,7 @@ struct Gauge {
     std::function<std::optional<int64_t>(const PodAnswer&)> read;
     std::chrono::seconds peakOver{0};
     std::function<std::string(const Level&)> digest;  // a change causes a reconcile
+    std::function<std::optional<RequestTotals>(const PodAnswer&)> totals = {};
 };
 
 // As a request's method: only open a TCP connection, which counts as an answer with status 200.

@@ -8,23 +8,28 @@ namespace {
 
 constexpr auto kMeanOver = plan::Gauge::kMeanOver;
 // Reconciles come in bursts, whose moment would otherwise outweigh the rest of the mean.
-constexpr std::chrono::seconds kLeastBetweenReadings{1};
+// Of polls in every second it takes each other one.
+constexpr std::chrono::milliseconds kLeastBetweenReadings{1900};
 
 }  // namespace
 
 void LevelBook::History::add(const plan::PodRequest& poll, const plan::PodAnswer& answer,
                              base::WallTime now) {
-    if (const auto last = byPoll.find(poll.id);
-        last != byPoll.end() && std::chrono::abs(now - last->second.at) < kLeastBetweenReadings) {
-        return;
-    }
     const auto value = poll.gauge->read(answer);
     if (!value) {
         return;
     }
+    if (const auto totals = poll.gauge->totals ? poll.gauge->totals(answer) : std::nullopt) {
+        rates.add(poll.id, *totals, static_cast<double>(*value), now);
+    }
+    if (const auto last = byPoll.find(poll.id);
+        last != byPoll.end() && std::chrono::abs(now - last->second.at) < kLeastBetweenReadings) {
+        return;
+    }
     // After a gap, or after the clock was set, nothing is known about the time before.
     if (sums.empty() || std::chrono::abs(now - sums.back().at) >= kMeanOver) {
-        *this = {.since = now, .byPoll = {}, .sums = {}, .peaks = {}, .digest = digest};
+        *this = {
+            .since = now, .byPoll = {}, .sums = {}, .peaks = {}, .digest = digest, .rates = rates};
     }
     byPoll[poll.id] = {now, static_cast<double>(*value)};
     double sum = 0;
@@ -57,7 +62,8 @@ std::optional<plan::Level> LevelBook::History::level(const plan::Gauge& gauge,
     }
     const bool isComplete = sums.back().at - since >= kMeanOver + gauge.peakOver;
     return plan::Level{.mean = mean(),
-                       .peak = isComplete ? std::optional(peaks.front().value) : std::nullopt};
+                       .peak = isComplete ? std::optional(peaks.front().value) : std::nullopt,
+                       .rates = rates.rates(now)};
 }
 
 std::map<std::string, plan::Level> LevelBook::record(const kube::ObjectKey& app,

@@ -15,6 +15,7 @@
 #include "base/clock.h"
 #include "kube/object.h"
 #include "plan/plan.h"
+#include "reconcile/rate_history.h"
 
 namespace reconcile {
 
@@ -40,6 +41,7 @@ class LevelBook {
         std::vector<Reading> sums;              // of all pods, oldest first
         std::vector<Reading> peaks;  // the means that no later one has reached, oldest first
         std::string digest;
+        RateHistory rates = {};
 
         void add(const plan::PodRequest& poll, const plan::PodAnswer& answer, base::WallTime now);
         double mean() const;

@@ -18,7 +18,7 @@ std::vector<PodRequest> loadPolls(const Observed& observed) {
                      .path = "/load",
                      .within = std::chrono::seconds(1),
                      .expects = "\"inFlight\"",
-                     .every = std::chrono::seconds(2),
+                     .every = std::chrono::seconds(1),
                      .digest = ignoreBody});
 }
 
@@ -36,6 +36,18 @@ std::optional<LoadReport> loadReportIn(const PodAnswer& answer) {
     return LoadReport{.inFlight = std::clamp<int64_t>(*inFlight, 0, kMost),
                       .queued = std::clamp<int64_t>(*queued, 0, kMost),
                       .breakerOpen = base::intAt(*body, "/breakerOpen").value_or(0) != 0};
+}
+
+std::optional<RequestTotals> requestTotalsIn(const PodAnswer& answer) {
+    const auto body = base::parseJson(answer.body);
+    const auto arrived = body ? base::intAt(*body, "/arrived") : std::nullopt;
+    const auto served = body ? base::intAt(*body, "/served") : std::nullopt;
+    if (!arrived || !served) {
+        return std::nullopt;
+    }
+    // HAProxy's counters have 32 bits.
+    return RequestTotals{.arrived = static_cast<uint32_t>(*arrived),
+                         .served = static_cast<uint32_t>(*served)};
 }
 
 }  // namespace plan

@@ -28,10 +28,14 @@ struct LoadReport {
     bool operator==(const LoadReport&) const = default;
 };
 
-// To the ready balancers, every 2 s. Their digest ignores the body; the caller may replace it.
+// To the ready balancers, every second. Their digest ignores the body; the caller may replace it.
 std::vector<PodRequest> loadPolls(const Observed& observed);
 
 // Empty: it is not the answer of a balancer with the report.
 std::optional<LoadReport> loadReportIn(const PodAnswer& answer);
+
+// Rejected requests have arrived too. Served are those that a pod answered with a status below 500.
+// Empty for the balancers of 0.5 and earlier.
+std::optional<RequestTotals> requestTotalsIn(const PodAnswer& answer);
 
 }  // namespace plan

@@ -37,6 +37,28 @@ TEST_P(LoadInHaproxy, RequestsCountOnceAndWebSocketsNever) {
     EXPECT_TRUE(reports(balancer, {}));
 }
 
+TEST_P(LoadInHaproxy, RejectedAndFailedRequestsArriveButAreNotServed) {
+    auto tight = byArrival(1);
+    tight.resilience.bulkhead.value().maxPendingRequests = 0;
+    const Balancer balancer(tight, {{"web", pods(1)}});
+    const auto totals = [&] {
+        const auto both = plan::requestTotalsIn({200, balancer.admin("/load").body}).value();
+        return std::to_string(both.arrived) + " " + std::to_string(both.served);
+    };
+    EXPECT_EQ(totals(), "0 0");
+    pod(0).hold();
+    const auto first = begin(balancer);
+    ASSERT_TRUE(soon([&] { return pod(0).atOnce() == 1; }));
+    balancer.get("/");
+    EXPECT_EQ(totals(), "2 0");
+    pod(0).release();
+    first.wait();
+    EXPECT_EQ(totals(), "2 1");
+    pod(0).status = 500;
+    balancer.get("/");
+    EXPECT_EQ(totals(), "3 1");
+}
+
 TEST_P(LoadInHaproxy, HealthChecksDoNotCount) {
     auto checked = byArrival(3);
     checked.healthPath = "/up?deep=1";

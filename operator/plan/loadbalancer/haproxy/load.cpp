@@ -10,11 +10,14 @@ std::string loadCountRule(const HaproxyModel& model) {
     const auto path = distinctHealthPath(model.healthPath);
     return "    http-request track-sc0 int(1) table load.requests if !{ req.hdr(upgrade) -i "
            "websocket }" +
-           (path.empty() ? "" : " !{ path " + asArgument(path) + " }") + "\n";
+           (path.empty() ? "" : " !{ path " + asArgument(path) + " }") +
+           "\n    http-response sc-inc-gpc0(0) if { status lt 500 } !{ res.hdr(" + kDegradedHeader +
+           ") -m found }\n";
 }
 
 std::string loadTable() {
-    return "backend load.requests\n    stick-table type integer size 16 store conn_cur\n\n";
+    return "backend load.requests\n    stick-table type integer size 16 store "
+           "conn_cur,http_req_cnt,gpc0\n\n";
 }
 
 std::string loadReportRules(const HaproxyModel& model, const std::vector<std::string>& backends) {
