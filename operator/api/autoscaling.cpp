@@ -92,7 +92,7 @@ void checkAutoscaling(Fields& spec, const ScalableApp& app) {
                   *app.web.autoscaling->targetConcurrentRequests <= bulkhead->maxConcurrentRequests,
               "`web.autoscaling.targetConcurrentRequests` must not be greater than "
               "`resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods "
-              "are added: set it to about 70 % of that",
+              "are added: set it to about 70 % of a pod's threads",
               {"!has(self.web.autoscaling) || !has(self.web.autoscaling.targetConcurrentRequests) "
                "|| !has(self.resilience) || !has(self.resilience.bulkhead) || "
                "self.web.autoscaling.targetConcurrentRequests <= "

@@ -65,6 +65,14 @@ bool isReadyPod(const Json& pod) {
     return !isDeleting(pod) && hasCondition(pod, "Ready");
 }
 
+std::optional<base::WallTime> readinessChangedAt(const base::Json& pod) {
+    const auto* ready = conditionOf(pod, "Ready");
+    base::WallTime time;
+    return ready != nullptr && base::parseTime(base::textAt(*ready, "/lastTransitionTime"), time)
+               ? std::optional(time)
+               : std::nullopt;
+}
+
 size_t mainContainerIndex(const Json& pod) {
     return mainIndexIn(base::arrayAt(pod, "/spec/containers"));
 }

@@ -21,6 +21,9 @@ namespace api {
 // The Ready condition is True, and the pod is not terminating.
 bool isReadyPod(const base::Json& pod);
 
+// When the pod last became ready or unready.
+std::optional<base::WallTime> readinessChangedAt(const base::Json& pod);
+
 // The container that runs the tier's program, such as `web` or `postgres`. In a pod that the
 // operator did not plan, it is the first one. An empty object if the pod has no containers.
 const base::Json& mainContainer(const base::Json& pod);

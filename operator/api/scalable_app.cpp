@@ -129,6 +129,11 @@ void readWeb(Fields& from, Web& out) {
     from.integer("drainSeconds", out.drainSeconds, 0, 3600,
                  "How long a terminating pod keeps serving while traffic is drained from it, in "
                  "seconds. It then receives SIGTERM and has 30 more seconds to exit.");
+    from.integer(
+        "warmUpSeconds", out.warmUpSeconds, 1, 600,
+        "How long a pod that has become ready is slower or uses more CPU than its peers, in "
+        "seconds. Delays scaling up by CPU and the judgement of canaries and outliers. The "
+        "load balancer prefers warm pods while they have room.");
     from.boolean("restartOnConfigChange", out.restartOnConfigChange,
                  "Whether a change to a ConfigMap that web pods or workers use triggers a rollout. "
                  "Also applies to Secrets if the operator has RBAC permission to watch them.");

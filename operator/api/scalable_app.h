@@ -69,6 +69,7 @@ struct Web {
     std::optional<Canary> canary;
     Health health;
     int64_t drainSeconds = 5;
+    std::optional<int64_t> warmUpSeconds;
     bool restartOnConfigChange = true;
     Overrides overrides;
     bool operator==(const Web&) const = default;

@@ -53,7 +53,7 @@ function Balancer.new(scene, seed, mode)
     for number = 1, scene.pods or 3 do
         self.servers[number] = new_server(number, scene.limit)
     end
-    local variables = { OUTLIERS = mode, LEAST_CONNECTIONS = scene.least }
+    local variables = { OUTLIERS = mode, LEAST_CONNECTIONS = scene.least, WARM_UP_SECONDS = scene.warm_up }
     local haproxy = {
         backends = { web = { servers = self.servers } },
         now = function() return { sec = self:date() // 1000, usec = self:date() % 1000 * 1000 } end,
@@ -171,6 +171,10 @@ end
 -- A sick scene ends with the finding that it expects.
 local function run(scene, seed, mode)
     local balancer, random = Balancer.new(scene, seed, mode), generator(seed)
+    if scene.joins_ms then
+        balancer.servers[1].status = "DOWN"
+        balancer:after(scene.joins_ms, function() balancer.servers[1].status = "UP" end)
+    end
     while balancer.now < 1000 * (scene.seconds or 300) do
         if random() < scene.rate * step_ms / 1000 then
             balancer:accept(draw_kind(scene, random()))
@@ -252,5 +256,11 @@ for _, scene in ipairs(sick) do
         missed, longest = missed + (with.finding == scene.expects and 0 or 1), math.max(longest, with.now)
     end
     verdict(missed == 0, scene, "missed in %d runs; the longest took %d s", missed, longest // 1000)
+end
+for _, warm_up in ipairs({ 0, 200 }) do
+    local scene = { name = "a slow new pod with a warm-up of " .. warm_up .. " s", rate = 20, fault = slow, expects = "out pod1 slow",
+                    joins_ms = 15000, warm_up = warm_up }
+    local with = run(scene, 1, "remove")
+    verdict(with.finding == scene.expects and (with.now > 215000) == (warm_up > 0), scene, "found after %d s", with.now // 1000)
 end
 os.exit(passed)

@@ -209,7 +209,7 @@ TEST_F(ReleaseHistory, RollbackRestoresEveryFieldOfThePrograms) {
         };
         if (!isUnder({"web.", "workers", "jobs", "env", "runAsUser"}) ||
             isUnder({"web.replicas", "web.autoscaling", "web.canary", "web.restartOnConfigChange",
-                     "web.overrides.imagePullSecrets"})) {
+                     "web.warmUpSeconds", "web.overrides.imagePullSecrets"})) {
             continue;
         }
         for (const auto& spec : field.specs) {

@@ -61,6 +61,11 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
             continue;
         }
         out.readyPods += ready ? 1 : 0;
+        if (const auto since = api::readinessChangedAt(*pod);
+            ready && since && app.web.warmUpSeconds) {
+            out.warmAt =
+                std::max(out.warmAt, *since + std::chrono::seconds(*app.web.warmUpSeconds));
+        }
         for (const char* list : {"/status/containerStatuses", "/status/initContainerStatuses"}) {
             for (const auto& container : base::arrayAt(*pod, list)) {
                 out.restarts = std::max(out.restarts, countAt(&container, "/restartCount"));

@@ -22,6 +22,7 @@ struct CanaryEvidence {
     // The canary's pods of the release that the spec asks for.
     const base::Json* deployment = nullptr;
     int64_t readyPods = 0;
+    base::WallTime warmAt;         // when `web.warmUpSeconds` have passed for all of the ready ones
     bool onlyCurrentPods = false;  // no pod of another release can still answer
     bool nodeLost = false;
     int64_t restarts = 0;

@@ -24,10 +24,14 @@ std::string releaseCommand(const ScalableApp& app, const char* verb) {
            app.namespace_;
 }
 
-void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, TierState& out) {
+void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, base::WallTime now,
+                   TierState& out) {
     out.doing = "StartingCanary";
     if (seen.readyPods < record.replicas) {
         out.progress = "starting " + record.image + ", " + countOf(seen.readyPods, record.replicas);
+    } else if (now < seen.warmAt) {
+        out.progress = "waiting for `web.warmUpSeconds`, until " + base::formatTime(seen.warmAt);
+        sooner(out.requeueAfter, untilAfter(seen.warmAt, now));
     } else if (!seen.onlyCurrentPods) {
         out.progress = "waiting until the canary pods of an earlier release have stopped";
     } else {
@@ -93,7 +97,7 @@ void describeStep(const ScalableApp& app, const CanaryRecord& record, const Cana
         out.progress = "waiting until the primary region has accepted " + record.image +
                        "; for a change of this region alone: " + releaseCommand(app, "promote");
     } else if (record.step == kStarting) {
-        describeStart(record, seen, out);
+        describeStart(record, seen, now, out);
         const auto deadline = record.since + std::chrono::seconds(app.progressDeadlineSeconds);
         if (deadline > now) {
             sooner(out.requeueAfter, untilAfter(deadline, now));

@@ -220,6 +220,12 @@ class CanarySteps {
         return record_.isWithdrawn();
     }
 
+    // Bounded, because pods whose readiness flaps begin their warm-up again each time.
+    bool warmsUp() const {
+        const seconds longest(app_.progressDeadlineSeconds + app_.web.warmUpSeconds.value_or(0));
+        return now_ < std::min(seen_.warmAt, record_.since + longest);
+    }
+
     void start() {
         if (withdrawIfCrashing() || skipIfPreviousIsBroken() || suspendInMaintenance()) {
             return;
@@ -229,7 +235,8 @@ class CanarySteps {
                 withdraw("PodsNotReady",
                          "its pods were not ready within `progressDeadlineSeconds`" + podTrouble());
             }
-        } else if (seen_.onlyCurrentPods && seen_.allReachCanary() && !seen_.shareInForce()) {
+        } else if (!warmsUp() && seen_.onlyCurrentPods && seen_.allReachCanary() &&
+                   !seen_.shareInForce()) {
             enter(kTesting);
             record_.percent = spec_.percent;
             record_.startedAt = now_;

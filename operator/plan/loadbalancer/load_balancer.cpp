@@ -26,7 +26,9 @@
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/haproxy/retry.h"
+#include "plan/loadbalancer/haproxy/warm_up.h"
 #include "plan/loadbalancer/outliers.h"
+#include "plan/loadbalancer/slots.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
@@ -51,7 +53,7 @@ constexpr const char* kConfigFolder = "/etc/scalableapp";
 constexpr const char* kConfigFile = "haproxy.cfg";
 constexpr int64_t kUser = 99;  // "haproxy" of the image
 
-// Rarely another number when bounds change: a new number is a new configuration.
+// The least that fit; slots.h decides how many a pool gets.
 int64_t slotsFor(int64_t most) {
     int64_t slots = 8;
     while (slots < most + most / 4 + 1) {
@@ -172,7 +174,8 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .outlierDetection = app.loadBalancer.outlierDetection,
                        .hasDatabase = app.database.has_value(),
                        .hasExternalDatabase = app.externalDatabase.has_value(),
-                       .memoryMiB = balancerLimits(app).memoryMiB};
+                       .memoryMiB = balancerLimits(app).memoryMiB,
+                       .warmUp = warmUpOf(app)};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{
             .path = app.bucket->path,
@@ -312,7 +315,11 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
     const auto served = zonesServed(app, handover);
     const auto zones = balancerZones(app, served);
     const auto routes = routesToWorkers(app, observed);
-    const auto model = balancerModel(app, served, routes, observed);
+    const auto* running = findChild(observed, "Deployment", balancerName(app));
+    const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
+    auto model = balancerModel(app, served, routes, observed);
+    settleSlots(runningPod == nullptr ? "" : annotationOf(*runningPod, kBalancerConfigAnnotation),
+                model);
     auto pod = podTemplate(app, model, zones, routes);
     if (!pod) {
         return base::fail(pod.error().message);
@@ -325,7 +332,6 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    const auto* running = findChild(observed, "Deployment", balancerName(app));
     const auto* canary = findChild(observed, "Deployment", canaryName(app));
     const ProxyTemplate proxy{
         .adoptable = balancersAreAdoptable(app, model, out["spec"]["template"], running),

@@ -371,8 +371,8 @@ metadata:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
   annotations:
-    scalableapp.dev/template-inputs: c4a7e93bbf5d3f66
-    scalableapp.dev/template-hash: 5189b51b641ac903
+    scalableapp.dev/template-inputs: 4bdac6aed9888c46
+    scalableapp.dev/template-hash: 266a5db5fc392468
 spec:
   selector:
     matchLabels:
@@ -408,10 +408,10 @@ spec:
               tune.http.maxhdr 500
               hard-stop-after 30s
               set-var proc.seen int(0)
-              fd-hard-limit 42708
+              fd-hard-limit 43188
               presetenv MAX_CLIENTS 10619
               presetenv FILES_PER_CLIENT 4
-              presetenv RESERVED_FILES 232
+              presetenv RESERVED_FILES 712
               set-var proc.refused int(0)
               set-var proc.abandoned int(0)
               set-var proc.shed int(0)
@@ -678,7 +678,7 @@ spec:
               use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
           .endif
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
-              server-template zone-z1- 1-8 _http._tcp.shop-web-z1.here.svc.cluster.local
+              server-template zone-z1- 1-128 _http._tcp.shop-web-z1.here.svc.cluster.local
               server zone-z1:1 127.0.0.1:1 disabled
               server zone-z1:2 127.0.0.1:1 disabled
               server zone-z1:3 127.0.0.1:1 disabled
@@ -687,6 +687,62 @@ spec:
               server zone-z1:6 127.0.0.1:1 disabled
               server zone-z1:7 127.0.0.1:1 disabled
               server zone-z1:8 127.0.0.1:1 disabled
+              server zone-z1:9 127.0.0.1:1 disabled
+              server zone-z1:10 127.0.0.1:1 disabled
+              server zone-z1:11 127.0.0.1:1 disabled
+              server zone-z1:12 127.0.0.1:1 disabled
+              server zone-z1:13 127.0.0.1:1 disabled
+              server zone-z1:14 127.0.0.1:1 disabled
+              server zone-z1:15 127.0.0.1:1 disabled
+              server zone-z1:16 127.0.0.1:1 disabled
+              server zone-z1:17 127.0.0.1:1 disabled
+              server zone-z1:18 127.0.0.1:1 disabled
+              server zone-z1:19 127.0.0.1:1 disabled
+              server zone-z1:20 127.0.0.1:1 disabled
+              server zone-z1:21 127.0.0.1:1 disabled
+              server zone-z1:22 127.0.0.1:1 disabled
+              server zone-z1:23 127.0.0.1:1 disabled
+              server zone-z1:24 127.0.0.1:1 disabled
+              server zone-z1:25 127.0.0.1:1 disabled
+              server zone-z1:26 127.0.0.1:1 disabled
+              server zone-z1:27 127.0.0.1:1 disabled
+              server zone-z1:28 127.0.0.1:1 disabled
+              server zone-z1:29 127.0.0.1:1 disabled
+              server zone-z1:30 127.0.0.1:1 disabled
+              server zone-z1:31 127.0.0.1:1 disabled
+              server zone-z1:32 127.0.0.1:1 disabled
+              server zone-z1:33 127.0.0.1:1 disabled
+              server zone-z1:34 127.0.0.1:1 disabled
+              server zone-z1:35 127.0.0.1:1 disabled
+              server zone-z1:36 127.0.0.1:1 disabled
+              server zone-z1:37 127.0.0.1:1 disabled
+              server zone-z1:38 127.0.0.1:1 disabled
+              server zone-z1:39 127.0.0.1:1 disabled
+              server zone-z1:40 127.0.0.1:1 disabled
+              server zone-z1:41 127.0.0.1:1 disabled
+              server zone-z1:42 127.0.0.1:1 disabled
+              server zone-z1:43 127.0.0.1:1 disabled
+              server zone-z1:44 127.0.0.1:1 disabled
+              server zone-z1:45 127.0.0.1:1 disabled
+              server zone-z1:46 127.0.0.1:1 disabled
+              server zone-z1:47 127.0.0.1:1 disabled
+              server zone-z1:48 127.0.0.1:1 disabled
+              server zone-z1:49 127.0.0.1:1 disabled
+              server zone-z1:50 127.0.0.1:1 disabled
+              server zone-z1:51 127.0.0.1:1 disabled
+              server zone-z1:52 127.0.0.1:1 disabled
+              server zone-z1:53 127.0.0.1:1 disabled
+              server zone-z1:54 127.0.0.1:1 disabled
+              server zone-z1:55 127.0.0.1:1 disabled
+              server zone-z1:56 127.0.0.1:1 disabled
+              server zone-z1:57 127.0.0.1:1 disabled
+              server zone-z1:58 127.0.0.1:1 disabled
+              server zone-z1:59 127.0.0.1:1 disabled
+              server zone-z1:60 127.0.0.1:1 disabled
+              server zone-z1:61 127.0.0.1:1 disabled
+              server zone-z1:62 127.0.0.1:1 disabled
+              server zone-z1:63 127.0.0.1:1 disabled
+              server zone-z1:64 127.0.0.1:1 disabled
 
           backend zone-z2
               balance roundrobin
@@ -710,7 +766,7 @@ spec:
               use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
           .endif
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
-              server-template zone-z2- 1-8 _http._tcp.shop-web-z2.here.svc.cluster.local
+              server-template zone-z2- 1-128 _http._tcp.shop-web-z2.here.svc.cluster.local
               server zone-z2:1 127.0.0.1:1 disabled
               server zone-z2:2 127.0.0.1:1 disabled
               server zone-z2:3 127.0.0.1:1 disabled
@@ -719,6 +775,62 @@ spec:
               server zone-z2:6 127.0.0.1:1 disabled
               server zone-z2:7 127.0.0.1:1 disabled
               server zone-z2:8 127.0.0.1:1 disabled
+              server zone-z2:9 127.0.0.1:1 disabled
+              server zone-z2:10 127.0.0.1:1 disabled
+              server zone-z2:11 127.0.0.1:1 disabled
+              server zone-z2:12 127.0.0.1:1 disabled
+              server zone-z2:13 127.0.0.1:1 disabled
+              server zone-z2:14 127.0.0.1:1 disabled
+              server zone-z2:15 127.0.0.1:1 disabled
+              server zone-z2:16 127.0.0.1:1 disabled
+              server zone-z2:17 127.0.0.1:1 disabled
+              server zone-z2:18 127.0.0.1:1 disabled
+              server zone-z2:19 127.0.0.1:1 disabled
+              server zone-z2:20 127.0.0.1:1 disabled
+              server zone-z2:21 127.0.0.1:1 disabled
+              server zone-z2:22 127.0.0.1:1 disabled
+              server zone-z2:23 127.0.0.1:1 disabled
+              server zone-z2:24 127.0.0.1:1 disabled
+              server zone-z2:25 127.0.0.1:1 disabled
+              server zone-z2:26 127.0.0.1:1 disabled
+              server zone-z2:27 127.0.0.1:1 disabled
+              server zone-z2:28 127.0.0.1:1 disabled
+              server zone-z2:29 127.0.0.1:1 disabled
+              server zone-z2:30 127.0.0.1:1 disabled
+              server zone-z2:31 127.0.0.1:1 disabled
+              server zone-z2:32 127.0.0.1:1 disabled
+              server zone-z2:33 127.0.0.1:1 disabled
+              server zone-z2:34 127.0.0.1:1 disabled
+              server zone-z2:35 127.0.0.1:1 disabled
+              server zone-z2:36 127.0.0.1:1 disabled
+              server zone-z2:37 127.0.0.1:1 disabled
+              server zone-z2:38 127.0.0.1:1 disabled
+              server zone-z2:39 127.0.0.1:1 disabled
+              server zone-z2:40 127.0.0.1:1 disabled
+              server zone-z2:41 127.0.0.1:1 disabled
+              server zone-z2:42 127.0.0.1:1 disabled
+              server zone-z2:43 127.0.0.1:1 disabled
+              server zone-z2:44 127.0.0.1:1 disabled
+              server zone-z2:45 127.0.0.1:1 disabled
+              server zone-z2:46 127.0.0.1:1 disabled
+              server zone-z2:47 127.0.0.1:1 disabled
+              server zone-z2:48 127.0.0.1:1 disabled
+              server zone-z2:49 127.0.0.1:1 disabled
+              server zone-z2:50 127.0.0.1:1 disabled
+              server zone-z2:51 127.0.0.1:1 disabled
+              server zone-z2:52 127.0.0.1:1 disabled
+              server zone-z2:53 127.0.0.1:1 disabled
+              server zone-z2:54 127.0.0.1:1 disabled
+              server zone-z2:55 127.0.0.1:1 disabled
+              server zone-z2:56 127.0.0.1:1 disabled
+              server zone-z2:57 127.0.0.1:1 disabled
+              server zone-z2:58 127.0.0.1:1 disabled
+              server zone-z2:59 127.0.0.1:1 disabled
+              server zone-z2:60 127.0.0.1:1 disabled
+              server zone-z2:61 127.0.0.1:1 disabled
+              server zone-z2:62 127.0.0.1:1 disabled
+              server zone-z2:63 127.0.0.1:1 disabled
+              server zone-z2:64 127.0.0.1:1 disabled
 
           backend admitted.requests
               stick-table type integer size 16 store conn_cur
@@ -760,6 +872,8 @@ spec:
           -- Rendered by the ScalableApp operator; a change here does not last.
           local file_name = "/etc/scalableapp/web-pods"
           local new_seconds = tonumber("120")
+          local warm_up_seconds = tonumber(os.getenv("WARM_UP_SECONDS") or 0)
+          local full_weight = tonumber(os.getenv("FULL_WEIGHT") or 1)
           local given = {}    -- by server: the address that a newcomer's server has
           local drained = {}  -- by server: the address that gets nothing new
           local named_since = {}  -- by address: a newcomer that names know, by when it got ready
@@ -983,7 +1097,7 @@ spec:
 
           local function put_back(pod, now)
               if pod.trial or pod.out_until then
-                  pod.server:set_weight("1")
+                  pod.server:set_weight(tostring(full_weight))
                   pod.rests_until = now + rest_ms
               end
               pod.trial, pod.out_until, pod.suspected_at = nil, nil, nil
@@ -1098,9 +1212,10 @@ spec:
               return oldest
           end
 
-          -- A new pod gets as much time as its peers have had.
+          -- A new pod gets the time of `web.warmUpSeconds`, and as much as its peers have had.
           local function warms_up(pod, now)
-              return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
+              local age = now - pod.since
+              return age < 1000 * warm_up_seconds or (age < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since())
           end
 
           local function new_trial(began, now)
@@ -1424,6 +1539,80 @@ spec:
           core.register_fetches("left_queue", function()
               return overload.left_queue
           end)
+
+          -- Keeps visitors at warm pods while those have room. This continues pods.lua, in the same file.
+          --
+          -- A cold pod's weight rises slowly, because some runtimes warm up only by serving. HAProxy's own `slowstart` would also hold the pod
+          -- back in a surge, when a slow response is better than none.
+          local pod_room = tonumber(os.getenv("POD_ROOM_PERCENT") or 0) / 100  -- this balancer's share; 0: unknown
+          local cold_since = {}  -- by address; the file forgets a pod sooner than a long warm-up ends
+          local any_is_lowered = false
+
+          local function follow_cold_pods(now)
+              for address, pod in pairs((read_file())) do
+                  cold_since[address] = pod.since
+              end
+              for address, since in pairs(cold_since) do
+                  if now - since >= warm_up_seconds then
+                      cold_since[address] = nil
+                  end
+              end
+          end
+
+          local function servers_by_backend()
+              local backends = {}
+              each_web_server(function(name, _, server, address)
+                  local backend = backends[name] or { servers = {}, warm = 0, cold = 0, at_warm = 0 }
+                  backends[name] = backend
+                  -- A weight of 0 belongs to outlier detection.
+                  if server:get_weight() > 0 then
+                      backend.servers[server] = cold_since[address] or false
+                      local stats = server:get_stats()
+                      local serves = stats.status:sub(1, 2) == "UP"
+                      if serves and cold_since[address] then
+                          backend.cold = backend.cold + 1
+                      elseif serves then
+                          backend.warm, backend.at_warm = backend.warm + 1, backend.at_warm + stats.scur
+                      end
+                  end
+              end)
+              return backends
+          end
+
+          -- If a pod's room is unknown, it takes up to half as much again as its even share.
+          local function warm_pods_have_room(backend)
+              if pod_room > 0 then
+                  return backend.at_warm < backend.warm * pod_room
+              end
+              return 2 * backend.cold <= backend.warm
+          end
+
+          local function weigh()
+              local now = core.now().sec
+              follow_cold_pods(now)
+              if next(cold_since) == nil and not any_is_lowered then
+                  return
+              end
+              any_is_lowered = false
+              for _, backend in pairs(servers_by_backend()) do
+                  local have_room = warm_pods_have_room(backend)
+                  for server, since in pairs(backend.servers) do
+                      local weight = full_weight
+                      if since and have_room then
+                          weight = math.max(1, math.floor(full_weight * ((now - since) / warm_up_seconds) ^ 3))
+                          any_is_lowered = true
+                      end
+                      local present = server:get_weight()
+                      if present > 0 and present ~= weight then
+                          server:set_weight(tostring(weight))
+                      end
+                  end
+              end
+          end
+
+          if full_weight > 1 then
+              repeat_task("warm-up", 200, weigh)
+          end
         scalableapp.dev/retry.lua: |
           -- Rendered by the ScalableApp operator; a change here does not last.
           local names = {}  -- by backend: those of its servers, in any order

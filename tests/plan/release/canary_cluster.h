@@ -152,6 +152,7 @@ class CanaryCluster : public testing::Test {
     plan::VisitorCounts new_;
     plan::VisitorCounts old_;
     bool podsReady_ = true;
+    base::WallTime readySince_;
     bool reachable_ = true;
     bool silent_ = false;
     bool outdated_ = false;  // the balancers have the rules of operator 0.3
@@ -166,8 +167,9 @@ class CanaryCluster : public testing::Test {
         out["status"] = {
             {"phase", "Running"},
             {"podIP", "10.0.0.1"},
-            {"conditions",
-             Json::array({{{"type", "Ready"}, {"status", ready ? "True" : "False"}}})},
+            {"conditions", Json::array({{{"type", "Ready"},
+                                         {"status", ready ? "True" : "False"},
+                                         {"lastTransitionTime", base::formatTime(readySince_)}}})},
             {"containerStatuses", Json::array({{{"name", "web"}, {"restartCount", restarts_}}})}};
         return out;
     }

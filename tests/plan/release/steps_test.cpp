@@ -20,6 +20,19 @@ using testing::HasSubstr;
 
 class CanarySteps : public CanaryCluster {};
 
+TEST_F(CanarySteps, VisitorsComeOnlyAfterTheWarmUp) {
+    begin(R"({"image":"shop:1","replicas":6,"canary":{},"warmUpSeconds":40})");
+    readySince_ = cluster_.seen.now;
+    release("shop:2");
+    steps();
+    pass(30s);
+    EXPECT_EQ(recordedStep() + share(), "Starting");
+    EXPECT_THAT(condition(cluster_.last, "Ready")->message, HasSubstr("`web.warmUpSeconds`"));
+    EXPECT_LE(cluster_.last.requeueAfter.value(), 11s);
+    pass(10s);
+    EXPECT_EQ(recordedStep(), "Testing");
+}
+
 TEST_F(CanarySteps, AGoodReleaseIsPromotedAndItsPodsGoLast) {
     begin();
     EXPECT_EQ(recordedStep(), "Idle") << "the first release is not tested";

@@ -20,6 +20,7 @@
 #include "plan/loadbalancer/haproxy/outliers.h"
 #include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/haproxy/retry.h"
+#include "plan/loadbalancer/haproxy/warm_up.h"
 #include "plan/loadbalancer/haproxy/workers.h"
 
 namespace plan {
@@ -69,7 +70,7 @@ std::string globalSection(const HaproxyModel& model) {
                {{"headerBytes", number(kHeaderRoom)},
                 {"shutdownSeconds", number(shutdownSeconds(answerSeconds(model.resilience)))},
                 {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
-        admissionGlobals(model) + outlierMode(model) +
+        admissionGlobals(model) + outlierMode(model) + warmUpGlobals(model) +
         ".if feature(LUA)\n"
         // 3.1 and later ask which it shall be, before the first script.
         ".if version_atleast(3.1)\n"
@@ -426,7 +427,7 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
     out +=
         filled(withoutComments(kLoadbalancerHaproxyServersCfg),
                {{"checkPort", (model.healthPort == 0 ? "" : " port " + number(model.healthPort))},
-                {"limits", limits}});
+                {"limits", limits + warmUpServerOptions(model)}});
     for (const auto& pool : pools) {
         out += "    server-template " + pool.name + "- 1-" + number(pool.slots) + " _http._tcp." +
                pool.service + ".svc.cluster.local\n" + newcomerServers(pool.name, pool.slots);
@@ -440,6 +441,7 @@ std::string canarySections(const HaproxyModel& model, const HaproxyCanary& canar
     ofCanary.healthHeaders = canary.healthHeaders;
     ofCanary.healthPort = canary.healthPort;
     ofCanary.outlierDetection = false;
+    ofCanary.warmUp.reset();
     return backendSection(ofCanary, kCanaryBackend, {canary.pool}) + canaryResponseRules() + "\n" +
            canaryFileHop(requestSeconds(model), zoneRules(model) + backendRules(model));
 }

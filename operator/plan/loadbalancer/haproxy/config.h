@@ -71,6 +71,11 @@ struct HaproxyRoute {
     std::string address;  // "shop-worker-chat.ns.svc.cluster.local:80"
 };
 
+struct HaproxyWarmUp {
+    int64_t seconds = 0;
+    int64_t podRoom = 0;  // the requests that a warm pod takes from all balancers; 0: unknown
+};
+
 struct HaproxyModel {
     std::string app;
     std::vector<HaproxyPool> pools;
@@ -96,6 +101,7 @@ struct HaproxyModel {
     bool hasExternalDatabase = false;
     std::vector<HaproxyRoute> routes = {};
     int64_t memoryMiB = kDefaultProxyMiB;
+    std::optional<HaproxyWarmUp> warmUp = {};
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -83,6 +83,9 @@ Json haproxyInputs(const HaproxyModel& model) {
     if (model.bucket) {
         out["bucket"] = model.bucket->path;
     }
+    if (const auto& warmUp = model.warmUp) {
+        out["warmUp"] = Json::array({warmUp->seconds, 100 * warmUp->podRoom / model.balancers});
+    }
     if (model.outlierDetection) {
         out["outliers"] = Json::array({model.hasDatabase, model.hasExternalDatabase});
     }

@@ -37,7 +37,7 @@ end
 
 local function put_back(pod, now)
     if pod.trial or pod.out_until then
-        pod.server:set_weight("1")
+        pod.server:set_weight(tostring(full_weight))
         pod.rests_until = now + rest_ms
     end
     pod.trial, pod.out_until, pod.suspected_at = nil, nil, nil
@@ -152,9 +152,10 @@ local function oldest_since()
     return oldest
 end
 
--- A new pod gets as much time as its peers have had.
+-- A new pod gets the time of `web.warmUpSeconds`, and as much as its peers have had.
 local function warms_up(pod, now)
-    return now - pod.since < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since()
+    local age = now - pod.since
+    return age < 1000 * warm_up_seconds or (age < warm_up_ms and now - pod.suspected_at < pod.since - oldest_since())
 end
 
 local function new_trial(began, now)

@@ -147,7 +147,8 @@ std::string podsScript() {
     return filled(kLoadbalancerHaproxyPodsLua,
                   {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
            std::string(kLoadbalancerHaproxyOutliersLua) +
-           std::string(kLoadbalancerHaproxyOverloadLua);
+           std::string(kLoadbalancerHaproxyOverloadLua) +
+           std::string(kLoadbalancerHaproxyWarmUpLua);
 }
 
 }  // namespace plan

@@ -1,6 +1,8 @@
 -- Rendered by the ScalableApp operator; a change here does not last.
 local file_name = "{{file}}"
 local new_seconds = tonumber("{{newSeconds}}")
+local warm_up_seconds = tonumber(os.getenv("WARM_UP_SECONDS") or 0)
+local full_weight = tonumber(os.getenv("FULL_WEIGHT") or 1)
 local given = {}    -- by server: the address that a newcomer's server has
 local drained = {}  -- by server: the address that gets nothing new
 local named_since = {}  -- by address: a newcomer that names know, by when it got ready

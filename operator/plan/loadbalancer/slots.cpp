@@ -1,0 +1,32 @@
+#include "plan/loadbalancer/slots.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+namespace plan {
+namespace {
+
+// For 100 pods and the extra ones of a rollout. More would cost CPU: Lua walks all slots.
+constexpr int64_t kLeastNewSlots = 128;
+
+void settleSlotsOf(const std::string& runningConfig, int64_t least, HaproxyPool& pool) {
+    const auto line = "server-template " + pool.name + "- 1-";
+    const auto at = runningConfig.find(line);
+    const int64_t running =
+        at == std::string::npos ? 0 : std::strtoll(&runningConfig[at + line.size()], nullptr, 10);
+    pool.slots = running >= pool.slots ? running : std::max(pool.slots, least);
+}
+
+}  // namespace
+
+void settleSlots(const std::string& runningConfig, HaproxyModel& model) {
+    for (auto& pool : model.pools) {
+        settleSlotsOf(runningConfig, kLeastNewSlots, pool);
+    }
+    if (model.canary) {
+        settleSlotsOf(runningConfig, kLeastNewSlots / 2, model.canary->pool);
+    }
+}
+
+}  // namespace plan
