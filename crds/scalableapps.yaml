@@ -89,7 +89,7 @@ spec:
             - rule: "!has(self.web.canary) || !has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'SourceIPHash'"
               message: "`web.canary` may not be combined with `loadBalancer.algorithm: SourceIPHash`, because visitors would lose their pod: choose another algorithm"
             - rule: "!has(self.web.autoscaling) || !has(self.web.autoscaling.targetConcurrentRequests) || !has(self.resilience) || !has(self.resilience.bulkhead) || self.web.autoscaling.targetConcurrentRequests <= self.resilience.bulkhead.maxConcurrentRequests"
-              message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of that"
+              message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of a pod's threads"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
               message: "a second entry in `geo.regions` needs `bucket.external`: the operator's bucket is not copied to the other region"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || (has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || !self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
@@ -1167,6 +1167,11 @@ spec:
                     minimum: 0
                     maximum: 3600
                     default: 5
+                  warmUpSeconds:
+                    description: How long a pod that has become ready is slower or uses more CPU than its peers, in seconds.
+                    type: integer
+                    minimum: 1
+                    maximum: 600
                   restartOnConfigChange:
                     description: Whether a change to a ConfigMap that web pods or workers use triggers a rollout.
                     type: boolean
@@ -6019,6 +6024,16 @@ spec:
                         type: integer
                         format: int32
                         minimum: 0
+                      surge:
+                        type: object
+                        properties:
+                          at:
+                            type: string
+                            format: date-time
+                          podRequestsPerMinute:
+                            type: integer
+                            minimum: 0
+                            maximum: 1000000000000
                       held:
                         type: object
                         properties:
@@ -6034,6 +6049,22 @@ spec:
                           clearedAt:
                             type: string
                             format: date-time
+                      connections:
+                        type: object
+                        properties:
+                          release:
+                            type: string
+                            maxLength: 64
+                          web:
+                            type: integer
+                            minimum: 0
+                            maximum: 100000000
+                          workers:
+                            type: integer
+                            minimum: 0
+                            maximum: 100000000
+                          underLoad:
+                            type: boolean
                   releases:
                     type: array
                     maxItems: 10

@@ -72,7 +72,7 @@ sections:
       CacheNotServing: "`CacheReady` is False."
       MigrationRunning: "A migration has not finished."
       LockWaits: "At least as many database sessions as there are web pods wait for a lock. Advisory locks do not count."
-      ClientsWaitAtPooler: "A client has waited 100 ms for a pooled connection."
+      ClientsWaitAtPooler: "A tenth of the poolers' clients wait for a connection, the first of them for 100 ms."
       CircuitOpen: "The circuit breaker is open."
   - title: Migrations and releases
     reasons:
@@ -132,7 +132,7 @@ sections:
       LoginFailed: "The application's Secret has another `username`, or the user may not connect."
       DatabaseMissing: "The database `app` was dropped. The application's user cannot create it, so tasks such as `db:reset` do not work."
       ReadOnly: "The application's sessions are read-only."
-      TooManyConnections: "Open connections work, but new ones are refused. `Ready` stays True."
+      TooManyConnections: "Open connections work, but new ones are refused. `Ready` stays True, and scaling by requests is held."
       DataMissing: "Every member's volume is empty, although the database had data."
       DiskFull: "Less than 32 MiB of a volume is free."
       Wraparound: "PostgreSQL [refuses new transaction IDs or multixacts](database.md#ids-and-keys-that-run-out)."
@@ -300,6 +300,9 @@ sections:
       CertificateExpiring: "The certificate of `database.tls.secretName` expires within 14 days."
       CertificateNotValid: "The certificate of `database.tls.secretName` has expired, or is not valid yet."
       RemovalPending: "A data tier or a worker is no longer in the spec, but [still runs](releases.md#dropped-tiers-and-workers)."
+      NoRoomForMaxReplicas: "A server has [room for fewer web pods](sizing.md#room-for-web-pods) than the spec allows."
+      AtMaxReplicas: "The web tier or a worker runs `maxReplicas` pods, and its load needs more."
+      LoadNotMeasured: "At least half of the web pods are under five minutes old and fail their readiness probe, so scaling by CPU ignores them."
       ScalingHeld: "Requests pile up, but [more web pods would not help](#held-scaling)."
       BalancerConfigOutdated: "The load balancers keep the configuration of an [earlier operator](upgrading.md#what-an-upgrade-restarts)."
       EdgeConfigOutdated: "The edges keep the configuration of an earlier operator."

@@ -166,13 +166,19 @@ spec:
                     previousImage: {description: "The one before it.", type: string, maxLength: 512}
                     targetImage: {description: "The image that is being rolled out.", type: string, maxLength: 512}
                     scaling:
-                      description: "What raises the autoscaler's minimum, with `targetConcurrentRequests` or `schedules`."
+                      description: "What raises the autoscaler's minimum, with `targetConcurrentRequests` or `schedules`, and what limits its maximum."
                       type: object
                       properties:
                         requestMinReplicas: {<<: *pods, description: "Pods for the requests in flight."}
                         scheduleMinReplicas: {<<: *pods, description: "Pods of the highest schedule that is active."}
                         raisedAt: {<<: *time, description: "When `requestMinReplicas` last rose."}
-                        raisedFrom: {<<: *pods, description: "Until 15 s after `raisedAt`, it rises to at most twice this."}
+                        raisedFrom: {<<: *pods, description: "Until 15 s after `raisedAt`, it rises to at most twice this, except in a surge."}
+                        surge:
+                          description: "The last surge that raised `requestMinReplicas`, which does not fall while this is set."
+                          type: object
+                          properties:
+                            at: {<<: *time, description: "When it raised the minimum."}
+                            podRequestsPerMinute: {description: "The best rate of one pod during the surge.", type: integer, minimum: 0, maximum: 1000000000000}
                         held:
                           description: "Why `requestMinReplicas` does not rise although requests pile up."
                           type: object
@@ -181,6 +187,14 @@ spec:
                             reason: {description: "The reason of `ScalingHeld`.", type: string, maxLength: 64}
                             message: {description: "Its message.", type: string, maxLength: 512}
                             clearedAt: {<<: *time, description: "When the cause ended. The hold ends 15 s later."}
+                        connections:
+                          description: "The most database connections that one pod of this release has had."
+                          type: object
+                          properties:
+                            release: {description: "Identifies the release.", type: string, maxLength: 64}
+                            web: {description: "Of a web pod.", type: integer, minimum: 0, maximum: 100000000}
+                            workers: {description: "Of a worker.", type: integer, minimum: 0, maximum: 100000000}
+                            underLoad: {description: "The autoscaler had added pods, or there is none.", type: boolean}
                     releases:
                       description: "The last releases, oldest first."
                       type: array

@@ -22,6 +22,7 @@ tests:
       - {series: 'scalableapp_warning{namespace="ns", name="shop", reason="EdgeNearlyFull"}', values: '1x20'}
       - {series: 'scalableapp_warning{namespace="ns", name="shop", reason="PoolerClientsNearLimit"}', values: '1x20'}
       - {series: 'scalableapp_warning{namespace="ns", name="shop", reason="PoolerHung"}', values: '1x20'}
+      - {series: 'scalableapp_warning{namespace="ns", name="shop", reason="AtMaxReplicas"}', values: '1x20'}
       - {series: 'container_cpu_usage_seconds_total{namespace="ns", name="0a1b", pod="shop-lb-a-a", container="haproxy"}', values: '0+54x20'}
       - {series: 'container_cpu_usage_seconds_total{namespace="ns", name="0a1b", pod="shop-redis-0", container="proxy"}', values: '0+54x20'}
       - {series: 'container_cpu_usage_seconds_total{namespace="ns", name="0a1b", pod="shop-redis-1", container="redis"}', values: '0+54x20'}
@@ -34,6 +35,7 @@ tests:
       - expr: 'count by (reason, pod) (ALERTS{namespace="ns", alertstate="firing"})'
         eval_time: 20m
         exp_samples:
+          - {labels: '{reason="AtMaxReplicas"}', value: 1}
           - {labels: '{reason="EdgeNearlyFull"}', value: 1}
           - {labels: '{reason="PoolerClientsNearLimit"}', value: 1}
           - {labels: '{pod="shop-lb-a-a"}', value: 1}

@@ -102,6 +102,13 @@ TEST_F(Advise, LeavesWebPodsToAnAutoscalerThatHasRoom) {
     EXPECT_THAT(fields(), ElementsAre(testing::StartsWith("web.autoscaling.maxReplicas: 1")));
 }
 
+TEST_F(Advise, SuggestsRoomForTheMaximumWithoutCallingItDue) {
+    pod("web", 0.05);
+    spec("{web: {autoscaling: {maxReplicas: 30}}, database: {}}");
+    EXPECT_THAT(text(), AllOf(HasSubstr("room for 7 of 30"), HasSubstr("add `database.pooler`")));
+    EXPECT_TRUE(advice().due.empty());
+}
+
 TEST_F(Advise, TakesReadsOffThePrimaryStepByStep) {
     spec("database: {replicas: 0}");
     primary(0.9, 840, 67);

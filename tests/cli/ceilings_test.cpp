@@ -46,6 +46,14 @@ TEST(Ceilings, PlanNamesTheFieldOnlyPastOne) {
     }
 }
 
+TEST(Ceilings, PlanWarnsWhenTheBalancersSharesAddUpToLessThanTheTarget) {
+    auto app = appWith(R"("resilience":{"bulkhead":{"maxConcurrentRequests":8}})");
+    app.web.autoscaling = api::Autoscaling{.maxReplicas = 5, .targetConcurrentRequests = 6};
+    EXPECT_TRUE(cli::passedCeilings(app).empty());
+    app.loadBalancer.replicas = 5;
+    EXPECT_THAT(cli::passedCeilings(app).at(0).remedy, HasSubstr("maxConcurrentRequests` to 10"));
+}
+
 TEST(Ceilings, CheckSaysWhenAServerAdmitsMoreClientsThanAreSafe) {
     EXPECT_THAT(adviceOfCheck(R"("cache":{})"), HasSubstr("`cache.memoryMiB` to 2000"));
     EXPECT_THAT(adviceOfCheck(R"("cache":{"memoryMiB":2048})"), Not(HasSubstr("memoryMiB")));

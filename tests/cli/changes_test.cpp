@@ -147,6 +147,17 @@ TEST(Change, WhatIsMadeOrGoesIsToldByWhatItMeans) {
               "stops exposing the application outside the cluster");
 }
 
+TEST(Change, OfProxiesSaysWhatTheirClientsLose) {
+    for (const auto& [tier, loss] : {std::pair{"loadBalancer", "ends their WebSockets"},
+                                     {"pooler", "closes their clients' connections"}}) {
+        auto live = deployment("proxy:1");
+        auto wanted = deployment("proxy:2");
+        live["metadata"]["labels"]["scalableapp.dev/tier"] = tier;
+        wanted["metadata"] = live["metadata"];
+        EXPECT_TRUE(cli::changeOf(wanted, &live, Action::Change).effect.ends_with(loss)) << tier;
+    }
+}
+
 TEST(Change, IsToldInALineAndItsFields) {
     auto live = deployment("shop:1", 3);
     std::vector<cli::Change> changes{

@@ -122,11 +122,13 @@ TEST(PlanWarnings, NameTheCeilingsThatASpecIsPast) {
     };
     EXPECT_THAT(warnings("cache: {}, database: {pooler: {resources: {limits: {memory: 64Mi}}}}, "
                          "resilience: {bulkhead: {maxConcurrentRequests: 1000}}"),
-                AllOf(HasSubstr("`zones`"), HasSubstr("`cache.memoryMiB`"),
-                      HasSubstr("`loadBalancer.replicas`"),
-                      HasSubstr("`database.pooler.maxClientConnections`"),
+                AllOf(HasSubstr("room for 64 of 1000"), HasSubstr("`loadBalancer.replicas`"),
                       HasSubstr("`database.pooler.resources.limits.memory`")));
-    EXPECT_EQ(warnings("zones: [{name: a}, {name: b}, {name: c}], cache: {memoryMiB: 1024}, "
+    EXPECT_THAT(warnings("cache: {}"), HasSubstr("`cache.memoryMiB`"));
+    EXPECT_THAT(warnings("database: {pooler: {}}"),
+                HasSubstr("`database.pooler.maxClientConnections`"));
+    EXPECT_THAT(warnings("cache: {memoryMiB: 4096}"), HasSubstr("`zones`"));
+    EXPECT_EQ(warnings("zones: [{name: a}, {name: b}, {name: c}], cache: {memoryMiB: 4096}, "
                        "database: {pooler: {maxClientConnections: 50000}}"),
               "");
 }

@@ -168,7 +168,10 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
         EXPECT_EQ(reasons.erase(news), 1U) << news << " is given no longer";
     }
     // Of `status.warnings`, whose messages have the remedy.
-    for (const char* warning : {"DatabaseExposed",
+    for (const char* warning : {"AtMaxReplicas",
+                                "LoadNotMeasured",
+                                "NoRoomForMaxReplicas",
+                                "DatabaseExposed",
                                 "CertificateExpiring",
                                 "CertificateNotValid",
                                 "RemovalPending",

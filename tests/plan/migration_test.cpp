@@ -368,6 +368,11 @@ TEST(Migration, KeepsItsLastLogLinesWhenThePodIsGone) {
     EXPECT_FALSE(release.look().status["migration"].contains("lastLogLines"));
 }
 
+TEST(Migration, ThatGetsNoConnectionSlotSaysSo) {
+    FailedRelease release("FATAL:  sorry, too many clients already\n");
+    EXPECT_THAT(condition(release.look(), "Ready")->message, HasSubstr("add `database.pooler`"));
+}
+
 TEST(Migration, ThatFailedUnderAnOlderOperatorIsNotRunAgain) {
     NextRelease release;
     auto& job = release.begin();

@@ -204,6 +204,7 @@ const std::map<std::string, Json>& companions() {
         {"loadBalancer.externalTLS", {{"exposure", "Ingress"}, {"host", "a"}}},
         {"loadBalancer.tlsSecretName", {{"exposure", "Ingress"}, {"host", "a"}}},
         {"web.env[].name", {{"value", "v"}}},
+        {"web.warmUpSeconds", {{"autoscaling", {{"maxReplicas", 5}}}}},
         {"web.envFrom[].prefix", {{"secretRef", {{"name", "a"}}}}},
         {"web.initContainers", kVolumes},
         {"web.volumes[].name", kEmptyDir},

@@ -86,6 +86,13 @@
   annotations:
     summary: "A server of {{ $labels.namespace }}/{{ $labels.name }} has little room for further clients"
     description: "The warning {{ $labels.reason }} in its status names the field to raise."
+- alert: ScalableAppAtMaxReplicas
+  expr: max by (namespace, name, reason) (scalableapp_warning{reason="AtMaxReplicas"})
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.namespace }}/{{ $labels.name }} needs more pods than it may run"
+    description: "The warning AtMaxReplicas in its status names the field to raise."
 # nginx has two workers, and the others have one thread. Throttling shows a CPU limit below that.
 - alert: ScalableAppProxyCPUHigh
   expr: >-

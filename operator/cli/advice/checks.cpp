@@ -5,6 +5,7 @@
 
 #include "cli/advice/bulkhead.h"
 #include "plan/cache/sets.h"
+#include "plan/capacity.h"
 #include "plan/common/names.h"
 #include "plan/pod/web_pods.h"
 #include "plan/queue/backlog.h"
@@ -69,6 +70,20 @@ void checkWeb(const api::ScalableApp& app, const load::Load& load, std::vector<C
                        .evidence = webEvidence(load, web, cpuEvidence(web)),
                        .step = "double the web pods",
                        .changes = {{"/web/replicas", app.web.leastReplicas() * 2}}});
+    }
+}
+
+void checkRoomForPods(const api::ScalableApp& app, const load::Load& load,
+                      std::vector<Check>& out) {
+    if (const auto limit = plan::exceededPodLimit(app)) {
+        // A guess is never due. What is really short has a check of its own.
+        const double share = static_cast<double>(load.select(plan::kWebTier).size()) /
+                             static_cast<double>(std::max<int64_t>(limit->webPods, 1));
+        out.push_back({.id = "WebPodRoom",
+                       .pressure = std::min(share, kDue - 0.01),
+                       .evidence = limit->problem(app),
+                       .step = limit->edit,
+                       .isPrecaution = true});
     }
 }
 
@@ -167,6 +182,7 @@ std::string cpuEvidence(const load::Pods& pods) {
 std::vector<Check> checksOf(const api::ScalableApp& app, const load::Load& load) {
     std::vector<Check> out;
     checkWeb(app, load, out);
+    checkRoomForPods(app, load, out);
     checkStaticTraffic(app, load, out);
     checkDatabase(app, load, out);
     checkProxies(app, load, out);

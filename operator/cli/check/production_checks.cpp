@@ -8,6 +8,7 @@
 #include "cli/advice/bulkhead.h"
 #include "cli/plan/ceilings.h"
 #include "plan/cache/clients.h"
+#include "plan/capacity.h"
 #include "plan/common/proxy_limits.h"
 #include "plan/queue/connections.h"
 
@@ -65,8 +66,10 @@ class Checklist {
                                textAt(point, "/why")});
         }
         for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
-            checks_.push_back({verdictOfWarning(warning, app_.lastStatus),
-                               textAt(warning, "/reason"), textAt(warning, "/message")});
+            if (textAt(warning, "/reason") != plan::kNoRoomForPods) {  // one of passedCeilings()
+                checks_.push_back({verdictOfWarning(warning, app_.lastStatus),
+                                   textAt(warning, "/reason"), textAt(warning, "/message")});
+            }
         }
     }
 

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "base/text.h"
+#include "plan/common/children.h"
 #include "plan/diff.h"
 #include "plan/web/resize.h"
 
@@ -176,7 +177,11 @@ std::string effectOf(const Change& change, const base::Json& live) {
         return "stops " + pods(running);
     }
     if (touches(change, "spec.template")) {
-        return "restarts " + pods(running) + ", a few at a time";
+        const auto tier = plan::tierOf(live);
+        return "restarts " + pods(running) + ", a few at a time" +
+               (tier == "loadBalancer" ? "; that ends their WebSockets"
+                : tier == "pooler"     ? "; that closes their clients' connections"
+                                       : "");
     }
     for (const auto& field : change.fields) {
         if (field.path == kReplicas) {

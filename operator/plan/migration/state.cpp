@@ -36,6 +36,11 @@ std::string waitsFor(const ScalableApp& app, const Json& earlier) {
                      name;
 }
 
+bool lacksConnectionSlot(const std::string& line) {
+    return line.find("too many clients already") != std::string::npos ||
+           line.find("remaining connection slots are reserved") != std::string::npos;
+}
+
 // `job` or its program has failed.
 void tellFailure(const ScalableApp& app, const Json& job, const Observed& observed,
                  TierState& out) {
@@ -51,6 +56,11 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
         end = textAt(*failed, "/message");
     }
     end += lines.empty() ? "" : ": " + mostTellingLine(lines);
+    if (std::ranges::any_of(lines, lacksConnectionSlot)) {
+        end +=
+            "; the database had no free connection slot: add `database.pooler`, or raise "
+            "`max_connections` in `database.parameters`";
+    }
     const auto guard = guardRecordOf(app);
     if (guard.awaitsVerdict(job)) {
         out.progress = "has failed, and waits for the guard to say whether it was stopped: " + end;

@@ -209,12 +209,11 @@ std::string leaderOf(const Observed& observed, const std::string& queue) {
     return leaders.size() == 1 ? leaders.begin()->first : "";
 }
 
-bool brokersAreSilent(const Observed& observed) {
-    constexpr std::chrono::seconds kLong{15};
+bool brokersAreSilent(const Observed& observed, std::chrono::seconds time) {
     auto brokers = readyBrokers(observed);
     return !brokers.empty() && std::all_of(brokers.begin(), brokers.end(), [&](const Json* broker) {
         auto since = observed.silentSince.find(backlogPollOf(*broker));
-        return since != observed.silentSince.end() && since->second + kLong <= observed.now;
+        return since != observed.silentSince.end() && since->second + time <= observed.now;
     });
 }
 

@@ -82,7 +82,8 @@ std::optional<int64_t> backlogOf(const Observed& observed, const std::string& qu
 std::string leaderOf(const Observed& observed, const std::string& queue);
 
 // Nobody leads the queue, or the answers do not come through.
-bool brokersAreSilent(const Observed& observed);
+bool brokersAreSilent(const Observed& observed,
+                      std::chrono::seconds time = std::chrono::seconds(15));
 
 std::vector<PodRequest> clientPolls(const Observed& observed);
 

@@ -22,10 +22,6 @@ int64_t connectionsBelowAlarm(const api::Queue& queue) {
     return brokerMemoryMiB(queue.resources) * kPerMiB;
 }
 
-int64_t roomOfAllBrokers(const api::Queue& queue) {
-    return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
-}
-
 // Connections can be its cause, so their warning must not end when the alarm begins.
 bool hadMemoryAlarm(const api::ScalableApp& app) {
     const auto* before = api::findCondition(app.conditions, kQueueCondition);
@@ -46,6 +42,10 @@ int64_t brokerConnectionLimit(const api::Queue& queue) {
         }
     }
     return kMostBrokerConnections;
+}
+
+int64_t roomOfAllBrokers(const api::Queue& queue) {
+    return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
 }
 
 // An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The limit stays

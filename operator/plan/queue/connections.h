@@ -14,6 +14,9 @@ namespace plan {
 // could refuse clients that an existing application depends on.
 int64_t brokerConnectionLimit(const api::Queue& queue);
 
+// The connections that they take together before they refuse clients or block publishers.
+int64_t roomOfAllBrokers(const api::Queue& queue);
+
 // The highest `connection_max` at which idle connections do not get a broker killed.
 int64_t safeBrokerConnections(const api::Queue& queue);
 

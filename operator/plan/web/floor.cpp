@@ -14,6 +14,7 @@
 #include "plan/pod/web_pods.h"
 #include "plan/web/hold.h"
 #include "plan/web/schedules.h"
+#include "plan/web/surge.h"
 
 namespace plan {
 namespace {
@@ -22,6 +23,8 @@ constexpr std::chrono::seconds kDoublingPeriod{15};
 // Until the requests that piled up have drained and left the mean.
 constexpr auto kHoldAfterCause = Gauge::kMeanOver + std::chrono::seconds(5);
 constexpr std::chrono::seconds kCheckHoldEvery{3};
+// Until the mean of the requests in flight has caught up, even without a stabilization window.
+constexpr std::chrono::seconds kSurgeKeptAtLeast{30};
 
 // A value, because the gauge's digest keeps a copy.
 struct RequestTarget {
@@ -32,6 +35,9 @@ struct RequestTarget {
     int64_t bounded(int64_t pods) const { return std::max(least, std::min(pods, most)); }
     int64_t podsFor(double requests) const {
         return bounded(static_cast<int64_t>(std::ceil(requests / static_cast<double>(perPod))));
+    }
+    bool isExceededBy(const Level& level) const {
+        return level.mean > static_cast<double>(perPod * most);
     }
     // It rises with the mean, and falls only with the peak.
     int64_t nextFloor(int64_t floor, const Level& level) const {
@@ -84,9 +90,9 @@ base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, in
     return out;
 }
 
-// Every rise restarts the period, so that no 15 s have more than a doubling.
-int64_t riseTowards(int64_t wanted, const api::ScalableApp& app, const Observed& observed,
-                    WebFloor& out) {
+// Every rise restarts the period, so that no 15 s have more than a doubling, except in a surge.
+int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api::ScalableApp& app,
+                    const Observed& observed, WebFloor& out) {
     const int64_t floor = lastRequestFloor(app);
     const int64_t pods = std::max(floor, askedWebPods(observed));
     if (auto held = heldSummary(app, observed, pods); !held.is_null()) {
@@ -95,10 +101,16 @@ int64_t riseTowards(int64_t wanted, const api::ScalableApp& app, const Observed&
         return floor;
     }
     auto raisedAt = rememberedTime(app, "/raisedAt");
-    const int64_t from = raisedAt && observed.now < *raisedAt + kDoublingPeriod
-                             ? base::intAt(app.remembered.scaling, "/raisedFrom").value_or(pods)
-                             : pods;
-    const int64_t raised = std::max(floor, std::min(wanted, 2 * from));
+    int64_t from = raisedAt && observed.now < *raisedAt + kDoublingPeriod
+                       ? base::intAt(app.remembered.scaling, "/raisedFrom").value_or(pods)
+                       : pods;
+    int64_t raised = std::max(floor, std::min(wanted, 2 * from));
+    if (surge) {
+        raised = std::max(raised, surge->pods);
+        from = std::max(from, raised / 2);  // its pods get a whole period to start
+        out.summary["surge"] = {{"at", base::formatTime(observed.now)},
+                                {"podRequestsPerMinute", surge->podRequestsPerMinute}};
+    }
     if (raised > floor) {
         raisedAt = std::chrono::ceil<std::chrono::seconds>(observed.now);
         out.summary["raisedAt"] = base::formatTime(*raisedAt);
@@ -110,6 +122,29 @@ int64_t riseTowards(int64_t wanted, const api::ScalableApp& app, const Observed&
     return raised;
 }
 
+// True while the floor must not fall, because the peak does not show the last surge yet.
+bool keepLastSurge(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
+    const auto at = rememberedTime(app, "/surge/at");
+    const auto kept =
+        std::max(kSurgeKeptAtLeast,
+                 std::chrono::seconds(app.web.autoscaling->scaleDownStabilizationSeconds));
+    if (!at || observed.now >= *at + kept) {
+        return false;
+    }
+    out.summary["surge"] = app.remembered.scaling.at("surge");
+    sooner(out.requeueAfter, untilAfter(*at + kept, observed.now));
+    return true;
+}
+
+std::optional<Surge> surgeAbove(int64_t floor, const api::ScalableApp& app,
+                                const Observed& observed, const Level& level) {
+    auto out = level.rates ? surgeOf(app, observed, *level.rates) : std::nullopt;
+    if (out) {
+        out->pods = requestTargetOf(app).bounded(out->pods);
+    }
+    return out && out->pods > floor ? out : std::nullopt;
+}
+
 int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
     for (const char* key : {"raisedAt", "raisedFrom"}) {
         if (app.remembered.scaling.contains(key)) {
@@ -117,12 +152,15 @@ int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebF
         }
     }
     const int64_t before = lastRequestFloor(app);
+    const int64_t least = keepLastSurge(app, observed, out) ? before : 0;
     const auto level = observed.levels.find(kRequestsGauge);
     if (level == observed.levels.end() || app.maintenance.enabled) {
         return before;
     }
-    const int64_t wanted = requestTargetOf(app).nextFloor(before, level->second);
-    const int64_t floor = wanted > before ? riseTowards(wanted, app, observed, out) : wanted;
+    const int64_t wanted = std::max(least, requestTargetOf(app).nextFloor(before, level->second));
+    const auto surge = surgeAbove(before, app, observed, level->second);
+    const int64_t floor =
+        wanted > before || surge ? riseTowards(wanted, surge, app, observed, out) : wanted;
     if (floor != before) {
         sooner(out.requeueAfter, std::chrono::seconds(1));  // the gauge's digest has the old one
     }
@@ -199,6 +237,13 @@ std::string floorRules(const api::ScalableApp& app) {
     return out;
 }
 
+bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed) {
+    const auto level = observed.levels.find(kRequestsGauge);
+    return app.scalesByRequests() && level != observed.levels.end() &&
+           requestTargetOf(app).isExceededBy(level->second) &&
+           !scalingHold(app, observed, app.web.mostReplicas());
+}
+
 void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out) {
     const auto floor = floorOf(app, observed);
     if (!floor) {
@@ -235,10 +280,15 @@ std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& 
         .name = kRequestsGauge,
         .read = requestsIn,
         .peakOver = std::chrono::seconds(app.web.autoscaling->scaleDownStabilizationSeconds),
-        .digest = [target = requestTargetOf(app),
-                   floor = lastRequestFloor(app)](const Level& level) {
-            return std::to_string(target.nextFloor(floor, level));
-        }};
+        .digest =
+            [target = requestTargetOf(app), floor = lastRequestFloor(app)](const Level& level) {
+                const bool maySurge =
+                    floor < target.most && level.rates && looksLikeSurge(*level.rates);
+                return std::to_string(target.nextFloor(floor, level)) +
+                       (target.isExceededBy(level) ? "+" : "") +
+                       (maySurge ? " " + std::to_string(level.rates->arriving) : "");
+            },
+        .totals = requestTotalsIn};
     auto out = holdPolls(app, observed);
     for (auto& poll : loadPolls(observed)) {
         poll.gauge = requests;

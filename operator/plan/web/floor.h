@@ -43,6 +43,9 @@ int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const H
 // "5 requests in flight per pod; 10 pods for 120 minutes from 30 8 * * 1-5 UTC"
 std::string floorRules(const api::ScalableApp& app);
 
+// More than `maxReplicas`, and no hold says that more pods would not help.
+bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed);
+
 void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out);
 std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& observed);
 void recoverFloor(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);

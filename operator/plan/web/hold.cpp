@@ -13,6 +13,7 @@
 #include "plan/loadbalancer/load_report.h"
 #include "plan/pooler/binding.h"
 #include "plan/release/migrated.h"
+#include "plan/web/connections.h"
 
 namespace plan {
 namespace {
@@ -93,13 +94,21 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     if (unfinishedMigration(observed) != nullptr) {
         return ScalingHold{kMigrationTier, "MigrationRunning", "it is still running"};
     }
+    // A pooler keeps the connections that it has, however many pods there are.
+    if (databaseSlotsAreFull(app, observed) && !app.database->pooler) {
+        return ScalingHold{kDatabaseTier, "TooManyConnections",
+                           "every connection slot is taken; add `database.pooler`, or raise "
+                           "`max_connections` in `database.parameters`"};
+    }
     const auto advise = "`kubectl scalableapp advise " + app.name + " -n " + app.namespace_ + "`";
     // A few sessions of background work must not keep a large tier from growing.
     if (waitingFor("/lockWaits", observed) >= webPods) {
         return ScalingHold{kDatabaseTier, "LockWaits",
                            "sessions wait for locks; " + advise + " shows who holds them"};
     }
-    if (waitingFor("/clientsWaiting", observed) > 0) {
+    // A large tier always has a few clients that wait. Poolers of 0.5 report no total.
+    if (const auto waiting = waitingFor("/clientsWaiting", observed);
+        waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
         return ScalingHold{kDatabaseTier, "ClientsWaitAtPooler",
                            "clients wait at the pooler for a connection; " + advise +
                                " shows the slowest statements, and whether to raise "

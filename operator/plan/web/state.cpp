@@ -12,9 +12,11 @@
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/history.h"
+#include "plan/web/connections.h"
 #include "plan/web/floor.h"
 #include "plan/web/releases.h"
 #include "plan/web/resize.h"
+#include "plan/web/scaling_warnings.h"
 
 namespace plan {
 namespace {
@@ -369,6 +371,8 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);
     reportFloor(app, observed, out);
+    reportConnections(app, observed, out);
+    warnOfScaling(app, observed, wanted, out);
     out.singlePoints = singlePoints(app, web);
     warnOfMissingRequests(observed, kWebTier, "web.resources", out);
     out.endpoints = {{kWebTier, "http://" + app.name + "." + app.namespace_ + ".svc"}};

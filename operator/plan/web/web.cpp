@@ -1,6 +1,7 @@
 #include "plan/web/web.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
@@ -11,6 +12,7 @@
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
 #include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/config.h"
 #include "plan/pod/pod_template.h"
@@ -18,6 +20,7 @@
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
 #include "plan/routing.h"
+#include "plan/web/connections.h"
 #include "plan/web/floor.h"
 #include "plan/web/resize.h"
 #include "plan/web/schedules.h"
@@ -58,6 +61,15 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const WebGroup& group) {
     return out;
 }
 
+// The old pods hold every slot of the database. A new pod that needs a connection through the pooler
+// to become ready would wait for them, and they for it.
+bool oldPodMustGoFirst(const ScalableApp& app, const WebGroup& group, const Observed& observed) {
+    const auto* present = findChild(observed, "Deployment", group.name);
+    return app.database && app.database->pooler && countAt(present, "/spec/replicas") > 1 &&
+           countAt(present, "/status/updatedReplicas") < countAt(present, "/status/replicas") &&
+           databaseSlotsAreFull(app, observed);
+}
+
 Json autoscalerOf(const ScalableApp& app, const WebGroup& group, int64_t handover) {
     const auto& scaling = *app.web.autoscaling;
     Json out = childInZone(app, "autoscaling/v2", "HorizontalPodAutoscaler", group);
@@ -67,7 +79,9 @@ Json autoscalerOf(const ScalableApp& app, const WebGroup& group, int64_t handove
     Json target{{"type", "Utilization"},
                 {"averageUtilization", scaling.targetCPUUtilizationPercent}};
     // Up at once and by doubling; down late and by halves: too many pods cost less than too few.
-    Json up{{"stabilizationWindowSeconds", 0},
+    // CPU has to stay high for longer than a warm-up, whose end the metrics show up to 30 s late.
+    const int64_t upAfter = app.web.warmUpSeconds ? *app.web.warmUpSeconds + 30 : 0;
+    Json up{{"stabilizationWindowSeconds", upAfter},
             {"selectPolicy", "Max"},
             {"policies", Json::array({{{"type", "Percent"}, {"value", 100}, {"periodSeconds", 15}},
                                       {{"type", "Pods"}, {"value", 4}, {"periodSeconds", 15}}})}};
@@ -135,6 +149,19 @@ void followFallingFloor(const WebGroup& bounds, const WebFloor& floor, const Obs
     }
 }
 
+// The autoscaler would apply its new minimum only at its next tick, up to 15 s later. Patches follow
+// the objects, so it already has that minimum. The test keeps a count that it has just raised.
+void followRisingFloor(const WebGroup& bounds, int64_t share, const Observed& observed,
+                       TierIntents& out) {
+    const auto* deployment = findChild(observed, "Deployment", bounds.name);
+    const int64_t present = countAt(deployment, "/spec/replicas");
+    if (present > 0 && present < share && !isResizing(*deployment)) {
+        const Json same{{"op", "test"}, {"path", "/spec/replicas"}, {"value", present}};
+        const Json raise{{"op", "replace"}, {"path", "/spec/replicas"}, {"value", share}};
+        out.patches.push_back(patchOf(*deployment, {same, raise}));
+    }
+}
+
 // The web pods are idle until the last balancer with the page has gone, and then get all visitors.
 bool maintenanceKeepsVisitorsAway(const ScalableApp& app, const Observed& observed) {
     return app.maintenance.enabled ||
@@ -163,6 +190,9 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
         if (floor) {
             markLoadMinimum(out.objects.back(), floorRules(app), floor->replicas);
             followFallingFloor(bounds, *floor, observed, out);
+        }
+        if (floor && app.scalesByRequests() && !app.hold.staysAtZero) {
+            followRisingFloor(bounds, shareOfFloor(app, *floor, handover, group), observed, out);
         }
         // Zero switches an autoscaler off, whatever its least is: it is woken, and then let be.
         if (!group.atZero && !app.hold.staysAtZero) {
@@ -237,6 +267,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.problem = invalidPatch(deployment.error().message);
             return out;
         }
+        if (oldPodMustGoFirst(app, group, observed)) {
+            (*deployment)["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] = 1;
+        }
         putDeployment(app, std::move(*deployment), children, observed, out);
         followConfig(app, config, findChild(observed, "Deployment", group.name), observed, out);
         putCount(app, group, handover, floor, observed, out);
@@ -249,6 +282,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
 
 bool wanted(const ScalableApp&) {
     return true;
+}
+
+std::vector<PodRequest> webPolls(const ScalableApp& app, const Observed& observed) {
+    auto out = floorPolls(app, observed);
+    std::ranges::move(connectionPolls(app, observed), std::back_inserter(out));
+    return out;
 }
 
 std::vector<TierRow> webRows(const base::Json& app) {
@@ -270,7 +309,7 @@ Tier webTier() {
         .recover = recoverFloor,
         .hop = webHop,
         .probePort = kWebPort,
-        .polls = floorPolls,
+        .polls = webPolls,
         .conditionMetrics = {{kScalingCondition, "scalableapp_autoscaling_active",
                               "1 while the ScalableApp's autoscaler has CPU metrics, else 0; "
                               "absent without autoscaling"}},

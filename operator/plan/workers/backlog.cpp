@@ -20,7 +20,9 @@ std::string listPollOf(const api::Worker& worker) {
 }
 
 std::string neededFor(const api::WorkerScaling& scaling, std::optional<int64_t> backlog) {
-    return backlog ? std::to_string(workersNeeded(scaling, *backlog)) : "";
+    return backlog ? std::to_string(workersNeeded(scaling, *backlog)) +
+                         (needsMoreThanMaximum(scaling, *backlog) ? "+" : "")
+                   : "";
 }
 
 }  // namespace
@@ -47,6 +49,14 @@ std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Wor
                                      : listsOf(observed, listPollOf(worker)).length;
 }
 
+bool backlogIsSilent(const api::Worker& worker, const Observed& observed,
+                     std::chrono::seconds time) {
+    const auto poll = listPollOf(worker);
+    return worker.redisLists.empty()
+               ? brokersAreSilent(observed, time)
+               : answersTo(observed, poll).empty() && silentFor(time, observed, poll) > 0;
+}
+
 std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed) {
     const auto poll = listPollOf(worker);
     const auto lists = listsOf(observed, poll);
@@ -59,7 +69,7 @@ std::optional<Cause> listProblem(const api::Worker& worker, const Observed& obse
         out.detail =
             "Redis refuses the operator's password: restore the Secret `scalableapp-key` that it "
             "was created with";
-    } else if (answers.empty() && silentFor(kLongSilence, observed, poll) > 0) {
+    } else if (!worker.redisLists.empty() && backlogIsSilent(worker, observed, kLongSilence)) {
         out.detail =
             "Redis does not answer the operator on port 6379: allow that in your NetworkPolicies";
     } else {

@@ -6,6 +6,7 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -22,6 +23,10 @@ std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const ap
 // Empty: not known.
 std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,
                                      const Observed& observed);
+
+// The servers are ready, but have not answered for that long. An election is no such silence.
+bool backlogIsSilent(const api::Worker& worker, const Observed& observed,
+                     std::chrono::seconds time);
 
 // Why the lists cannot be read although Redis is ready. Jobs may then wait with no worker running.
 std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed);

@@ -63,6 +63,12 @@ int64_t workersNeeded(const api::WorkerScaling& scaling, int64_t backlog) {
                       scaling.maxReplicas);
 }
 
+bool needsMoreThanMaximum(const api::WorkerScaling& scaling, int64_t backlog) {
+    auto wider = scaling;
+    ++wider.maxReplicas;
+    return workersNeeded(wider, backlog) > scaling.maxReplicas;
+}
+
 Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backlog,
                  const Count& present, base::WallTime now) {
     int64_t allowed = std::clamp(present.replicas, scaling.minReplicas, scaling.maxReplicas);

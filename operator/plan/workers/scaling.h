@@ -29,6 +29,7 @@ struct Count {
 
 // For this backlog alone, without the cooldown.
 int64_t workersNeeded(const api::WorkerScaling& scaling, int64_t backlog);
+bool needsMoreThanMaximum(const api::WorkerScaling& scaling, int64_t backlog);
 
 Count workersFor(const api::WorkerScaling& scaling, std::optional<int64_t> backlog,
                  const Count& present, base::WallTime now);

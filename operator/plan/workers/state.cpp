@@ -18,6 +18,7 @@
 #include "plan/root_cause.h"
 #include "plan/workers/backlog.h"
 #include "plan/workers/http.h"
+#include "plan/workers/scaling.h"
 #include "plan/workers/unattended.h"
 #include "plan/workers/workers.h"
 
@@ -198,6 +199,19 @@ WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Obser
     return out;
 }
 
+void warnOfWorkerMaximum(const ScalableApp& app, const api::Worker& worker, int64_t wanted,
+                         const Observed& observed, TierState& out) {
+    if (!worker.followsBacklog() || wanted < worker.scaling.maxReplicas ||
+        !needsMoreThanMaximum(worker.scaling, workerBacklog(app, worker, observed).value_or(0))) {
+        return;
+    }
+    out.warnings.push_back(
+        {.reason = "AtMaxReplicas",
+         .message = "the backlog of " + worker.name + " needs more than the " +
+                    std::to_string(worker.scaling.maxReplicas) +
+                    " pods that may run: raise `workers[].scaling.maxReplicas`"});
+}
+
 bool follows(const ScalableApp& app) {
     return std::any_of(app.workers.begin(), app.workers.end(), [](const api::Worker& worker) {
         return worker.followsBacklog() && !worker.queue.empty();
@@ -257,6 +271,7 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
             part.serving = false;
             part.doing = part.doing.empty() ? kNoConsumer : part.doing;
         }
+        warnOfWorkerMaximum(app, worker, part.wanted, observed, out);
         sooner(all.requeueAfter, part.requeueAfter);
         all.wanted += part.wanted;
         all.replicas += part.replicas;

@@ -1,6 +1,7 @@
 #include "plan/workers/workers.h"
 
 #include <algorithm>
+#include <chrono>
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
@@ -32,6 +33,7 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kContainer = "worker";
+constexpr std::chrono::seconds kBlindStartAfter{60};
 // On a Deployment: what `scaling.h` has to remember.
 constexpr const char* kHistoryAnnotation = "scalableapp.dev/workers-needed";
 // On a pod: where there are to be fewer, those with the lowest go first.
@@ -184,6 +186,12 @@ int64_t countForBacklog(const ScalableApp& app, const api::Worker& worker, const
     auto backlog = workerBacklog(app, worker, observed);
     auto present = presentCount(app, worker, observed);
     auto count = workersFor(worker.scaling, backlog, present, observed.now);
+    // Messages may be waiting, and nothing else would ever start a worker for them.
+    if (!backlog && count.replicas == 0 && backlogIsSilent(worker, observed, kBlindStartAfter)) {
+        count.replicas = 1;
+    } else if (!backlog && count.replicas == 0 && backlogIsSilent(worker, observed, {})) {
+        sooner(out.requeueAfter, kBlindStartAfter / 4);
+    }
     if (count.replicas < present.replicas && count.replicas > 0 && !worker.queue.empty()) {
         // Without knowing which pods are busy, the scale-down waits for the next answer.
         auto unacknowledged = unacknowledgedByClient(observed);

@@ -124,6 +124,20 @@ TEST_F(Floor, DoublesThePodsThatCpuHasAddedAndComesBackForMore) {
     EXPECT_EQ(plan::floorOf(cluster_->app, cluster_->seen).value().requeueAfter, 14100ms);
 }
 
+TEST_F(Floor, RaisesTheDeploymentsCountWithoutWaitingForTheAutoscaler) {
+    start(scaled(kByRequests));
+    EXPECT_THAT(cluster_->last.patches, testing::IsEmpty());
+    requests(20);
+    step();
+    const auto operations = cluster_->last.patches.at(0).operations;
+    EXPECT_EQ(operations.at(1), (Json{{"op", "test"}, {"path", "/spec/replicas"}, {"value", 2}}));
+    EXPECT_EQ(operations.at(2),
+              (Json{{"op", "replace"}, {"path", "/spec/replicas"}, {"value", 4}}));
+    (*cluster_->find("Deployment", "shop-web"))["spec"]["replicas"] = 9;
+    step();
+    EXPECT_THAT(cluster_->last.patches, testing::IsEmpty()) << "CPU has asked for more";
+}
+
 TEST_F(Floor, ASteadyApplicationCausesNoReconcile) {
     start(scaled(kByRequests));
     requests(18, 18);
@@ -196,6 +210,9 @@ TEST_F(Floor, DoesNotRiseWhenMorePodsCannotHelp) {
         {"loadBalancer", "CircuitOpen", "loadBalancer/load/lb",
          R"({"inFlight":0,"queued":0,"breakerOpen":1})"},
         {"one session of two pods", nullptr, "web/waits/pg", R"({"lockWaits":1})"},
+        {"few of many clients", nullptr, "web/waits/pooler",
+         R"({"clientsWaiting":9,"clients":91})"},
+        {"database", "ClientsWaitAtPooler", "web/waits/pooler", R"({"clientsWaiting":1})"},
         {"an older pooler", nullptr, "web/waits/pooler", "{}"},
         {"an older member", nullptr, "web/waits/pg", R"({"state":"running","role":"primary"})"},
         {"a failed backup", nullptr, "", "", "BackupReady"}};

@@ -211,8 +211,20 @@ TEST(Workers, ABacklogWakesTheApplicationOnlyForAnotherCountOrStatus) {
     };
     EXPECT_EQ(digest("1"), digest("50"));
     EXPECT_NE(digest("50"), digest("51")) << "a second worker";
-    EXPECT_EQ(digest("500"), digest("999")) << "maxReplicas";
+    EXPECT_NE(digest("500"), digest("501")) << "maxReplicas is not enough";
+    EXPECT_EQ(digest("501"), digest("999"));
     EXPECT_NE(digest("999"), digest("1000")) << "the status reports it";
+}
+
+TEST(Workers, TheStatusWarnsWhenTheirMaximumIsNotEnough) {
+    const auto warnings = [](int pods, const std::string& backlog) {
+        auto seen = seenWorking(working(), pods);
+        waiting(seen, backlog + "\n");
+        return base::arrayAt(plan::planApp(working(), seen).status, "/warnings").dump();
+    };
+    EXPECT_THAT(warnings(10, "501"), testing::HasSubstr("`workers[].scaling.maxReplicas`"));
+    EXPECT_THAT(warnings(10, "500"), testing::Not(testing::HasSubstr("AtMaxReplicas")));
+    EXPECT_THAT(warnings(1, "501"), testing::Not(testing::HasSubstr("AtMaxReplicas")));
 }
 
 // --- how they do
@@ -269,6 +281,22 @@ TEST(Workers, SilentBrokersAreTold) {
     }
     EXPECT_THAT(condition(plan::planApp(app, seen), "WorkersReady")->message,
                 HasSubstr("port 15692"));
+}
+
+TEST(Workers, OneStartsWhenTheBacklogCannotBeReadForAMinute) {
+    const auto app = working();
+    auto seen = seenWorking(app, 0);
+    const auto countAfter = [&](std::chrono::seconds silence) {
+        for (int i = 0; i < 3; ++i) {
+            const auto poll = "queue/backlog/shop-rabbitmq-" + std::to_string(i);
+            seen.answers.erase(poll);
+            seen.silentSince[poll] = seen.now - silence;
+        }
+        return countIn(plan::planApp(app, seen));
+    };
+    EXPECT_EQ(countAfter(59s), 0);
+    EXPECT_LE(plan::planApp(app, seen).requeueAfter, 15s);
+    EXPECT_EQ(countAfter(60s), 1);
 }
 
 // --- by lists in Redis

@@ -1,0 +1,122 @@
+#include "plan/web/connections.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <string>
+
+#include "api/labels.h"
+#include "plan/common/children.h"
+#include "plan/common/names.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
+#include "plan/common/web_groups.h"
+#include "plan/database/bundle.h"
+#include "plan/pod/web_pods.h"
+#include "plan/pooler/binding.h"
+#include "plan/release/candidate.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+using ConnectionsByAddress = std::map<std::string, int64_t>;
+
+constexpr const char* kConnectionsPoll = "web/connections";
+
+// An older bundle answers without that key. Behind a mesh, no address is that of a pod.
+void addConnectionsIn(const PodAnswer& answer, ConnectionsByAddress& out) {
+    constexpr int64_t kMostOfOneAddress = 100'000;
+    const auto body = base::parseJson(answer.body);
+    const auto* clients = body ? base::at(*body, "/clients") : nullptr;
+    if (clients == nullptr || !clients->is_object()) {
+        return;
+    }
+    for (const auto& item : clients->items()) {
+        out[item.key()] +=
+            std::clamp<int64_t>(base::intAt(item.value(), "").value_or(0), 0, kMostOfOneAddress);
+    }
+}
+
+int64_t mostConnectionsOfAPod(const ConnectionsByAddress& connections, const Observed& observed,
+                              const char* tier) {
+    int64_t out = 0;
+    for (const auto* pod : readyPodsOf(childrenOf(observed, tier))) {
+        const auto found = connections.find(base::textAt(*pod, "/status/podIP"));
+        out = std::max(out, found == connections.end() ? 0 : found->second);
+    }
+    return out;
+}
+
+// Another release may have other pools.
+Json recordedConnections(const api::ScalableApp& app) {
+    const auto* before = base::at(app.remembered.scaling, "/connections");
+    return before != nullptr && base::viewAt(*before, "/release") == canaryReleaseId(app)
+               ? *before
+               : Json::object();
+}
+
+}  // namespace
+
+std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Observed& observed) {
+    if (!app.database) {
+        return {};
+    }
+    auto pods =
+        readyPodsOf(childrenOf(observed, app.database->pooler ? kPoolerTier : kDatabaseTier));
+    if (!app.database->pooler) {
+        std::erase_if(pods, [](const Json* pod) {
+            return pod->at("metadata").at("labels").value(api::kRoleLabel, "") != "primary";
+        });
+    }
+    // A pod's connections are spread over the poolers, so each one's highest count has to wake the plan.
+    const auto digest = [](const PodAnswer& answer) {
+        ConnectionsByAddress connections;
+        addConnectionsIn(answer, connections);
+        const auto most =
+            std::ranges::max_element(connections, {}, &ConnectionsByAddress::value_type::second);
+        return std::to_string(most == connections.end() ? 0 : most->second);
+    };
+    return pollEach(pods, {.id = kConnectionsPoll,
+                           .port = kPatroniPort,
+                           .path = "/clients",
+                           .within = std::chrono::seconds(1),
+                           .every = std::chrono::minutes(1),
+                           .digest = digest,
+                           .reusable = true});
+}
+
+void reportConnections(const api::ScalableApp& app, const Observed& observed, TierState& out) {
+    if (!app.database) {
+        return;
+    }
+    Json record = recordedConnections(app);
+    ConnectionsByAddress connections;
+    for (const auto& [pod, answer] : answersTo(observed, kConnectionsPoll)) {
+        addConnectionsIn(*answer, connections);
+    }
+    // During a rollout, the pods are those of two releases.
+    const int64_t web = out.settled ? mostConnectionsOfAPod(connections, observed, kWebTier) : 0;
+    if (web > 0) {
+        const int64_t workers = mostConnectionsOfAPod(connections, observed, "workers");
+        // Only load makes an autoscaler add pods. Without one, the count never grows with the load.
+        const bool underLoad =
+            base::boolAt(record, "/underLoad") == true || !app.web.autoscaling ||
+            countAt(&out.summary, "/ready") >
+                std::max(leastPods(app), countAt(&out.summary, "/scaling/scheduleMinReplicas"));
+        record = {{"release", canaryReleaseId(app)},
+                  {"web", std::max(web, countAt(&record, "/web"))},
+                  {"workers", std::max(workers, countAt(&record, "/workers"))},
+                  {"underLoad", underLoad}};
+    }
+    if (!record.empty()) {
+        out.summary["scaling"]["connections"] = std::move(record);
+    }
+}
+
+bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed) {
+    const auto tags = app.database ? primaryTags(clusterOf(app), observed) : std::nullopt;
+    return tags && tags->login == "TooManyConnections";
+}
+
+}  // namespace plan

@@ -1,0 +1,64 @@
+#include "plan/web/surge.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+
+#include "api/pod.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
+#include "plan/pod/web_pods.h"
+#include "plan/release/candidate.h"
+
+namespace plan {
+namespace {
+
+constexpr double kSurgeFactor = 1.5;
+constexpr double kSurgeUtilization = 0.7;
+// From the timestamp, which is rounded down, until the balancers' totals have a pod's responses.
+constexpr std::chrono::seconds kUntilPodCounts{2};
+
+// A pod that served for a part of the measured time counts in part.
+double podsThatServed(const Observed& observed) {
+    double out = 0;
+    for (const char* tier : {kWebTier, kCanaryTier}) {
+        for (const auto* pod : readyPodsOf(childrenOf(observed, tier))) {
+            const std::chrono::duration<double> age =
+                observed.now - api::readinessChangedAt(*pod).value_or(base::WallTime());
+            out += std::clamp((age - kUntilPodCounts) / RequestRates::kOver, 0.0, 1.0);
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+bool looksLikeSurge(const RequestRates& rates) {
+    // Three standard deviations of random arrivals, and a little more for very few visitors.
+    const double chance = 3 * std::sqrt(rates.arrivingBefore) + 3;
+    const bool hasRisen = rates.leastArriving > kSurgeFactor * rates.arrivingBefore + chance;
+    // Behind a slow server the pods serve less, and the rise is their visitors' retries.
+    const bool serveAsBefore = rates.served > 0 && rates.served >= 0.8 * rates.servedBefore;
+    return hasRisen && serveAsBefore && rates.arriving > kSurgeFactor * rates.served;
+}
+
+std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observed,
+                             const RequestRates& rates) {
+    if (!looksLikeSurge(rates)) {
+        return std::nullopt;
+    }
+    const double pods = podsThatServed(observed);
+    const auto target = app.web.autoscaling.value().targetConcurrentRequests.value();
+    // Long requests are served late even by idle pods.
+    if (pods < 1 || rates.pending < pods * static_cast<double>(target)) {
+        return std::nullopt;
+    }
+    // The pods that this surge has added are still cold, and must not be the reason for more.
+    const int64_t best =
+        std::max({static_cast<int64_t>(std::lround(60 * rates.served / pods)), int64_t{1},
+                  base::intAt(app.remembered.scaling, "/surge/podRequestsPerMinute").value_or(0)});
+    const double needed = 60 * rates.arriving / (kSurgeUtilization * static_cast<double>(best));
+    return Surge{.pods = static_cast<int64_t>(std::ceil(needed)), .podRequestsPerMinute = best};
+}
+
+}  // namespace plan
