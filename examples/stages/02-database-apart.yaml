@@ -23,3 +23,5 @@ spec:
       limits: {memory: 128Mi}
   database:
     replicas: 0            # standbys beside the primary
+    parameters:        # room for the web pods of later stages; a later change restarts the database
+      - {name: max_connections, value: "300"}

@@ -24,3 +24,5 @@ spec:
     drainSeconds: 5                       # a pod that is to go serves this long while traffic is led away
   database:
     replicas: 0
+    parameters:
+      - {name: max_connections, value: "300"}

@@ -25,3 +25,5 @@ spec:
     drainSeconds: 5
   database:
     replicas: 2                           # beside the primary, each with a volume of its own
+    parameters:
+      - {name: max_connections, value: "300"}

@@ -23,6 +23,8 @@ spec:
     drainSeconds: 5
   database:
     replicas: 2
+    parameters:
+      - {name: max_connections, value: "300"}
   cache:                                  # the shop finds it in CACHE_URL
     memoryMiB: 128
     ttlSeconds: 60                        # told to the shop as CACHE_TTL_SECONDS

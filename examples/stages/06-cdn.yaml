@@ -26,6 +26,8 @@ spec:
     drainSeconds: 5
   database:                               # as in stage 4
     replicas: 2
+    parameters:
+      - {name: max_connections, value: "300"}
   cache:                                  # as in stage 5
     memoryMiB: 128
     ttlSeconds: 60

@@ -46,6 +46,8 @@ spec:
       staticResponse: {statusCode: 503, body: "The shop is busy, please come back in a moment.", retryAfterSeconds: 5}
   database:                               # as in stage 4
     replicas: 2
+    parameters:
+      - {name: max_connections, value: "300"}
   cache:
     purpose: CacheAndSession              # sessions too, in SESSION_URL: on disk, and never dropped for want of memory
     memoryMiB: 128

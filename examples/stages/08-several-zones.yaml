@@ -45,6 +45,8 @@ spec:
       staticResponse: {body: "The shop is busy, please come back in a moment."}
   database:                               # its members stand in different zones
     replicas: 2
+    parameters:
+      - {name: max_connections, value: "300"}
   cache:                                  # as in stage 7
     purpose: CacheAndSession
     memoryMiB: 128

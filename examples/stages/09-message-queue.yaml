@@ -41,6 +41,8 @@ spec:
       staticResponse: {body: "The shop is busy, please come back in a moment."}
   database:
     replicas: 2
+    parameters:
+      - {name: max_connections, value: "300"}
   cache:
     purpose: CacheAndSession
     memoryMiB: 128

@@ -49,6 +49,7 @@ spec:
   database:
     replicas: 2
     parameters:                           # slow statements and lock waits go to the members' logs
+      - {name: max_connections, value: "300"}
       - {name: log_min_duration_statement, value: 250ms}
       - {name: log_lock_waits, value: "on"}
   cache:
