@@ -6032,8 +6032,8 @@ spec:
                             format: date-time
                           podRequestsPerMinute:
                             type: integer
+                            format: int64
                             minimum: 0
-                            maximum: 1000000000000
                       held:
                         type: object
                         properties:

@@ -178,7 +178,7 @@ spec:
                           type: object
                           properties:
                             at: {<<: *time, description: "When it raised the minimum."}
-                            podRequestsPerMinute: {description: "The best rate of one pod during the surge.", type: integer, minimum: 0, maximum: 1000000000000}
+                            podRequestsPerMinute: {description: "The best rate of one pod during the surge.", type: integer, format: int64, minimum: 0}
                         held:
                           description: "Why `requestMinReplicas` does not rise although requests pile up."
                           type: object
@@ -192,8 +192,8 @@ spec:
                           type: object
                           properties:
                             release: {description: "Identifies the release.", type: string, maxLength: 64}
-                            web: {description: "Of a web pod.", type: integer, minimum: 0, maximum: 100000000}
-                            workers: {description: "Of a worker.", type: integer, minimum: 0, maximum: 100000000}
+                            web: {description: "Of a web pod.", type: integer, format: int32, minimum: 0, maximum: 100000000}
+                            workers: {description: "Of a worker.", type: integer, format: int32, minimum: 0, maximum: 100000000}
                             underLoad: {description: "The autoscaler had added pods, or there is none.", type: boolean}
                     releases:
                       description: "The last releases, oldest first."

@@ -191,7 +191,8 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
             markLoadMinimum(out.objects.back(), floorRules(app), floor->replicas);
             followFallingFloor(bounds, *floor, observed, out);
         }
-        if (floor && app.scalesByRequests() && !app.hold.staysAtZero) {
+        if (floor && floor->replicas > leastPods(app) && app.scalesByRequests() &&
+            !app.hold.staysAtZero) {
             followRisingFloor(bounds, shareOfFloor(app, *floor, handover, group), observed, out);
         }
         // Zero switches an autoscaler off, whatever its least is: it is woken, and then let be.
