@@ -193,7 +193,8 @@ def measure(name: str) -> None:
 
 if __name__ == "__main__":
     print("Seconds after the step. A bad request failed or took more than a second.\n\n"
-          "| pods | scaler | one more asked for | enough asked for | created | running | ready | last bad request | bad requests | most pods |\n"
+          "| pods | scaler | one more asked for | enough asked for | created | running | ready | last bad request "
+          "| bad requests | most pods |\n"
           + "|---" * 10 + "|", flush=True)
     for argument in sys.argv[1:]:
         measure(argument)
