@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/check/production_checks.h"
+#include "cli/common/manifest.h"
 
 namespace ceilings_test {
 namespace {
@@ -43,6 +44,14 @@ TEST(Ceilings, PlanNamesTheFieldOnlyPastOne) {
           std::pair(R"("cache":{})", "`cache.memoryMiB`")}) {
         EXPECT_EQ(remediesOfPlan(fields, 30), "");
         EXPECT_THAT(remediesOfPlan(fields, 600), HasSubstr(field));
+    }
+}
+
+TEST(Ceilings, EveryStageHasRoomForAllOfItsPods) {
+    const auto stages = cli::readManifests({PROJECT "/examples/stages"}, "ns");
+    EXPECT_GE(stages.apps.size(), 11U);
+    for (const auto& stage : stages.apps) {
+        EXPECT_TRUE(cli::passedCeilings(stage.app).empty()) << stage.origin;
     }
 }
 
