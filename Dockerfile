@@ -1,5 +1,5 @@
-# The images: their program files, the libraries these load, the names of the libraries' packages (for scanners) and the time
-# zones of schedules, nothing else.
+# The images: their program files, the libraries these load, the names of the libraries' packages (for scanners), the time
+# zones of schedules and the certificate authorities, nothing else.
 #   docker build -t scalableapp-operator:0.6.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
 #   docker build -t scalableapp-patroni:0.6.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
@@ -42,7 +42,8 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
     }; \
     bundle /image build/release/operator/scalableapp-operator build/release/chaos/scalableapp-chaos \
         build/release/chaos/scalableapp-probe build/release/chaos/scalableapp-ledger && \
-    bundle /shop build/release/examples/shop/shop && cp --parents /etc/ssl/certs/ca-certificates.crt /shop
+    bundle /shop build/release/examples/shop/shop && \
+    for folder in /image /shop; do cp --parents /etc/ssl/certs/ca-certificates.crt "$folder"; done
 
 FROM configured AS plugin-build
 ARG JOBS

@@ -1,14 +1,14 @@
 # What the probe's process consists of: plain HTTP and JSON lines, nothing of the API client.
 file(GLOB probe_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} probe/*.cpp)
 set(probe_library ${probe_sources})
-list(REMOVE_ITEM probe_library probe/main.cpp)
+list(REMOVE_ITEM probe_library probe/main.cpp probe/relay_command.cpp)
 add_library(sa_probe STATIC ${probe_library})
-sa_batch(sa_probe)
+sa_batch(sa_probe "/relay")
 target_include_directories(sa_probe PUBLIC ${PROJECT_BINARY_DIR}/layers/chaos)
-target_link_libraries(sa_probe PUBLIC sa_base Threads::Threads PRIVATE Boost::headers)
+target_link_libraries(sa_probe PUBLIC sa_base sa_api Threads::Threads PRIVATE Boost::headers)
 
-add_executable(scalableapp-probe probe/main.cpp)
-target_link_libraries(scalableapp-probe PRIVATE sa_probe CLI11::CLI11)
+add_executable(scalableapp-probe probe/main.cpp probe/relay_command.cpp)
+target_link_libraries(scalableapp-probe PRIVATE sa_probe CLI11::CLI11 Boost::headers)
 install(TARGETS scalableapp-probe)
 
 # What keeps the ledgers of writes; of the image's programs the only one that speaks SQL and AMQP.

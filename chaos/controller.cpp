@@ -29,7 +29,7 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
       schedules_(
           manager.client(),
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
-          manager.metrics(), manager.clock()),
+          manager.metrics(), manager.clock(), !options.webhookSecret.empty()),
       experiments_(
           manager.client(),
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
@@ -39,6 +39,8 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
           {.probeImage = options.probeImage, .site = options.site, .drivers = switches_.drivers()},
           [&manager](runtime::Event event) { manager.events().record(std::move(event)); },
           manager.metrics(), manager.clock()),
+      webhook_(manager.client(), options.webhookSecret,
+               [&manager](runtime::Event event) { manager.events().record(std::move(event)); }),
       experimentController_(manager.controller(
           "chaosexperiment", {},
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
@@ -53,6 +55,11 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
           "chaosschedule", {.workers = 1},
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
               return schedules_.reconcile(key, context);
+          })),
+      webhookController_(manager.controller(
+          "chaoswebhook", {.workers = 1},
+          [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
+              return webhook_.reconcile(key, context);
           })),
       sweep_(manager,
              {.namespaces = options.namespaces,
@@ -84,8 +91,11 @@ void Controller::watch(runtime::Manager& manager, const std::string& namespace_)
                                         .labelSelector = "",
                                         .fieldSelector = ""});
     schedules.onChange([this, priority](const runtime::Store::Change& change, bool initial) {
-        if (change.after) {
-            scheduleController_.enqueue(change.after->meta().key, priority(initial));
+        // A deleted one too, whose metric has to go.
+        const auto& key = (change.after ? change.after : change.before)->meta().key;
+        scheduleController_.enqueue(key, priority(initial));
+        if (!options_.webhookSecret.empty()) {
+            webhookController_.enqueue(key, priority(initial));
         }
     });
     auto& runs = manager.informer(

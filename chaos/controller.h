@@ -45,6 +45,7 @@
 #include "chaos/run_reconciler.h"
 #include "chaos/schedule_reconciler.h"
 #include "chaos/sweep_loop.h"
+#include "chaos/webhook.h"
 #include "runtime/manager.h"
 
 namespace chaos {
@@ -56,6 +57,7 @@ struct ControllerOptions {
     run::Site site;
     std::string powerCommand;    // empty: no driver
     std::string networkCommand;  // empty: no driver
+    std::string webhookSecret;   // a folder; empty: no webhook
 };
 
 class Controller {
@@ -72,9 +74,11 @@ class Controller {
     ScheduleReconciler schedules_;
     ExperimentReconciler experiments_;
     RunReconciler runs_;
+    WebhookReconciler webhook_;
     runtime::Controller& experimentController_;
     runtime::Controller& runController_;
     runtime::Controller& scheduleController_;
+    runtime::Controller& webhookController_;
     SweepLoop sweep_;
 };
 

@@ -12,6 +12,7 @@
 #include "chaos/kinds.h"
 #include "chaos/pause.h"
 #include "chaos/report/statistics.h"
+#include "chaos/restore.h"
 #include "chaos/run/status.h"
 #include "chaos/run_labels.h"
 #include "runtime/owner.h"
@@ -28,6 +29,10 @@ int64_t generationOf(const base::Json& run) {
 
 bool isDone(const base::Json& run) {
     return textAt(run, "/status/phase") == run::name(run::Phase::Done);
+}
+
+Restore restoreOfExperiment(const base::Json& experiment) {
+    return restoreOf(experiment, base::at(experiment, "/status/observedGeneration") != nullptr);
 }
 
 // Why no run of the generation follows after this one.
@@ -125,6 +130,9 @@ api::Condition complete(const base::Json& experiment, const base::Json* last, si
     if (done) {
         const auto& reasons = base::arrayAt(*last, "/status/reasons");
         condition.message = reasons.empty() ? "" : reasons.front().get<std::string>();
+    } else if ((open > 0 || last == nullptr) && restoreOfExperiment(experiment).holds) {
+        condition.reason = kRestored;
+        condition.message = restoredMessage(experiment, "chaosexperiment");
     } else if (last == nullptr && started > 0) {
         condition.reason = kSeriesAborted;
         condition.message =
@@ -224,6 +232,7 @@ base::Json experimentStatus(const base::Json& experiment, const std::vector<base
                       {"startedRuns", static_cast<int64_t>(started)},
                       {"statistics", report::toJson(report::statistics(current))}};
     judgeChange(experiment, generation, status);
+    restoreOfExperiment(experiment).writeTo(status);
     if (last != nullptr) {
         status["lastRun"] = textAt(*last, "/metadata/name");
         auto phase = textAt(*last, "/status/phase");
@@ -260,7 +269,7 @@ std::optional<runtime::Outcome> ExperimentReconciler::start(const base::Json& ex
                                                             const std::stop_token& stop) {
     auto all = ordinals(experiment);
     auto started = startedOf(experiment, runs);
-    if (started >= all.size() || isPaused(experiment)) {
+    if (started >= all.size() || isPaused(experiment) || restoreOfExperiment(experiment).holds) {
         return std::nullopt;
     }
     if (started > 0) {
@@ -354,6 +363,7 @@ runtime::Outcome ExperimentReconciler::reconcile(const kube::ObjectKey& key,
     }
     base::Json patch{{"metadata", {{"resourceVersion", (*object)->meta().resourceVersion}}},
                      {"status", status}};
+    patch["status"].emplace("restored", nullptr);  // removes the record once the label is gone
     auto written = client_.patch(kChaosExperiments, key, kube::PatchType::MergePatch, patch,
                                  context.stop, "status");
     if (!written) {

@@ -39,6 +39,8 @@ inline constexpr const char* kHeldFinalizer = "scalableapp.dev/chaos-fault";
 // By people, what later runs are compared with. On a ChaosExperiment: the generation whose
 // statistics; on a ChaosSchedule: the time until which its runs.
 inline constexpr const char* kAcceptAnnotation = "scalableapp.dev/accept";
+// On a Failed run that has stopped its schedule: the team has seen it, and the schedule continues.
+inline constexpr const char* kAcknowledgedAnnotation = "scalableapp.dev/acknowledged";
 // The operator's own Lease.
 inline constexpr const char* kOperatorLease = "scalableapp-operator";
 

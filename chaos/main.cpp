@@ -88,6 +88,12 @@ int main(int argc, char** argv) {
             app.add_flag(
                 "--freeze", own.site.freeze,
                 "allow Freeze: pods get an ephemeral container that stops their processes");
+            app.add_flag("--dependency-faults", own.site.dependencies,
+                         "allow Dependency: a run starts a copy of a web pod");
+            app.add_option("--webhook-secret", own.webhookSecret,
+                           "folder with the file url, and optionally ca.crt: scheduled runs that "
+                           "are not Resilient are reported there")
+                ->type_name("FOLDER");
             app.add_option("--probe-image", own.probeImage,
                            "image with scalableapp-probe in it: the load comes from a pod of it")
                 ->type_name("IMAGE")

@@ -6,9 +6,11 @@
 #include "base/json.h"
 #include "chaos/faults/fault.h"
 #include "chaos/kinds.h"
+#include "chaos/pause.h"
 #include "chaos/pod_reader.h"
 #include "chaos/predict/predict.h"
 #include "chaos/run/exclusion.h"
+#include "chaos/schedule/owned_runs.h"
 
 namespace chaos {
 namespace {
@@ -96,6 +98,7 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
     seen.site = site_;
     using Part = ApiResult<void> (Observer::*)(const run::Run&, run::Seen&, const std::stop_token&);
     const std::pair<bool, Part> parts[] = {{needs.otherRuns, &Observer::lookAtOtherRuns},
+                                           {needs.maker, &Observer::lookAtMaker},
                                            {needs.app, &Observer::lookAtApp},
                                            {needs.cpu, &Observer::lookAtCpu},
                                            {needs.pods, &Observer::lookAtPods},
@@ -104,6 +107,7 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
                                            {needs.operators, &Observer::lookAtOperators},
                                            {needs.probe, &Observer::lookAtProbe},
                                            {needs.step, &Observer::lookAtStep},
+                                           {needs.twin, &Observer::lookAtTwin},
                                            {needs.ledger, &Observer::lookAtLedger},
                                            {needs.policy, &Observer::lookAtPolicy},
                                            {needs.series, &Observer::readSeries},
@@ -155,6 +159,43 @@ ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
         (own ? self : others.emplace_back()) = std::move(contender);
     }
     seen.otherRun = run::goesFirst(self, others);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
+                                      const std::stop_token& stop) {
+    const bool isSchedule = run.maker.value().isSchedule;
+    const auto got = client_.get(isSchedule ? kChaosSchedules : kChaosExperiments,
+                                 {run.namespace_, run.maker.value().name}, stop);
+    if (!got) {
+        return got.error().is(ErrorKind::NotFound) ? ApiResult<void>()
+                                                   : base::failWith(got.error());
+    }
+    if ((*got)->meta().deleting) {
+        return {};
+    }
+    const auto object = (*got)->json();
+    const char* dryRun = isSchedule ? "/spec/experiment/safety/dryRun" : "/spec/safety/dryRun";
+    auto& maker =
+        seen.maker.emplace(run::MakerSeen{.uid = (*got)->meta().uid,
+                                          .paused = isPaused(object),
+                                          .dryRun = base::boolAt(object, dryRun) == true});
+    if (!isSchedule) {
+        return {};
+    }
+    auto timetable = schedule::timetableOf(object, clock_.wall());
+    if (!timetable) {
+        return {};
+    }
+    // Only the cooldown depends on the other runs.
+    const auto runs = timetable->spec.cooldownSeconds > 0
+                          ? schedule::ownedRuns(client_, object, stop)
+                          : std::vector<base::Json>();
+    if (!runs) {
+        return base::failWith(runs.error());
+    }
+    maker.state = schedule::seenOf(object, *timetable, *runs, clock_.wall());
+    maker.timetable = std::move(*timetable);
     return {};
 }
 

@@ -35,6 +35,10 @@ class Observer {
   private:
     kube::ApiResult<void> lookAtOtherRuns(const run::Run& run, run::Seen& seen,
                                           const std::stop_token& stop);
+    kube::ApiResult<void> lookAtMaker(const run::Run& run, run::Seen& seen,
+                                      const std::stop_token& stop);
+    kube::ApiResult<void> lookAtTwin(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop);
     kube::ApiResult<void> lookAtApp(const run::Run& run, run::Seen& seen,
                                     const std::stop_token& stop);
     kube::ApiResult<void> lookAtPods(const run::Run& run, run::Seen& seen,

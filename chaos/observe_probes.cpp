@@ -2,9 +2,12 @@
 #include <array>
 #include <tuple>
 
+#include "api/labels.h"
+#include "api/object.h"
 #include "base/json.h"
 #include "chaos/kinds.h"
 #include "chaos/observe.h"
+#include "chaos/probes/twin.h"
 
 namespace chaos {
 namespace {
@@ -86,6 +89,41 @@ ApiResult<void> Observer::lookAtStep(const run::Run& run, run::Seen& seen,
         return base::failWith(pod.error());
     }
     seen.step = std::move(*pod);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop) {
+    const auto got = client_.get(kPods, {run.namespace_, probes::twinName(run.name)}, stop);
+    if (!got && !got.error().is(ErrorKind::NotFound)) {
+        return base::failWith(got.error());
+    }
+    if (const auto pod = got ? (*got)->json() : base::Json();
+        got && api::controllerOf(pod).uid == run.uid) {
+        seen.twin = parseProbe(pod);
+        seen.twinPod = topology::parsePod(pod, {});
+    }
+    if (run.status.phase > run::Phase::SteadyState) {
+        return {};
+    }
+    // The template, because a running pod has what admission has injected, and would get it twice.
+    const auto deployments =
+        client_.list(kDeployments,
+                     {.namespace_ = run.namespace_,
+                      .labelSelector = std::string(api::kAppLabel) + "=" + run.spec.app + "," +
+                                       api::kTierLabel + "=web"},
+                     stop);
+    if (!deployments) {
+        return base::failWith(deployments.error());
+    }
+    for (const auto& item : deployments->items) {
+        const auto deployment = item->json();
+        const auto* found = base::at(deployment, "/spec/template");
+        if (found != nullptr &&
+            (seen.webTemplate.is_null() || base::intAt(deployment, "/status/readyReplicas") > 0)) {
+            seen.webTemplate = *found;
+        }
+    }
     return {};
 }
 

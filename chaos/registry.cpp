@@ -3,6 +3,7 @@
 #include "chaos/faults/faults.h"
 #include "chaos/topology/topology.h"
 #include "chaos/verdict/expectations.h"
+#include "chaos/verdict/journeys.h"
 #include "chaos/verdict/throughput.h"
 
 namespace chaos {
@@ -18,9 +19,9 @@ const std::vector<topology::Tier>& topology::tiers() {
 
 const std::vector<const faults::Fault*>& faults::all() {
     static const std::vector<const Fault*> all{
-        &podKill(),          &containerKill(), &nodeDrain(), &nodeStop(), &zoneOutage(),
-        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(), &queueBurst(),
-        &processFreeze(),    &cacheFlush(),    &external()};
+        &podKill(),          &containerKill(), &nodeDrain(), &nodeStop(),       &zoneOutage(),
+        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(),       &queueBurst(),
+        &processFreeze(),    &cacheFlush(),    &external(),  &dependencyFault()};
     return all;
 }
 
@@ -52,7 +53,8 @@ const std::vector<verdict::Expectation>& verdict::expectations() {
         {"minRequestsPerSecond", asksMinRate, judgeMinRate},
         {"backlogClearedSeconds", asksBacklogCleared, judgeBacklogCleared},
         {"maxP99Milliseconds", asksLatency, judgeLatency},
-        {"reportedWithinSeconds", asksReported, judgeReported}};
+        {"reportedWithinSeconds", asksReported, judgeReported},
+        {"journeys", asksJourneys, judgeJourneys}};
     return all;
 }
 

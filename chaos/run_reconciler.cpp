@@ -8,8 +8,6 @@
 #include "base/log.h"
 #include "chaos/effects/freeze.h"
 #include "chaos/kinds.h"
-#include "chaos/pause.h"
-#include "chaos/verdict/verdict.h"
 #include "runtime/finalizer.h"
 
 namespace chaos {
@@ -83,57 +81,7 @@ base::Json eviction(const run::EvictPod& pod) {
             {"deleteOptions", options}};
 }
 
-std::string annotation(const base::Json& object, const char* key) {
-    const auto* annotations = base::at(object, "/metadata/annotations");
-    auto value = annotations == nullptr ? base::Json() : annotations->value(key, base::Json());
-    return value.is_string() ? value.get<std::string>() : "";
-}
-
 }  // namespace
-
-base::Result<run::Run> parseRun(const base::Json& object) {
-    auto spec = api::parseChaosSpec(object);
-    if (!spec) {
-        return base::failWith(spec.error());
-    }
-    run::Run out;
-    out.namespace_ = base::stringAt(object, "/metadata/namespace").value_or("");
-    out.name = base::stringAt(object, "/metadata/name").value_or("");
-    out.uid = base::stringAt(object, "/metadata/uid").value_or("");
-    out.deleting = base::at(object, "/metadata/deletionTimestamp") != nullptr;
-    base::WallTime deletedAt;
-    if (base::parseTime(base::stringAt(object, "/metadata/deletionTimestamp").value_or(""),
-                        deletedAt)) {
-        out.deletedAt = deletedAt;
-    }
-    out.finalizers = runtime::finalizersOf(object).names;
-    out.told = !topology::labelOf(object, api::kChaosLabel).empty();
-    out.abort = annotation(object, kAbortAnnotation);
-    out.paused = isPaused(object);
-    out.withoutFault = base::boolAt(object, "/spec/withoutFault").value_or(false);
-    out.scheduled = base::at(object, "/spec/scheduledAt") != nullptr;
-    out.spec = std::move(*spec);
-    if (out.withoutFault) {
-        // What the fault is to bring about cannot come without it.
-        auto& scaling = out.spec.expectations.autoscaling;
-        scaling.scaling = scaling.scaling == "Required" ? "Ignore" : scaling.scaling;
-        scaling.reactWithinSeconds.reset();
-        scaling.settleWithinSeconds.reset();
-        out.spec.expectations.minRequestsPerSecond.reset();
-        out.spec.expectations.backlogClearedSeconds.reset();
-        out.spec.expectations.reportedWithinSeconds.reset();
-        auto& failover = out.spec.expectations.failover;
-        failover = failover == "Required" ? "Ignore" : failover;
-        if (!verdict::asksAnything(out.spec)) {
-            // What is left to prove: that the load alone does no harm.
-            out.spec.expectations.webErrorPercent = out.spec.steadyState.webErrorPercent;
-        }
-    }
-    if (const auto* status = base::at(object, "/status")) {
-        out.status = run::parseStatus(*status);
-    }
-    return out;
-}
 
 RunReconciler::RunReconciler(kube::Client& client, RunOptions options, EventSink events,
                              runtime::Metrics& metrics, const base::Clock& clock)

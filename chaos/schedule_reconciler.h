@@ -27,18 +27,16 @@ namespace chaos {
 
 class ScheduleReconciler {
   public:
+    // `notifies`: a webhook sends what the status lists in `pendingNotifications`.
     ScheduleReconciler(kube::Client& client, EventSink events, runtime::Metrics& metrics,
-                       const base::Clock& clock);
+                       const base::Clock& clock, bool notifies = false);
 
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
 
   private:
-    // `runs`: those that it has made, as they are.
-    kube::ApiResult<schedule::Seen> look(const base::Json& object,
-                                         const api::ChaosScheduleSpec& spec,
-                                         std::vector<base::Json>& runs,
-                                         const std::stop_token& stop);
+    kube::ApiResult<void> lookAtApp(const kube::ObjectKey& app, schedule::Seen& seen,
+                                    const std::stop_token& stop);
     // Nothing: it was done. Otherwise how the reconcile ends.
     std::optional<runtime::Outcome> carryOut(const base::Json& object,
                                              const schedule::Decision& decision,
@@ -47,14 +45,14 @@ class ScheduleReconciler {
                                           const std::stop_token& stop);
     runtime::Outcome settle(const base::Json& object, const base::Json& status,
                             std::optional<base::WallTime> wakeAt, const std::stop_token& stop);
-    runtime::Outcome reject(const base::Json& object, const std::string& reason,
-                            const std::string& message, const std::stop_token& stop);
+    void publishProblem(const kube::ObjectKey& key, const base::Json& status);
     void count(const kube::ObjectKey& key, const std::map<std::string, int64_t>& missed);
 
     kube::Client& client_;
     EventSink events_;
     runtime::Metrics& metrics_;
     const base::Clock& clock_;
+    bool notifies_;
 };
 
 // The run of a schedule for one of its times.

@@ -150,6 +150,8 @@ spec:
                 x-kubernetes-validations:
                 - rule: "self.type == 'Freeze' || !(has(self.part) || has(self.percent))"
                   message: "`part` and `percent` may only be set when `type` is `Freeze`"
+                - rule: "has(self.dependency) == (self.type == 'Dependency')"
+                  message: "`dependency` must be set when `type` is `Dependency`, and only then"
                 - rule: "!has(self.graceSeconds) || self.type in ['PodKill', 'NodeDrain', 'ZoneOutage', 'OperatorKill']"
                   message: "`graceSeconds` may only be set when `type` is `PodKill`, `NodeDrain`, `ZoneOutage` or `OperatorKill`"
                 - rule: "!has(self.durationSeconds) || !(self.type in ['PodKill', 'ContainerKill', 'OperatorKill'])"
@@ -166,7 +168,7 @@ spec:
                   message: "`method` may only be set when `type` is `ZoneOutage`"
                 properties:
                   type:
-                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until latency or errors exceed a bound. `QueueBurst` publishes messages to one of the application's queues and times its workers. `Freeze` stops processes inside the pods. `CacheFlush` empties the cache. `External` injects nothing, and measures a fault that you cause."
+                    description: "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their container. `NodeDrain` cordons a node and evicts the application's pods from it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the application's pods from `target.zone` and keeps them out. `NetworkPartition` isolates the pods in `target.zone`. `OperatorKill` kills the operator's leader. `LoadStep` adds request load. `LoadRamp` raises the load in steps until latency or errors exceed a bound. `QueueBurst` publishes messages to one of the application's queues and times its workers. `Freeze` stops processes inside the pods. `CacheFlush` empties the cache. `External` injects nothing, and measures a fault that you cause. `Dependency` delays, silences or resets the connections of a copy of a web pod to one server."
                     type: string
                     enum:
                     - PodKill
@@ -182,6 +184,7 @@ spec:
                     - Freeze
                     - CacheFlush
                     - External
+                    - Dependency
                   part:
                     description: "What a `Freeze` stops. `Server` (the default) is the pod's server process. In a database, `Commits` is the primary's WAL flush, `Replication` a standby's WAL receiver, and `Replay` a standby's WAL replay."
                     type: string
@@ -294,6 +297,53 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 63
+                  dependency:
+                    description: "The server and the effect of a `Dependency` fault."
+                    type: object
+                    required:
+                    - effect
+                    x-kubernetes-validations:
+                    - rule: "has(self.name) != has(self.host)"
+                      message: "`dependency` must have exactly one of `name` and `host`"
+                    - rule: "!has(self.port) || has(self.host)"
+                      message: "`port` may only be set with `host`"
+                    - rule: "!has(self.delayMilliseconds) || self.effect == 'Delay'"
+                      message: "`delayMilliseconds` may only be set when `effect` is `Delay`"
+                    properties:
+                      name:
+                        description: "One of the application's own servers. `Database` includes its pooler."
+                        type: string
+                        enum:
+                        - Database
+                        - Cache
+                        - Sessions
+                        - Queue
+                        - Bucket
+                      host:
+                        description: "In place of `name`: the DNS name of another server, as the application writes it."
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                        pattern: "^([a-z0-9][-a-z0-9]*[.])*[a-z][-a-z0-9]*$"
+                      port:
+                        description: "With `host`: its TCP port. Defaults to 443."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 65535
+                      effect:
+                        description: "`Delay` holds back the server's responses. `Silence` passes nothing in either direction. `Reset` resets open and new connections."
+                        type: string
+                        enum:
+                        - Delay
+                        - Silence
+                        - Reset
+                      delayMilliseconds:
+                        description: "With `Delay`: the time added to each response. Defaults to 200."
+                        type: integer
+                        format: int32
+                        minimum: 1
+                        maximum: 60000
               steadyState:
                 description: Conditions that must hold before the fault. Otherwise the fault is not injected.
                 type: object
@@ -327,6 +377,8 @@ spec:
                   message: "`body` needs a `method` other than `GET`: set `method: POST`, for example"
                 - rule: "!has(self.expectStatus) || self.expectStatus != 429"
                   message: "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of the application"
+                - rule: "!has(self.journeys) || !(has(self.method) || has(self.body) || has(self.expectStatus) || has(self.expectBody))"
+                  message: "`method`, `body`, `expectStatus` and `expectBody` may not be set beside `journeys`: set them in the steps"
                 properties:
                   requestsPerSecond:
                     description: "HTTP requests per second to the application's public address."
@@ -354,7 +406,7 @@ spec:
                     minimum: 10
                     maximum: 1000
                   path:
-                    description: Path of the requests.
+                    description: "Path of the requests. With `journeys`, only of those to the tiers behind the public address."
                     type: string
                     minLength: 1
                     maxLength: 1024
@@ -395,7 +447,7 @@ spec:
                           - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
                             message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
                         value:
-                          description: Value of the header, sent verbatim. Visible to anyone who can read the experiment.
+                          description: Value of the header. Visible to anyone who can read the experiment.
                           type: string
                           minLength: 1
                           maxLength: 1024
@@ -472,6 +524,427 @@ spec:
                               maxLength: 253
                         x-kubernetes-list-map-keys:
                         - name
+                  journeys:
+                    description: "What visitors do, in place of one fixed request. `requestsPerSecond` counts the requests of all steps."
+                    type: array
+                    minItems: 0
+                    maxItems: 8
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - steps
+                      properties:
+                        name:
+                          description: "Name of the journey in the report and in `expectations.journeys`."
+                          type: string
+                          minLength: 1
+                          maxLength: 32
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                        weight:
+                          description: "How often it is begun, relative to the others. Default: 1."
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 100
+                        timeoutSeconds:
+                          description: "A request of this journey fails without a response in this many seconds. Default: 2."
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 10
+                        secretName:
+                          description: "Secret whose keys the steps use as `{{secret.KEY}}`. The experiment's author needs permission to read it."
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                        login:
+                          description: Steps that start a session. Later journeys reuse its cookies and captured values.
+                          type: array
+                          minItems: 0
+                          maxItems: 4
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - path
+                            x-kubernetes-validations:
+                            - rule: "!has(self.body) || self.method != 'GET'"
+                              message: "`body` needs a `method` other than `GET`: set `method: POST`, for example"
+                            - rule: "!has(self.expectStatus) || self.expectStatus != 429"
+                              message: "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of the application"
+                            properties:
+                              name:
+                                description: Name of the step in the report.
+                                type: string
+                                minLength: 1
+                                maxLength: 32
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                              method:
+                                description: "HTTP method. Default: `GET`."
+                                type: string
+                                enum:
+                                - GET
+                                - POST
+                                - PUT
+                                - PATCH
+                                - DELETE
+                              path:
+                                description: Path and query, percent-encoded.
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^/[!-~]*$"
+                              body:
+                                description: "Body of the request: JSON if it looks so, and otherwise a form, unless `headers` sets `Content-Type`."
+                                type: string
+                                minLength: 1
+                                maxLength: 4096
+                              headers:
+                                description: "Headers in addition to `load.headers`."
+                                type: array
+                                minItems: 0
+                                maxItems: 8
+                                x-kubernetes-list-type: map
+                                items:
+                                  type: object
+                                  required:
+                                  - name
+                                  - value
+                                  properties:
+                                    name:
+                                      description: Name of the header.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                      x-kubernetes-validations:
+                                      - rule: "self.matches('^[A-Za-z0-9_-]+$')"
+                                        message: "`name` may only contain letters, digits, '-' and '_'"
+                                      - rule: "self.lowerAscii() != 'host'"
+                                        message: "`name` may not be `Host`: set `load.host` instead"
+                                      - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
+                                        message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
+                                    value:
+                                      description: Value of the header. Visible to anyone who can read the experiment.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 1024
+                                      x-kubernetes-validations:
+                                      - rule: "!self.matches('[[:cntrl:]]')"
+                                        message: "`value` may not contain line breaks or other control characters"
+                                x-kubernetes-list-map-keys:
+                                - name
+                              expectStatus:
+                                description: The only status code that counts as success. Defaults to any 2xx.
+                                type: integer
+                                format: int32
+                                minimum: 200
+                                maximum: 499
+                              expectBody:
+                                description: Text that the body of a successful response must contain.
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                              capture:
+                                description: Values that later steps use. The step fails if its response lacks one.
+                                type: array
+                                minItems: 0
+                                maxItems: 4
+                                x-kubernetes-list-type: map
+                                items:
+                                  type: object
+                                  required:
+                                  - name
+                                  x-kubernetes-validations:
+                                  - rule: "(has(self.cookie) ? 1 : 0) + (has(self.header) ? 1 : 0) + (has(self.jsonPointer) ? 1 : 0) + (has(self.after) ? 1 : 0) == 1"
+                                    message: "a capture must have exactly one of `cookie`, `header`, `jsonPointer` and `after`"
+                                  properties:
+                                    name:
+                                      description: "Later steps use the value as `{{NAME}}`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 32
+                                      pattern: "^[A-Za-z][A-Za-z0-9_]*$"
+                                    cookie:
+                                      description: Takes the value of this cookie.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                    header:
+                                      description: Takes the value of this response header.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                    jsonPointer:
+                                      description: "Takes this string or number from a JSON response, such as `/order/id`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                      pattern: "^/"
+                                    after:
+                                      description: Takes the text of the response that follows the first occurrence of this text.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 256
+                                    until:
+                                      description: "With `after`: the text that ends the value. Default: `\"`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 32
+                                x-kubernetes-list-map-keys:
+                                - name
+                        steps:
+                          description: The requests, in order. The journey ends at the first one that fails.
+                          type: array
+                          minItems: 1
+                          maxItems: 8
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            required:
+                            - name
+                            - path
+                            x-kubernetes-validations:
+                            - rule: "!has(self.body) || self.method != 'GET'"
+                              message: "`body` needs a `method` other than `GET`: set `method: POST`, for example"
+                            - rule: "!has(self.expectStatus) || self.expectStatus != 429"
+                              message: "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of the application"
+                            properties:
+                              name:
+                                description: Name of the step in the report.
+                                type: string
+                                minLength: 1
+                                maxLength: 32
+                                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                              method:
+                                description: "HTTP method. Default: `GET`."
+                                type: string
+                                enum:
+                                - GET
+                                - POST
+                                - PUT
+                                - PATCH
+                                - DELETE
+                              path:
+                                description: Path and query, percent-encoded.
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^/[!-~]*$"
+                              body:
+                                description: "Body of the request: JSON if it looks so, and otherwise a form, unless `headers` sets `Content-Type`."
+                                type: string
+                                minLength: 1
+                                maxLength: 4096
+                              headers:
+                                description: "Headers in addition to `load.headers`."
+                                type: array
+                                minItems: 0
+                                maxItems: 8
+                                x-kubernetes-list-type: map
+                                items:
+                                  type: object
+                                  required:
+                                  - name
+                                  - value
+                                  properties:
+                                    name:
+                                      description: Name of the header.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                      x-kubernetes-validations:
+                                      - rule: "self.matches('^[A-Za-z0-9_-]+$')"
+                                        message: "`name` may only contain letters, digits, '-' and '_'"
+                                      - rule: "self.lowerAscii() != 'host'"
+                                        message: "`name` may not be `Host`: set `load.host` instead"
+                                      - rule: "!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])"
+                                        message: "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load generator manages: remove the header"
+                                    value:
+                                      description: Value of the header. Visible to anyone who can read the experiment.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 1024
+                                      x-kubernetes-validations:
+                                      - rule: "!self.matches('[[:cntrl:]]')"
+                                        message: "`value` may not contain line breaks or other control characters"
+                                x-kubernetes-list-map-keys:
+                                - name
+                              expectStatus:
+                                description: The only status code that counts as success. Defaults to any 2xx.
+                                type: integer
+                                format: int32
+                                minimum: 200
+                                maximum: 499
+                              expectBody:
+                                description: Text that the body of a successful response must contain.
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                              capture:
+                                description: Values that later steps use. The step fails if its response lacks one.
+                                type: array
+                                minItems: 0
+                                maxItems: 4
+                                x-kubernetes-list-type: map
+                                items:
+                                  type: object
+                                  required:
+                                  - name
+                                  x-kubernetes-validations:
+                                  - rule: "(has(self.cookie) ? 1 : 0) + (has(self.header) ? 1 : 0) + (has(self.jsonPointer) ? 1 : 0) + (has(self.after) ? 1 : 0) == 1"
+                                    message: "a capture must have exactly one of `cookie`, `header`, `jsonPointer` and `after`"
+                                  properties:
+                                    name:
+                                      description: "Later steps use the value as `{{NAME}}`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 32
+                                      pattern: "^[A-Za-z][A-Za-z0-9_]*$"
+                                    cookie:
+                                      description: Takes the value of this cookie.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                    header:
+                                      description: Takes the value of this response header.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                    jsonPointer:
+                                      description: "Takes this string or number from a JSON response, such as `/order/id`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 128
+                                      pattern: "^/"
+                                    after:
+                                      description: Takes the text of the response that follows the first occurrence of this text.
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 256
+                                    until:
+                                      description: "With `after`: the text that ends the value. Default: `\"`."
+                                      type: string
+                                      minLength: 1
+                                      maxLength: 32
+                                x-kubernetes-list-map-keys:
+                                - name
+                    x-kubernetes-list-map-keys:
+                    - name
+                  overrides:
+                    description: "Further settings of the pods that the run starts, for the policies of a cluster. The experiment's author needs permission to create pods."
+                    type: object
+                    minProperties: 0
+                    properties:
+                      labels:
+                        description: Additional labels of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the label.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')"
+                                message: "labels of `scalableapp.dev/` and `app.kubernetes.io/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the label.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                        x-kubernetes-list-map-keys:
+                        - name
+                      annotations:
+                        description: Additional annotations of the pods.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: map
+                        items:
+                          type: object
+                          required:
+                          - name
+                          - value
+                          properties:
+                            name:
+                              description: Name of the annotation.
+                              type: string
+                              minLength: 1
+                              maxLength: 317
+                              x-kubernetes-validations:
+                              - rule: "!self.startsWith('scalableapp.dev/')"
+                                message: "annotations of `scalableapp.dev/` belong to the operator: choose another prefix"
+                            value:
+                              description: Value of the annotation.
+                              type: string
+                              minLength: 0
+                              maxLength: 4096
+                        x-kubernetes-list-map-keys:
+                        - name
+                      nodeSelector:
+                        description: Labels that a node must have to run the pods.
+                        type: object
+                        minProperties: 0
+                        maxProperties: 32
+                        additionalProperties:
+                          type: string
+                          minLength: 0
+                          maxLength: 63
+                      tolerations:
+                        description: Node taints that the pods tolerate.
+                        type: array
+                        minItems: 0
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          minProperties: 0
+                          x-kubernetes-validations:
+                          - rule: "(has(self.key) && self.key != '') || (has(self.operator) && self.operator == 'Exists')"
+                            message: "a toleration without `key` must have `operator: Exists`"
+                          - rule: "!(has(self.value) && self.value != '') || !has(self.operator) || self.operator == 'Equal'"
+                            message: "`value` may not be set when `operator` is `Exists`"
+                          properties:
+                            key:
+                              description: Key of the taint. Empty matches all taints.
+                              type: string
+                              minLength: 0
+                              maxLength: 317
+                            operator:
+                              description: "How key and value are compared. Default: `Equal`."
+                              type: string
+                              enum:
+                              - Equal
+                              - Exists
+                            value:
+                              description: Value of the taint.
+                              type: string
+                              minLength: 0
+                              maxLength: 63
+                            effect:
+                              description: Effect of the taint. Empty matches all effects.
+                              type: string
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                            tolerationSeconds:
+                              description: "How long a `NoExecute` taint is tolerated, in seconds."
+                              type: integer
+                              format: int32
+                              minimum: 0
+                              maximum: 604800
                 default: {}
               expectations:
                 description: "Criteria that the measurements must meet for the verdict `Resilient`. Unset criteria are not evaluated."
@@ -552,6 +1025,39 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3600
+                  journeys:
+                    description: Limits for single journeys, so that the others cannot hide their failures.
+                    type: array
+                    minItems: 0
+                    maxItems: 8
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      x-kubernetes-validations:
+                      - rule: "has(self.errorPercent) || has(self.maxErrorSeconds)"
+                        message: "a journey's expectation must set `errorPercent` or `maxErrorSeconds`"
+                      properties:
+                        name:
+                          description: Name of the journey.
+                          type: string
+                          minLength: 1
+                          maxLength: 32
+                        errorPercent:
+                          description: Maximum percentage of these journeys that may fail, from the start of the fault.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                          maximum: 100
+                        maxErrorSeconds:
+                          description: Maximum number of seconds from the first failure of this journey to the last.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                          maximum: 3600
+                    x-kubernetes-list-map-keys:
+                    - name
                   autoscaling:
                     description: "Expected behavior of the web tier's autoscaler."
                     type: object
@@ -663,6 +1169,19 @@ spec:
                 type: integer
                 format: int64
                 minimum: 0
+              restored:
+                description: "Set if the object has Velero's restore label."
+                type: object
+                properties:
+                  name:
+                    description: Name of the restore.
+                    type: string
+                    maxLength: 63
+                  generation:
+                    description: Generation of the spec that was restored. It starts no run.
+                    type: integer
+                    format: int64
+                    minimum: 0
               lastRun:
                 description: Name of the last ChaosRun.
                 type: string

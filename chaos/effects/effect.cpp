@@ -120,6 +120,7 @@ probes::PodRequest faultPod(const Effect& effect, const Scene& scene) {
     pod.runName = run.name;
     pod.runUid = run.uid;
     pod.cpuMillicores = run.spec.load.cpuMillicores;
+    pod.overrides = run.spec.load.overrides;
     pod.lifetime = std::chrono::seconds(run.spec.fault.lasts());
     return pod;
 }
@@ -162,6 +163,28 @@ MaybeAction startFlush(const Effect& effect, const Scene& scene) {
     return run::CreateProbe{std::move(pod)};
 }
 
+bool relayHasConfirmed(const Scene& scene) {
+    return scene.seen.stepTail && scene.seen.stepTail->relayed;
+}
+
+MaybeAction startDisturbing(const Effect& effect, const Scene& scene) {
+    const auto& dependency = scene.run.spec.fault.dependency;
+    if (!scene.seen.step.uid.empty() || !scene.seen.twinPod || !dependency) {
+        return relayHasConfirmed(scene) ? MaybeAction() : MaybeAction(run::AwaitEffect{});
+    }
+    auto pod = faultPod(effect, scene);
+    pod.disturb = probes::Disturb{.address = scene.seen.twinPod->address,
+                                  .effect = dependency->effect,
+                                  .delayMilliseconds = dependency->delayMilliseconds.value_or(
+                                      api::kDefaultDelayMilliseconds)};
+    return run::CreateProbe{std::move(pod)};
+}
+
+std::string whyNotDisturbing(const Effect&, const Scene& scene) {
+    const auto& log = scene.seen.stepTail;
+    return log && !relayHasConfirmed(scene) ? log->end : "";
+}
+
 MaybeAction noAction(const Effect&, const Scene&) {
     return std::nullopt;
 }
@@ -200,6 +223,7 @@ constexpr Kind kKinds[] = {{kNodeMark, mark, unmark, unmarkable},
                            {kLoadPod, startLoad, stopLoad, nothingHinders},
                            {kBurstPod, startBurst, stopLoad, nothingHinders},
                            {kFlushPod, startFlush, stopLoad, nothingHinders},
+                           {kRelayPod, startDisturbing, stopLoad, whyNotDisturbing},
                            {kFreeze, applyFreeze, undoFreeze, whyNotFrozen},
                            {kExternal, noAction, noAction, nothingHinders},
                            {kIsolation, isolate, reconnect, nothingHinders}};

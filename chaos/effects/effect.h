@@ -32,6 +32,7 @@ inline constexpr const char* kBurstPod = "BurstPod";
 inline constexpr const char* kIsolation = "Isolation";
 inline constexpr const char* kFreeze = "Freeze";
 inline constexpr const char* kFlushPod = "FlushPod";
+inline constexpr const char* kRelayPod = "RelayPod";  // keeps the relay of a twin disturbing
 inline constexpr const char* kExternal = "External";  // changes nothing: it only marks the time
 
 // The next action to bring it into force; empty: it is in force, as far as can be seen.

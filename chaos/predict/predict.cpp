@@ -116,6 +116,13 @@ std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
 // Faults of nodes and zones, and added load, can reach every tier.
 std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
     const auto& type = spec.fault.type;
+    for (const auto& expectation : ledgerExpectations(spec)) {
+        if (expectation.isSet && spec.fault.dependency) {
+            return Refusal{"Contradiction", std::string("spec.expectations.") + expectation.name +
+                                                " is judged by the run's own records, which a "
+                                                "Dependency fault does not disturb: leave it out"};
+        }
+    }
     if (type != "PodKill" && type != "ContainerKill" && type != "Freeze") {
         return std::nullopt;
     }
@@ -164,6 +171,22 @@ std::optional<Refusal> withoutPrimary(const api::ChaosExperimentSpec& spec) {
                                         ", or leave it out"};
 }
 
+std::optional<Refusal> unusableJourney(const api::ChaosExperimentSpec& spec) {
+    for (const auto& journey : spec.load.journeys) {
+        if (const auto usable = api::checkJourney(journey); !usable) {
+            return Refusal{"Contradiction", "spec.load.journeys: " + usable.error().message};
+        }
+    }
+    for (const auto& expected : spec.expectations.journeys) {
+        if (std::ranges::count(spec.load.journeys, expected.name, &api::ChaosJourney::name) == 0) {
+            return Refusal{"Contradiction",
+                           "spec.expectations.journeys: spec.load.journeys has no " +
+                               quoted(expected.name) + ": correct the name"};
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
     if (!verdict::asksAnything(spec)) {
         std::string names;
@@ -173,6 +196,9 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
         return Refusal{
             "NothingExpected",
             "spec.expectations is empty, so nothing could be proved: set one of " + names};
+    }
+    if (auto refusal = unusableJourney(spec)) {
+        return refusal;
     }
     if (auto refusal = withoutPrimary(spec)) {
         return refusal;

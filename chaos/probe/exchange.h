@@ -13,6 +13,7 @@ struct Exchange {
     // The load balancer's static response, which is a failure whatever its status. 0: it has none.
     int fallbackStatus = 0;
     std::string fallbackBody = {};
+    bool redirectsFail = false;  // without `expectStatus`, only 2xx is a success
 };
 
 }  // namespace chaos::probe

@@ -16,7 +16,9 @@
 #include <map>
 #include <optional>
 
+#include "base/lower_case.h"
 #include "chaos/probe/ramp.h"
+#include "chaos/probe/response.h"
 #include "chaos/probe/turns.h"
 
 namespace chaos::probe {
@@ -33,20 +35,17 @@ using Micros = std::chrono::microseconds;
 // Beast 1.74 takes the absence of a limit for one of nothing, where the head comes alone.
 constexpr auto kNoLimit = std::numeric_limits<uint64_t>::max();
 
+// Beast's default is too small for a response with several cookies and a Content-Security-Policy.
+constexpr uint32_t kMaxHeaderSize = 32'768;
+
 // The longest that a node tracks a connection whose packets are not acknowledged, by default.
 constexpr auto kPortRest = std::chrono::minutes(5);
 // In a long outage at a high rate, most ports rest.
 constexpr int kMostPortsSkipped = 16;
 
-// A body that is searched and forgotten: how long it is must not decide how much memory slow
-// answers take.
+// SearchedBody as a body type of Beast.
 struct Discarded {
-    struct value_type {
-        std::string_view missing;  // the expected text, until it is found
-        std::string tail;          // in which a match may have begun
-        size_t headSize = 0;
-        std::string head;  // its first `headSize` bytes
-    };
+    using value_type = SearchedBody;
     class reader {
       public:
         template <bool isRequest, class Fields>
@@ -55,15 +54,8 @@ struct Discarded {
         template <class Buffers>
         size_t put(const Buffers& buffers, beast::error_code& error) {
             error = {};
-            if (auto& head = body_.head; head.size() < body_.headSize) {
-                head += beast::buffers_to_string(buffers).substr(0, body_.headSize - head.size());
-            }
-            if (auto& tail = body_.tail; !body_.missing.empty()) {
-                tail += beast::buffers_to_string(buffers);
-                if (tail.find(body_.missing) != std::string::npos) {
-                    body_.missing = {};
-                }
-                tail.erase(0, tail.size() - std::min(tail.size(), body_.missing.size()));
+            for (const auto buffer : beast::buffers_range_ref(buffers)) {
+                body_.add({static_cast<const char*>(buffer.data()), buffer.size()});
             }
             return beast::buffer_bytes(buffers);
         }
@@ -83,23 +75,6 @@ struct Connection {
 };
 using ConnectionPtr = std::unique_ptr<Connection>;
 
-bool isFallback(const http::response<Discarded>& response, const Exchange& exchange) {
-    const bool bodiless = response.result_int() == 204 || response.result_int() == 304;
-    return std::cmp_equal(response.result_int(), exchange.fallbackStatus) &&
-           response[http::field::cache_control] == "no-store" &&
-           (bodiless || response.body().head == exchange.fallbackBody);
-}
-
-Outcome outcomeOf(unsigned status, int expected, bool bodyMatches) {
-    if (expected == 0 ? status < 400 : std::cmp_equal(status, expected)) {
-        return bodyMatches ? Outcome::Ok : Outcome::Unexpected;
-    }
-    if (status >= 500) {
-        return Outcome::Status5xx;
-    }
-    return status >= 400 ? Outcome::Status4xx : Outcome::Unexpected;
-}
-
 }  // namespace
 
 struct Load::Impl {
@@ -107,17 +82,29 @@ struct Load::Impl {
 
     Impl(LoadOptions given, Recorder& sink, const base::Clock& time)
         : options(std::move(given)), recorder(sink), clock(time), resolver(io), due(io), tick(io) {
-        message.method_string(options.exchange.method);
-        message.body() = options.exchange.body;
-        message.prepare_payload();
-        message.target(options.path);
-        message.set(http::field::host, options.port == 80
-                                           ? options.host
-                                           : options.host + ":" + std::to_string(options.port));
-        message.set(http::field::user_agent, "scalableapp-probe");
-        for (const auto& [name, value] : options.headers) {
-            message.set(name, value);
+        message = messageOf(options.path, options.headers, options.exchange);
+        if (!options.journeys.empty()) {
+            const auto micros = std::chrono::duration_cast<Micros>(clock.wall().time_since_epoch());
+            journeys.emplace(options.journeys, options.headers, std::to_string(micros.count()),
+                             recorder);
         }
+    }
+
+    http::request<http::string_body> messageOf(const std::string& path, const Headers& headers,
+                                               const Exchange& exchange) const {
+        http::request<http::string_body> out;
+        out.method_string(exchange.method);
+        out.body() = exchange.body;
+        out.prepare_payload();
+        out.target(path);
+        out.set(http::field::host, options.port == 80
+                                       ? options.host
+                                       : options.host + ":" + std::to_string(options.port));
+        out.set(http::field::user_agent, "scalableapp-probe");
+        for (const auto& [name, value] : headers) {
+            out.set(name, value);
+        }
+        return out;
     }
 
     Micros since(Steady::time_point time) const {
@@ -133,6 +120,7 @@ struct Load::Impl {
     void resolve(const std::function<void()>& then = {});
     void schedule();
     void launchDue();
+    void launchSteps();
     void noteLateness(Micros now);
     void everySecond();
     void finishWhenDrained();
@@ -152,22 +140,34 @@ struct Load::Impl {
     size_t kept = 0;  // kept-alive connections open, idle or busy
     Steady::time_point start;
     int64_t next = 0;
+    int64_t launched = 0;
     int64_t inFlight = 0;
+    std::optional<Journeys> journeys;
+    bool launchingSteps = false;
     std::atomic<bool> stopped = false;
     bool over = false;
 };
 
 // One request from its intended start to its outcome; keeps itself alive through its handlers.
 struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
-    Request(Impl& owner, int64_t index)
+    Request(Impl& owner, Micros at, std::optional<Journeys::Call> step)
         : load(owner),
-          intended(owner.intendedOf(index)),
-          deadline(owner.start + intended + owner.options.timeout),
+          intended(at),
+          deadline(owner.start + intended + (step ? step->timeout : owner.options.timeout)),
           alone(owner.options.newConnectionEvery > 0 &&
-                index % owner.options.newConnectionEvery == 0) {}
+                owner.launched++ % owner.options.newConnectionEvery == 0),
+          call(std::move(step)) {
+        if (call) {
+            call->request.exchange.fallbackStatus = load.options.exchange.fallbackStatus;
+            call->request.exchange.fallbackBody = load.options.exchange.fallbackBody;
+        }
+    }
+
+    const Exchange& exchange() const {
+        return call ? call->request.exchange : load.options.exchange;
+    }
 
     void begin() {
-        load.recorder.sent(intended, load.since(Steady::now()) - intended);
         ++load.inFlight;
         if (load.addresses.empty()) {
             finish(Outcome::Resolve);
@@ -236,7 +236,8 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 
     void write() {
         connection->stream.expires_at(deadline);
-        message = load.message;
+        message = call ? load.messageOf(call->request.path, call->request.headers, exchange())
+                       : load.message;
         message.version(11);
         message.keep_alive(!alone);
         http::async_write(connection->stream, message,
@@ -251,8 +252,10 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 
     void read() {
         parser.emplace();
-        parser->get().body().missing = load.options.exchange.expectBody;
-        parser->get().body().headSize = load.options.exchange.fallbackBody.size() + 1;
+        parser->get().body().missing = exchange().expectBody;
+        parser->get().body().headSize =
+            std::max(exchange().fallbackBody.size() + 1, call ? call->request.bodyBytes : 0);
+        parser->header_limit(kMaxHeaderSize);
         parser->body_limit(kNoLimit);  // the deadline is its limit
         http::async_read(connection->stream, connection->buffer, *parser,
                          [self = shared_from_this()](beast::error_code error, size_t) {
@@ -265,10 +268,16 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     }
 
     void answered() {
-        auto outcome = outcomeOf(parser->get().result_int(), load.options.exchange.expectStatus,
-                                 parser->get().body().missing.empty());
-        if (outcome == Outcome::Ok && isFallback(parser->get(), load.options.exchange)) {
-            outcome = Outcome::Fallback;
+        const auto outcome = outcomeOf(static_cast<int>(parser->get().result_int()),
+                                       parser->get()[http::field::cache_control] == "no-store",
+                                       parser->get().body(), exchange());
+        if (call) {
+            reply.status = parser->get().result_int();
+            reply.body = std::move(parser->get().body().head);
+            for (const auto& field : parser->get()) {
+                reply.headers.emplace_back(base::lowerCase(std::string(field.name_string())),
+                                           std::string(field.value()));
+            }
         }
         if (outcome != Outcome::Ok) {
             load.recorder.answeredWith(intended, parser->get().result_int());
@@ -314,8 +323,13 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         if (outcome == Outcome::Ok && now > deadline) {
             outcome = Outcome::Timeout;
         }
+        if (call && load.journeys) {
+            reply.outcome = outcome;
+            outcome = load.journeys->finished(*call, reply, load.clock.wall());
+        }
         load.recorder.finished(intended, outcome, load.since(now) - intended);
         --load.inFlight;
+        load.launchSteps();
         load.finishWhenDrained();
     }
 
@@ -323,6 +337,8 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     Micros intended;
     Steady::time_point deadline;
     bool alone;
+    std::optional<Journeys::Call> call;
+    Reply reply;  // only of a journey's step
     bool reconnected = false;
     bool skipsPort = false;
     int portsSkipped = 0;
@@ -333,8 +349,10 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
 };
 
 void Load::Impl::resolve(const std::function<void()>& then) {
+    const auto& host = options.host;  // a URL has an IPv6 address in brackets
     resolver.async_resolve(
-        options.host, std::to_string(options.port),
+        host.starts_with('[') ? host.substr(1, host.size() - 2) : host,
+        std::to_string(options.port),
         [this, then](beast::error_code error, tcp::resolver::results_type found) {
             // The last good address stays in use: visitors have caches as well.
             if (!error) {
@@ -368,9 +386,28 @@ void Load::Impl::launchDue() {
             schedule();
             return;
         }
-        std::make_shared<Request>(*this, next++)->begin();
+        ++next;
+        recorder.sent(intended, since(Steady::now()) - intended);
+        if (journeys) {
+            journeys->due(intended);
+            launchSteps();
+        } else {
+            std::make_shared<Request>(*this, intended, std::nullopt)->begin();
+        }
     }
     finishWhenDrained();
+}
+
+void Load::Impl::launchSteps() {
+    // A request that fails at once calls this again.
+    if (!journeys || std::exchange(launchingSteps, true)) {
+        return;
+    }
+    while (auto call = journeys->next(since(Steady::now()))) {
+        const auto intended = call->intended;
+        std::make_shared<Request>(*this, intended, std::move(call))->begin();
+    }
+    launchingSteps = false;
 }
 
 void Load::Impl::schedule() {
@@ -398,7 +435,7 @@ void Load::Impl::everySecond() {
 }
 
 void Load::Impl::finishWhenDrained() {
-    if (!over || inFlight > 0) {
+    if (!over || inFlight > 0 || launchingSteps) {
         return;
     }
     tick.cancel();

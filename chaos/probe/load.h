@@ -29,10 +29,12 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "base/clock.h"
 #include "chaos/probe/exchange.h"
 #include "chaos/probe/headers.h"
+#include "chaos/probe/journeys.h"
 #include "chaos/probe/recorder.h"
 
 namespace chaos::probe {
@@ -49,6 +51,7 @@ struct LoadOptions {
     int newConnectionEvery = 5;
     size_t keptConnections = 16;
     Exchange exchange{};
+    std::vector<Script> journeys{};  // in place of `path`, `timeout` and most of `exchange`
 };
 
 class Load {

@@ -7,7 +7,9 @@
 #include <optional>
 
 #include "base/clock.h"
+#include "base/json.h"
 #include "base/version.h"
+#include "chaos/probe/relay_command.h"
 #include "chaos/probe/signals.h"
 #include "chaos/probe/url.h"
 #include "chaos/probe/visitors.h"
@@ -20,6 +22,7 @@ struct Flags {
     std::string url;
     std::vector<std::string> headers;
     std::vector<std::string> secretHeaders;
+    std::vector<std::string> journeys;
     chaos::probe::Exchange exchange;
     int requestsPerSecond = 100;
     int durationSeconds = 60;
@@ -41,6 +44,10 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     app.add_option(
         "--secret-header", flags.secretHeaders,
         "NAME of a header whose value is in $PROBE_HEADER_0, the next in _1; repeatable");
+    app.add_option("--journey", flags.journeys,
+                   "an item of load.journeys as JSON, in place of one fixed request; repeatable. "
+                   "The keys of its Secret are in $PROBE_JOURNEY_0_0, _0_1 and so on, sorted")
+        ->allow_extra_args(false);
     app.add_option("--method", flags.exchange.method, "HTTP method")
         ->check(CLI::IsMember({"GET", "POST", "PUT", "PATCH", "DELETE"}))
         ->capture_default_str();
@@ -92,6 +99,40 @@ std::optional<int> parseFlags(int argc, char** argv, Flags& flags) {
     return std::nullopt;
 }
 
+base::Result<std::string> secretVariable(const std::string& variable) {
+    const char* value = std::getenv(variable.c_str());
+    if (value == nullptr) {
+        return base::fail("$" + variable + " is not set");
+    }
+    std::string out = value;
+    out.erase(out.find_last_not_of("\r\n") + 1);  // a Secret made from a file ends with one
+    return out;
+}
+
+base::Result<chaos::probe::Script> scriptOf(const std::string& text, size_t index) {
+    const auto json = base::parseJson(text);
+    if (!json) {
+        return base::failWith(json.error());
+    }
+    const auto journey = api::parseChaosJourney(*json);
+    if (!journey) {
+        return base::failWith(journey.error());
+    }
+    if (const auto usable = api::checkJourney(*journey); !usable) {
+        return base::failWith(usable.error());
+    }
+    chaos::probe::Script out{.journey = *journey};
+    for (const auto& key : api::secretKeysOf(*journey)) {
+        const auto value = secretVariable("PROBE_JOURNEY_" + std::to_string(index) + "_" +
+                                          std::to_string(out.secrets.size()));
+        if (!value) {
+            return base::failWith(value.error());
+        }
+        out.secrets[std::string(api::kSecretPrefix) + key] = *value;
+    }
+    return out;
+}
+
 base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
     chaos::probe::VisitorOptions out{
         .requestsPerSecond = flags.requestsPerSecond,
@@ -118,13 +159,18 @@ base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
     out.exchange = flags.exchange;
     auto lines = flags.headers;
     for (size_t i = 0; i < flags.secretHeaders.size(); ++i) {
-        const auto variable = "PROBE_HEADER_" + std::to_string(i);
-        const char* value = std::getenv(variable.c_str());
-        if (value == nullptr) {
-            return base::fail("--secret-header: $" + variable + " is not set");
+        const auto value = secretVariable("PROBE_HEADER_" + std::to_string(i));
+        if (!value) {
+            return base::fail("--secret-header: " + value.error().message);
         }
-        auto& line = lines.emplace_back(flags.secretHeaders[i] + ": " + value);
-        line.erase(line.find_last_not_of("\r\n") + 1);  // a Secret made from a file ends with one
+        lines.push_back(flags.secretHeaders[i] + ": " + *value);
+    }
+    for (const auto& text : flags.journeys) {
+        auto script = scriptOf(text, out.journeys.size());
+        if (!script) {
+            return base::fail("--journey: " + script.error().message);
+        }
+        out.journeys.push_back(std::move(*script));
     }
     auto headers = chaos::probe::parseHeaders(lines);
     if (!headers) {
@@ -148,6 +194,9 @@ void writeLine(const std::string& line) {
 }  // namespace
 
 int main(int argc, char** argv) {
+    if (const auto code = chaos::probe::runRelayCommand(argc, argv)) {
+        return *code;
+    }
     Flags flags;
     if (auto code = parseFlags(argc, argv, flags)) {
         return *code;

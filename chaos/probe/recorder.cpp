@@ -61,6 +61,12 @@ void Recorder::reconnected(Micros intended) {
     ++open(intended).second.reconnected;
 }
 
+void Recorder::tally(Micros intended, const std::string& name, bool failed) {
+    auto& counts = open(intended).second.tallies[name];
+    ++counts.count;
+    counts.failed += failed ? 1 : 0;
+}
+
 void Recorder::late(Micros by) {
     for (auto& [index, entry] : open_) {
         note(entry.second, by);

@@ -42,6 +42,8 @@ class Recorder {
     // The code of a 4xx or 5xx answer, before finished().
     void answeredWith(Micros intended, int64_t statusCode);
     void reconnected(Micros intended);
+    // Counts a journey or a step with the request that ended it, before finished().
+    void tally(Micros intended, const std::string& name, bool failed);
     // What is due was not begun for so long: marks every second that is not written yet.
     void late(Micros by);
     // Writes, in order, every second before `now` that waits for nothing. Precondition: no request

@@ -80,6 +80,12 @@ std::optional<Second> secondOf(const base::Json& line) {
         second.statusCodes[base::intAt(code, "/0").value_or(0)] =
             base::intAt(code, "/1").value_or(0);
     }
+    if (const auto* tallies = base::at(line, "/tallies")) {
+        for (const auto& [key, pair] : tallies->items()) {
+            second.tallies[key] = {base::intAt(pair, "/0").value_or(0),
+                                   base::intAt(pair, "/1").value_or(0)};
+        }
+    }
     if (!readErrors(line, second) || !readLatency(line, second)) {
         return std::nullopt;
     }
@@ -179,6 +185,10 @@ bool takeLine(const base::Json& line, Series& all) {
         series.end = *end;
         return true;
     }
+    if (const auto relayed = base::intAt(line, "/relayed")) {
+        series.relayed = relayed;
+        return true;
+    }
     if (const auto* burst = base::at(line, "/burst")) {
         series.burst = burstOf(*burst);
         return true;
@@ -261,6 +271,9 @@ std::string writeSecond(const Second& second, const std::string& view) {
     if (second.lateMs > 0) {
         line["lateMs"] = second.lateMs;
     }
+    for (const auto& [key, tally] : second.tallies) {
+        line["tallies"][key] = base::Json::array({tally.count, tally.failed});
+    }
     line["latency"] = base::Json::array();
     for (const auto& [index, count] : second.latency.buckets()) {
         line["latency"].push_back(base::Json::array({index, count}));
@@ -297,6 +310,10 @@ std::string writeBurst(const BurstProgress& progress) {
         }
     }
     return base::dumpJson(base::Json{{"burst", burst}});
+}
+
+std::string writeRelayed(int64_t connections) {
+    return base::dumpJson(base::Json{{"relayed", connections}});
 }
 
 std::string writeEnd(const std::string& reason) {

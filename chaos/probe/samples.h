@@ -15,6 +15,10 @@
 // Lines about another place than the target itself carry its name, "view":"loadBalancer"; the first
 // line of all names them in their order: {"views":["loadBalancer","web"]}
 //
+// With journeys, a second counts each one that ended and each step, and how many of them failed:
+// "tallies":{"order":[5,1],"order/pay":[5,1]}. The pod of a Dependency fault writes how many
+// connections the relay has disturbed: {"relayed":12}
+//
 // "lateMs": how long after it was due the probe itself began a request. Over half a second it was
 // the probe that stood still, and nothing is known of the service in that second.
 //
@@ -78,6 +82,12 @@ struct Header {
     bool operator==(const Header&) const = default;
 };
 
+struct Tally {
+    int64_t count = 0;
+    int64_t failed = 0;
+    bool operator==(const Tally&) const = default;
+};
+
 struct Second {
     int64_t second = 0;
     base::WallTime writtenAt;
@@ -94,6 +104,7 @@ struct Second {
     int64_t reconnected = 0;  // stale kept-alive connections replaced before an answer began
     int64_t lateMs = 0;       // the most that a request began after it was due
     Histogram latency;        // of good answers, from the intended start
+    std::map<std::string, Tally> tallies = {};  // by JOURNEY and JOURNEY/STEP
 
     int64_t ok() const { return outcomes[static_cast<size_t>(Outcome::Ok)]; }
     int64_t failed() const { return sent - ok(); }
@@ -150,6 +161,7 @@ struct Series {
     int malformed = 0;                        // lines that are no line of a probe
     std::vector<View> views;                  // in the order in which they were named
     std::optional<BurstProgress> burst = {};  // the last one
+    std::optional<int64_t> relayed = {};      // the last count
 
     // Wall time at which a second began, by the probe's anchor. Precondition: header.
     base::WallTime startOf(const Second& second) const;
@@ -167,6 +179,7 @@ std::string writeHeader(const Header& header, const std::string& view = "");
 std::string writeSecond(const Second& second, const std::string& view = "");
 std::string writeReadBack(const ReadBack& found, const std::string& view = "");
 std::string writeBurst(const BurstProgress& progress);
+std::string writeRelayed(int64_t connections);
 std::string writeEnd(const std::string& reason);
 
 // Never fails as a whole: a log may be cut anywhere. A last line without its newline is not counted

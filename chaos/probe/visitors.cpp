@@ -29,7 +29,8 @@ struct Visitors::Impl {
                     .stepSeconds = ramp ? ramp->stepSeconds : 0,
                     .timeout = owner.options.timeout,
                     .duration = owner.options.duration,
-                    .exchange = owner.options.exchange},
+                    .exchange = owner.options.exchange,
+                    .journeys = name.empty() ? owner.options.journeys : std::vector<Script>()},
                    recorder, owner.clock) {}
 
         void run() {

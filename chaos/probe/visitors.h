@@ -20,6 +20,7 @@
 #include "base/clock.h"
 #include "chaos/probe/exchange.h"
 #include "chaos/probe/headers.h"
+#include "chaos/probe/journeys.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/url.h"
 
@@ -41,6 +42,7 @@ struct VisitorOptions {
     // Each step adds `requestsPerSecond` at `url`, until one does not hold.
     std::optional<Ramp> ramp{};
     Exchange exchange{};
+    std::vector<Script> journeys{};  // at `url`; the views keep their one request
 };
 
 class Visitors {

@@ -43,12 +43,16 @@ void addPodIn(const std::string& zone, const topology::App& app,
                                          [&](const Place& place) { return place.name == name; })) {
         return;
     }
-    bool ipv6 = pod->address.find(':') != std::string::npos;
-    out.push_back({name, "http://" + (ipv6 ? "[" + pod->address + "]" : pod->address) + ":" +
-                             std::to_string(app.webPort) + path});
+    out.push_back({name, urlOfPod(*pod, app.webPort, path)});
 }
 
 }  // namespace
+
+std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& path) {
+    const bool ipv6 = pod.address.find(':') != std::string::npos;
+    return "http://" + (ipv6 ? "[" + pod.address + "]" : pod.address) + ":" + std::to_string(port) +
+           path;
+}
 
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff) {
@@ -86,6 +90,7 @@ std::map<std::string, std::string> headersOf(const topology::App& app, const api
 void describeRequests(const topology::App& app, const api::ChaosLoad& load, PodRequest& pod) {
     pod.headers = headersOf(app, load);
     pod.http = load.request;
+    pod.journeys = load.journeys;
     pod.fallbackStatus = app.fallbackStatus;
     pod.fallbackBody = app.fallbackBody;
 }

@@ -26,6 +26,8 @@ namespace chaos::probes {
 // Zones beyond those are not looked at one by one.
 inline constexpr size_t kMostPlaces = 12;
 
+std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& path);
+
 // `cutOff`: a zone whose pods are to be cut off. A public Service may keep visitors in their own
 // zone, so one web pod there is asked itself where no other place leads there.
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,

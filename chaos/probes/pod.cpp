@@ -2,13 +2,13 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "chaos/probes/twin.h"
 
 namespace chaos::probes {
 namespace {
 
 constexpr const char* kHostLabel = "kubernetes.io/hostname";
 constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
-constexpr int64_t kUser = 65532;
 // Visits end at once; a ledger reads its records back, and removes them.
 constexpr int64_t kGrace = 5;
 constexpr int64_t kLedgerGrace = 40;
@@ -87,6 +87,46 @@ void addRequestOptions(const PodRequest& request, base::Json& container) {
         add("--secret-header=", name);
         container["env"].push_back(
             secretVariable("PROBE_HEADER_" + std::to_string(index++), http.secretName, key));
+    }
+    for (size_t i = 0; i < request.journeys.size(); ++i) {
+        const auto& journey = request.journeys[i];
+        add("--journey=", journey.json);
+        const auto prefix = "PROBE_JOURNEY_" + std::to_string(i) + "_";
+        index = 0;
+        for (const auto& key : api::secretKeysOf(journey)) {
+            container["env"].push_back(
+                secretVariable(prefix + std::to_string(index++), journey.secretName, key));
+        }
+    }
+}
+
+base::Json disturbArgs(const PodRequest& request, const Disturb& disturb) {
+    return base::Json::array({"disturb", "--relay=" + disturb.address, "--token=" + request.runUid,
+                              "--effect=" + disturb.effect,
+                              "--delay-milliseconds=" + std::to_string(disturb.delayMilliseconds),
+                              "--duration-seconds=" + std::to_string(request.lifetime.count())});
+}
+
+// The API refuses labels of ours, with which a pod could join a Service or reach a data tier.
+void applyOverrides(const api::Overrides& overrides, base::Json& metadata, base::Json& spec) {
+    for (const auto& [name, value] : overrides.labels) {
+        metadata["labels"][name] = value;
+    }
+    for (const auto& [name, value] : overrides.annotations) {
+        metadata["annotations"][name] = value;
+    }
+    for (const auto& [name, value] : overrides.nodeSelector) {
+        spec["nodeSelector"][name] = value;
+    }
+    for (const auto& one : overrides.tolerations) {
+        base::Json toleration{{"key", one.key},
+                              {"operator", one.operator_},
+                              {"value", one.value},
+                              {"effect", one.effect}};
+        if (one.tolerationSeconds) {
+            toleration["tolerationSeconds"] = *one.tolerationSeconds;
+        }
+        spec["tolerations"].push_back(std::move(toleration));
     }
 }
 
@@ -176,6 +216,8 @@ base::Json container(const PodRequest& request) {
         if (const auto& burst = request.ledger->burst) {
             out["env"].push_back({{"name", "BURST_BODY"}, {"value", literal(burst->body)}});
         }
+    } else if (request.disturb) {
+        out["args"] = disturbArgs(request, *request.disturb);
     } else {
         addRequestOptions(request, out);
     }
@@ -184,10 +226,30 @@ base::Json container(const PodRequest& request) {
     const auto requested = std::to_string(request.cpuMillicores.value_or(kDefaultMillicores)) + "m";
     out["resources"] = {{"requests", {{"cpu", requested}, {"memory", "24Mi"}}},
                         {"limits", {{"cpu", cpus}, {"memory", "128Mi"}}}};
-    out["securityContext"] = {{"allowPrivilegeEscalation", false},
-                              {"readOnlyRootFilesystem", true},
-                              {"capabilities", {{"drop", base::Json::array({"ALL"})}}}};
+    out["securityContext"] = restrictedContext();
     return out;
+}
+
+base::Json ownPodSpec(const PodRequest& request) {
+    base::Json spec{{"restartPolicy", "Never"},
+                    {"automountServiceAccountToken", false},
+                    {"enableServiceLinks", false},
+                    {"terminationGracePeriodSeconds", request.ledger ? kLedgerGrace : kGrace}};
+    spec["securityContext"] = {{"runAsNonRoot", true},
+                               {"runAsUser", kProbeUser},
+                               {"runAsGroup", kProbeUser},
+                               {"seccompProfile", {{"type", "RuntimeDefault"}}}};
+    if (auto affinity = affinityOf(request); !affinity.empty()) {
+        spec["affinity"]["nodeAffinity"] = std::move(affinity);
+    }
+    if (!request.imagePullSecrets.empty()) {
+        spec["imagePullSecrets"] = request.imagePullSecrets;
+    }
+    if (!request.tolerations.empty()) {
+        spec["tolerations"] = request.tolerations;
+    }
+    spec["containers"] = base::Json::array({container(request)});
+    return spec;
 }
 
 }  // namespace
@@ -217,6 +279,12 @@ base::Json ownerReference(const std::string& runName, const std::string& runUid)
             {"blockOwnerDeletion", false}};
 }
 
+base::Json restrictedContext() {
+    return {{"allowPrivilegeEscalation", false},
+            {"readOnlyRootFilesystem", true},
+            {"capabilities", {{"drop", base::Json::array({"ALL"})}}}};
+}
+
 base::Json probePod(const PodRequest& request) {
     base::Json metadata{{"name", request.name}, {"namespace", request.namespace_}};
     metadata["labels"] = {{"app.kubernetes.io/name", "scalableapp-probe"},
@@ -228,26 +296,20 @@ base::Json probePod(const PodRequest& request) {
     metadata["ownerReferences"] =
         base::Json::array({ownerReference(request.runName, request.runUid)});
 
-    base::Json spec{{"restartPolicy", "Never"},
-                    {"automountServiceAccountToken", false},
-                    {"enableServiceLinks", false},
-                    {"terminationGracePeriodSeconds", request.ledger ? kLedgerGrace : kGrace}};
+    auto spec = request.twin ? twinSpec(request, *request.twin) : ownPodSpec(request);
     // Should even the probe's own clock fail it, the kubelet ends it.
     spec["activeDeadlineSeconds"] = request.lifetime.count() + 60;
-    spec["securityContext"] = {{"runAsNonRoot", true},
-                               {"runAsUser", kUser},
-                               {"runAsGroup", kUser},
-                               {"seccompProfile", {{"type", "RuntimeDefault"}}}};
-    if (auto affinity = affinityOf(request); !affinity.empty()) {
-        spec["affinity"]["nodeAffinity"] = std::move(affinity);
+    if (request.twin) {
+        // The application's label lets it reach the servers. The template's other labels would put
+        // it into Services, and give it visitors.
+        metadata["labels"][api::kAppLabel] = request.twin->app;
+        metadata["labels"]["app.kubernetes.io/name"] = "scalableapp-twin";
+        if (const auto* annotations =
+                base::at(request.twin->podTemplate, "/metadata/annotations")) {
+            metadata["annotations"] = *annotations;
+        }
     }
-    if (!request.imagePullSecrets.empty()) {
-        spec["imagePullSecrets"] = request.imagePullSecrets;
-    }
-    if (!request.tolerations.empty()) {
-        spec["tolerations"] = request.tolerations;
-    }
-    spec["containers"] = base::Json::array({container(request)});
+    applyOverrides(request.overrides, metadata, spec);
     return {{"apiVersion", "v1"}, {"kind", "Pod"}, {"metadata", metadata}, {"spec", spec}};
 }
 

@@ -52,6 +52,24 @@ struct Ledger {
     bool flushCache = false;  // likewise
 };
 
+// A copy of a web pod, whose connections to some servers pass a relay (probes/twin.h).
+struct Twin {
+    struct Server {
+        std::vector<std::string> names;  // the relay connects to the first
+        int64_t port = 0;
+    };
+    base::Json podTemplate{};
+    std::string app{};
+    std::vector<Server> servers{};
+};
+
+// Keeps a disturbance in force at the twin's relay.
+struct Disturb {
+    std::string address{};
+    std::string effect{};
+    int64_t delayMilliseconds = 0;
+};
+
 struct PodRequest {
     std::string name{};  // podName, stepName or ledgerName of the run
     std::string namespace_{};
@@ -76,10 +94,15 @@ struct PodRequest {
     api::ChaosRequest http{};
     int64_t fallbackStatus = 0;  // as in topology::App
     std::string fallbackBody{};
+    std::vector<api::ChaosJourney> journeys{};
+    api::Overrides overrides{};
+    std::optional<Twin> twin{};
+    std::optional<Disturb> disturb{};
 };
 
 inline constexpr const char* kRunLabel = "scalableapp.dev/chaos-run";
 inline constexpr const char* kContainer = "probe";
+inline constexpr int64_t kProbeUser = 65532;
 
 std::string podName(const std::string& runName);
 // The pod that adds the load of a LoadStep, a LoadRamp or a QueueBurst.
@@ -88,6 +111,8 @@ std::string ledgerName(const std::string& runName);
 // What visitors of an application ask for.
 std::string urlOf(const std::string& app, const std::string& namespace_, const std::string& path);
 base::Json ownerReference(const std::string& runName, const std::string& runUid);
+// The security context of our containers.
+base::Json restrictedContext();
 base::Json probePod(const PodRequest& request);
 
 }  // namespace chaos::probes

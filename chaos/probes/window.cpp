@@ -29,6 +29,13 @@ void latest(std::optional<base::WallTime>& known, std::optional<base::WallTime> 
     }
 }
 
+void addTally(TallyOverTime& into, const TallyOverTime& more) {
+    into.count += more.count;
+    into.failed += more.failed;
+    earliest(into.firstFailed, more.firstFailed);
+    latest(into.lastFailed, more.lastFailed);
+}
+
 }  // namespace
 
 double Window::errorPercent() const {
@@ -55,6 +62,9 @@ void join(Window& into, const Window& more) {
     into.slow += more.slow;
     earliest(into.firstSlow, more.firstSlow);
     latest(into.lastSlow, more.lastSlow);
+    for (const auto& [name, tally] : more.tallies) {
+        addTally(into.tallies[name], tally);
+    }
 }
 
 Window worstOver(const probe::Series& series, base::WallTime from, base::WallTime to) {
@@ -119,6 +129,11 @@ Window over(const probe::Series& series, base::WallTime from, base::WallTime to)
         }
         earliest(window.firstSlow, after(start, second.firstSlowMs));
         latest(window.lastSlow, after(start, second.lastSlowMs));
+        for (const auto& [name, tally] : second.tallies) {
+            const auto failedAt =
+                tally.failed > 0 ? std::optional(series.startOf(second)) : std::nullopt;
+            addTally(window.tallies[name], {tally.count, tally.failed, failedAt, failedAt});
+        }
     }
     window.missing = std::max<int64_t>(0, end - first) - window.seconds;
     return window;

@@ -14,10 +14,19 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
 
 #include "chaos/probe/samples.h"
 
 namespace chaos::probes {
+
+struct TallyOverTime {
+    int64_t count = 0;
+    int64_t failed = 0;
+    // The starts of the first and of the last second with a failure.
+    std::optional<base::WallTime> firstFailed;
+    std::optional<base::WallTime> lastFailed;
+};
 
 struct Window {
     int64_t seconds = 0;  // whole seconds the series has inside the window
@@ -37,6 +46,7 @@ struct Window {
     int64_t slow = 0;
     std::optional<base::WallTime> firstSlow;
     std::optional<base::WallTime> lastSlow;
+    std::map<std::string, TallyOverTime> tallies;  // of journeys and their steps
 
     int64_t failed() const { return sent - outcomes[0]; }
     double errorPercent() const;  // 0 without traffic: look at `sent` first

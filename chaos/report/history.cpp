@@ -4,6 +4,7 @@
 
 #include "api/chaos_schedule.h"
 #include "base/clock.h"
+#include "chaos/report/schedule_history.h"
 #include "chaos/report/statistics.h"
 
 namespace chaos::report {
@@ -62,6 +63,8 @@ void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
                             .value_or(limits.successfulRunsHistoryLimit),
                         base::intAt(schedule, "/spec/failedRunsHistoryLimit")
                             .value_or(limits.failedRunsHistoryLimit));
+    std::erase_if(all,
+                  [&](const base::Json& run) { return !isOfCurrentExperiment(run, schedule); });
     status["statistics"] = toJson(statistics(all));
     const auto* known = base::at(schedule, "/status/accepted");
     auto accepted = known == nullptr ? base::Json() : *known;

@@ -19,7 +19,8 @@ namespace chaos::report {
 std::vector<base::Json> complete(const std::vector<base::Json>& runs, int64_t resilient,
                                  int64_t others);
 
-// `schedule` and `runs` as the API server gave them.
+// `schedule` and `runs` as the API server gave them. Runs from before an edit of the experiment do
+// not count.
 void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
                 base::Json& status);
 

@@ -8,6 +8,7 @@
 #include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
 #include "chaos/report/throughput.h"
+#include "chaos/report/traffic.h"
 #include "chaos/run/compare.h"
 #include "chaos/verdict/expectations.h"
 
@@ -275,12 +276,13 @@ std::string zones(const base::Json& document) {
     return out + "</table>\n";
 }
 
-std::string throughput(const base::Json& document) {
+std::string labelledTable(const char* title,
+                          const std::vector<std::pair<std::string, std::string>>& lines) {
     std::string rows;
-    for (const auto& [name, value] : throughputLines(document)) {
+    for (const auto& [name, value] : lines) {
         rows += "<tr>" + cell(name) + cell(value) + "</tr>";
     }
-    return rows.empty() ? "" : "<h2>Throughput</h2><table>" + rows + "</table>\n";
+    return rows.empty() ? "" : std::string("<h2>") + title + "</h2><table>" + rows + "</table>\n";
 }
 
 std::string scaling(const base::Json& document) {
@@ -372,7 +374,9 @@ std::string html(const base::Json& document) {
                              : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
                                    "</div><div class=\"narrow\">" +
                                    timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
-            throughput(document) + comparison(document) + phases(document) +
+            labelledTable("Throughput", throughputLines(document)) +
+            labelledTable("Requests since the fault began", trafficLines(document)) +
+            comparison(document) + phases(document) +
             ledger(document, "/measurements/writes", "Written into the database") +
             ledger(document, "/measurements/messages", "Sent through the queue") + views(document) +
             zones(document) + scaling(document) + events(document) +

@@ -4,6 +4,7 @@
 #include <cstdio>
 
 #include "chaos/report/throughput.h"
+#include "chaos/report/traffic.h"
 #include "chaos/run/compare.h"
 #include "chaos/verdict/expectations.h"
 #include "chaos/verdict/starvation.h"
@@ -70,6 +71,8 @@ std::string viewLines(const base::Json& document) {
 // Of the application's throughput and data, as people ask for it: how long, and how many.
 std::vector<std::pair<std::string, std::string>> figureLines(const base::Json& document) {
     auto out = throughputLines(document);
+    const auto traffic = trafficLines(document);
+    out.insert(out.end(), traffic.begin(), traffic.end());
     auto tell = [&](const char* pointer, const char* gap, const char* lost) {
         if (const auto* of = base::at(document, pointer)) {
             auto longest = base::intAt(*of, "/longestGapMilliseconds").value_or(0);
@@ -145,7 +148,10 @@ std::string errorSummary(const base::Json& document) {
 }
 
 std::string warningOf(const base::Json& run) {
-    return verdict::starvation(run::parseStatus(run.value("status", base::Json::object())));
+    const auto starved =
+        verdict::starvation(run::parseStatus(run.value("status", base::Json::object())));
+    const auto unused = unusedTierWarning(run);
+    return starved + (starved.empty() || unused.empty() ? "" : "; ") + unused;
 }
 
 base::Json document(const base::Json& run) {
@@ -236,7 +242,7 @@ std::string text(const base::Json& document) {
     const auto figures = figureLines(document);
     out += figures.empty() ? "" : "\n";
     for (const auto& [name, value] : figures) {
-        out += padded(name, 36) + value + "\n";
+        out += padded(name + " ", 36) + value + "\n";
     }
     const auto& timeline = base::arrayAt(document, "/timeline");
     out += viewLines(document) + (timeline.empty() ? "" : "\n");

@@ -282,6 +282,30 @@ Measurements measure(const Status& status, const probe::Series& series, const pr
     return out;
 }
 
+std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>& journeys,
+                                            const Status& status, const probe::Series& series,
+                                            const probe::Series& step) {
+    auto all = probes::over(series, faultWindowStart(status), *status.observedUntil);
+    probes::join(all, allOf(step));
+    std::vector<JourneyMeasure> out;
+    for (const auto& journey : journeys) {
+        const auto& whole = all.tallies[journey.name];
+        const auto lasted = millis(whole.firstFailed, whole.lastFailed);
+        auto& measured =
+            out.emplace_back(JourneyMeasure{.name = journey.name,
+                                            .finished = whole.count,
+                                            .failed = whole.failed,
+                                            .errorSeconds = lasted ? *lasted / 1000 + 1 : 0});
+        for (const auto* steps : {&journey.login, &journey.steps}) {
+            for (const auto& one : *steps) {
+                const auto& tally = all.tallies[journey.name + "/" + one.name];
+                measured.steps.push_back({one.name, tally.count, tally.failed});
+            }
+        }
+    }
+    return out;
+}
+
 LedgerMeasure measureLedger(const Status& status, const probe::Series& series) {
     LedgerMeasure out;
     auto seen = windowsOf(status, series);

@@ -9,7 +9,9 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "api/chaos_journey.h"
 #include "chaos/probe/samples.h"
 #include "chaos/probes/window.h"
 #include "chaos/run/status.h"
@@ -23,6 +25,11 @@ inline constexpr std::chrono::seconds kClocksApart{2};
 // Precondition: intentAt and observedUntil are set.
 Measurements measure(const Status& status, const probe::Series& series,
                      const probe::Series& step = {});
+
+// The same precondition.
+std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>& journeys,
+                                            const Status& status, const probe::Series& series,
+                                            const probe::Series& step);
 
 // What a ledger met and found. The same precondition.
 LedgerMeasure measureLedger(const Status& status, const probe::Series& series);

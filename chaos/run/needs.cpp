@@ -17,6 +17,7 @@ Needs needs(const Run& run) {
         out = {};
     }
     out.otherRuns = phase == Phase::Pending || phase == Phase::SteadyState;
+    out.maker = run.maker && !run.maker->ownerUid.empty() && phase <= Phase::Injecting;
     bool active = phase != Phase::Pending && phase != Phase::Done;
     out.app = active;
     out.pods = active;
@@ -31,6 +32,7 @@ Needs needs(const Run& run) {
     out.stepTail = during && out.step &&
                    (run.spec.fault.requestsPerSecond || run.spec.fault.ramp) &&
                    !run.status.stepClockSeen;
+    out.stepTail = out.stepTail || (out.twin && phase == Phase::Injecting);
     if (phase == Phase::Done) {
         out.nodes = out.operators = out.policy = false;
     }
@@ -44,7 +46,8 @@ Needs needsToGiveBack(const Run& run) {
     for (const auto& effect : run.status.effects) {
         out.nodes = out.nodes || effect.kind == effects::kNodeMark;
         out.step = out.step || effect.kind == effects::kLoadPod ||
-                   effect.kind == effects::kBurstPod || effect.kind == effects::kFlushPod;
+                   effect.kind == effects::kBurstPod || effect.kind == effects::kFlushPod ||
+                   effect.kind == effects::kRelayPod;
         out.pods = out.pods || effect.kind == effects::kFreeze;
         out.policy = out.policy || effect.kind == effects::kIsolation;
     }

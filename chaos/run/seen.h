@@ -17,11 +17,19 @@
 #include "chaos/probe/samples.h"
 #include "chaos/probes/pod.h"
 #include "chaos/run/status.h"
+#include "chaos/schedule/objects.h"
 #include "chaos/topology/cpu.h"
 #include "chaos/topology/tenant.h"
 #include "chaos/topology/topology.h"
 
 namespace chaos::run {
+
+// The experiment or the schedule that a run's spec names.
+struct Maker {
+    bool isSchedule = false;
+    std::string name;
+    std::string ownerUid;  // empty: no controller reference of the run names it
+};
 
 struct Run {
     std::string namespace_;
@@ -36,8 +44,11 @@ struct Run {
     api::ChaosExperimentSpec spec;
     bool withoutFault = false;  // spec.control of a run: the same load, no fault
     Status status;
-    bool scheduled = false;  // a ChaosSchedule started it
+    std::optional<base::WallTime> scheduledAt = {};  // set if a ChaosSchedule started it
+    std::optional<Maker> maker = {};                 // empty: a user created the run directly
+    bool restored = false;                           // from a backup
 
+    bool hasTwin() const { return spec.fault.dependency && !withoutFault; }
     // Whether its own object waits for what its fault holds.
     bool held() const;
 };
@@ -54,7 +65,8 @@ struct Site {
     std::string operatorNamespace;
     std::string podNamespace;  // of this process's own pod; empty: it runs beside the cluster
     std::string podName;
-    bool freeze = false;  // may add ephemeral containers to pods
+    bool freeze = false;        // may add ephemeral containers to pods
+    bool dependencies = false;  // may start a copy of a web pod
 };
 
 // A pod of a run's own, as the API shows it.
@@ -64,6 +76,15 @@ struct ProbeSeen {
     bool ended = false;  // Succeeded or Failed
     bool deleting = false;
     std::string problem;  // why it does not run: "ImagePullBackOff: ...", "Unschedulable: ..."
+};
+
+// A run's maker as it is now.
+struct MakerSeen {
+    std::string uid;
+    bool paused = false;
+    bool dryRun = false;
+    std::optional<schedule::Timetable> timetable = {};  // of a schedule, unless it is invalid
+    schedule::Seen state = {};
 };
 
 struct CreateProbe {
@@ -166,7 +187,11 @@ struct Seen {
     // What the API server refuses to show although the phase needs it. Then all else in here but
     // what needsToGiveBack asks for is not known.
     std::string refused;
-    bool blind = false;  // not even that: nothing can be seen to be given back
+    bool blind = false;                   // not even that: nothing can be seen to be given back
+    std::optional<MakerSeen> maker = {};  // empty: it is gone, or being deleted
+    ProbeSeen twin = {};                  // the copy of a web pod, of a Dependency fault
+    std::optional<topology::Pod> twinPod = {};
+    base::Json webTemplate = nullptr;  // of the web pods that serve; read before the fault
 };
 
 // Views in a ledger's series: of what it writes into the database, and through the queue.
@@ -195,6 +220,8 @@ struct Needs {
     bool stepTail = false;
     bool cpu = false;
     bool injectorLogs = false;
+    bool maker = false;
+    bool twin = false;
 };
 
 }  // namespace chaos::run

@@ -355,6 +355,22 @@ void fields(IO& io, LoadStepMeasure& x) {
 }
 
 template <class IO>
+void fields(IO& io, StepMeasure& x) {
+    io.text("name", x.name);
+    io.number("requests", x.requests);
+    io.number("failed", x.failed);
+}
+
+template <class IO>
+void fields(IO& io, JourneyMeasure& x) {
+    io.text("name", x.name);
+    io.number("finished", x.finished);
+    io.number("failed", x.failed);
+    io.number("errorSeconds", x.errorSeconds);
+    io.list("steps", x.steps);
+}
+
+template <class IO>
 void fields(IO& io, Undecided& x) {
     io.number("requests", x.requests);
     io.number("failed", x.failed);
@@ -378,6 +394,8 @@ void fields(IO& io, Measurements& x) {
     io.number("firstGoodMilliseconds", x.firstGoodMilliseconds);
     io.object("errors", x.errors);
     io.object("loadStep", x.loadStep);
+    io.list("journeys", x.journeys);
+    io.number("relayedConnections", x.relayedConnections);
     io.object("undecided", x.undecided);
     io.list("bounds", x.bounds);
     io.list("zones", x.zones);
@@ -511,6 +529,7 @@ void fields(IO& io, Status& x) {
     io.number("seed", x.seed);
     io.text("probePodUID", x.probePodUid);
     io.text("ledgerPodUID", x.ledgerPodUid);
+    io.text("twinPodUID", x.twinPodUid);
     io.text("primary", x.primary);
     io.text("newPrimary", x.newPrimary);
     io.time("probeStartedAt", x.probeStartedAt);

@@ -208,6 +208,23 @@ struct LoadStepMeasure {
     bool operator==(const LoadStepMeasure&) const = default;
 };
 
+struct StepMeasure {
+    std::string name;
+    int64_t requests = 0;
+    int64_t failed = 0;
+    bool operator==(const StepMeasure&) const = default;
+};
+
+// From the start of the fault to the end of the run.
+struct JourneyMeasure {
+    std::string name;
+    int64_t finished = 0;
+    int64_t failed = 0;
+    int64_t errorSeconds = 0;  // from the first second with a failure to the last, inclusive
+    std::vector<StepMeasure> steps = {};
+    bool operator==(const JourneyMeasure&) const = default;
+};
+
 // Names of those that may have a bound.
 inline constexpr const char* kDeleteToDeath = "deleteToDeathMilliseconds";
 inline constexpr const char* kWholeAfterDelete = "wholeAfterDeleteMilliseconds";
@@ -244,6 +261,8 @@ struct Measurements {
     std::optional<LedgerMeasure> messages;             // through the queue
     std::optional<int64_t> reportedMilliseconds = {};  // until the status named a target
     std::optional<LoadStepMeasure> loadStep = {};
+    std::vector<JourneyMeasure> journeys = {};
+    std::optional<int64_t> relayedConnections = {};  // of a Dependency fault
     // The lower bound of a measure that is `most`; the same where it was seen.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
@@ -401,6 +420,7 @@ struct Status {
     std::string busy = {};  // what else the application was doing before the fault
     std::vector<std::string> conditionsBefore = {};  // of the application (run/reported.h)
     std::optional<base::WallTime> reportedAt = {};
+    std::string twinPodUid = {};
 
     bool operator==(const Status&) const = default;
     void tell(base::WallTime now, std::string what);  // onto the timeline

@@ -36,7 +36,7 @@ std::string unwell(const api::ChaosExperimentSpec& spec, const Seen& seen) {
     if (!seen.app->ready) {
         return "ScalableApp " + spec.app + " is not Ready: " + seen.app->readyMessage;
     }
-    if (seen.app->reconciling) {
+    if (seen.app->reconciling || seen.app->activity.busy == topology::Busy::Settling) {
         return "a change of ScalableApp " + spec.app + " is being rolled out";
     }
     auto ready = topology::readyCount(topology::ofTier(seen.pods, "web"));
@@ -148,6 +148,15 @@ std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& see
         out += (out.empty() ? "HTTP " : ", ") + to_string(code) + " for " + to_string(count);
     }
     out += out.empty() ? "" : " of the last " + to_string(latest.sent) + " requests; ";
+    for (const auto& [name, tally] : latest.tallies) {
+        if (tally.failed > 0 && name.find('/') != std::string::npos) {
+            out += "step " + name + " failed " + to_string(tally.failed) + " of " +
+                   to_string(tally.count) + " times; ";
+        }
+    }
+    if (!spec.load.journeys.empty()) {
+        return out;
+    }
     if (latest.outcomes.at(static_cast<size_t>(probe::Outcome::Unexpected)) > 0) {
         out += "responses do not match spec.load.expectStatus or spec.load.expectBody; ";
     }
@@ -164,6 +173,11 @@ SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& sta
                          const Seen& seen) {
     if (auto problem = unwell(spec, seen); !problem.empty()) {
         return {false, kNotMet, problem};
+    }
+    if (!seen.twin.uid.empty() && !(seen.twinPod && seen.twinPod->serving())) {
+        return {false, "TwinNotReady",
+                "the copy of a web pod is not ready" +
+                    (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
     }
     if (auto problem = probeMissing(seen); !problem.empty()) {
         return {true, "ProbeNotRunning", problem};

@@ -17,6 +17,7 @@ class Turn {
 
   private:
     // turn_prepare.cpp: before anything is touched
+    bool isForbidden();
     void pending();
     void predicting();
     void steady();
@@ -27,6 +28,7 @@ class Turn {
     void startPods();
     probes::PodRequest probeRequest() const;
     probes::PodRequest ledgerRequest() const;
+    probes::PodRequest twinRequest() const;
     std::optional<std::string> probeLost();
     bool keepsLedger() const { return !ledgersOf(spec_).empty(); }
     std::string rejectedProbe() const;
@@ -40,9 +42,10 @@ class Turn {
     std::string endedBy() const;
     void noteEnd(const std::string& why);
     void heedEnd();
-    bool somethingStruck() const;
+    bool somethingStruck(bool marksCount = true) const;
     std::string stillOpen() const;
     void injecting();
+    std::string whyNoLonger() const;
     std::string hindrance() const;
     bool applyEffects();
     bool strikeTargets();

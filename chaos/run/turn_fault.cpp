@@ -3,6 +3,8 @@
 
 #include "chaos/effects/neighbours.h"
 #include "chaos/probes/window.h"
+#include "chaos/run/clearance.h"
+#include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
 
 namespace chaos::run {
@@ -175,13 +177,38 @@ std::string Turn::hindrance() const {
 
 // A driver takes its time, and a disruption budget lets evictions wait: what was hit first is
 // watched meanwhile.
-bool Turn::somethingStruck() const {
+bool Turn::somethingStruck(bool marksCount) const {
     const auto& s = step_.status;
     return std::any_of(s.effects.begin(), s.effects.end(),
-                       [](const Effect& e) { return e.state == EffectState::Applied; }) ||
+                       [&](const Effect& e) {
+                           return e.state == EffectState::Applied &&
+                                  (marksCount || e.kind != effects::kNodeMark);
+                       }) ||
            std::any_of(s.evidence.begin(), s.evidence.end(), [](const Evidence& e) {
                return e.hit != Hit::Pending && e.hit != Hit::Missed;
            });
+}
+
+// Why the next step of the injection may not be taken; empty: it may. The intent can be old, as the
+// controller may have been down since it was written.
+std::string Turn::whyNoLonger() const {
+    const bool harmed = somethingStruck(false);
+    const bool wasAway = !seen_.lastLook || now() > *seen_.lastLook + kOutOfSight;
+    const bool injects = std::ranges::any_of(step_.actions, [](const Action& action) {
+        return !std::holds_alternative<AwaitEffect>(action);
+    });
+    if (!injects || (harmed && !wasAway)) {
+        return "";
+    }
+    if (const auto refusal = whyNotCleared(run_, seen_)) {
+        return refusal->message;
+    }
+    if (isOnHold(run_, seen_)) {
+        return "it was paused";
+    }
+    // Once the fault has begun, it may be what keeps the application busy.
+    const auto& [busy, why] = seen_.app.value().activity;
+    return harmed || (busy == topology::Busy::Working && !run_.scheduledAt) ? "" : why;
 }
 
 void Turn::injecting() {
@@ -219,6 +246,10 @@ void Turn::injecting() {
         return;
     }
     if (!applyEffects() || !strikeTargets()) {
+        if (auto why = whyNoLonger(); !why.empty()) {
+            step_.actions.clear();
+            return giveUp(why);
+        }
         // An eviction that is refused is asked for again, without hurry.
         bool slow = now() - *status().phaseSince > 2s;
         return again(!step_.tenantsOf.empty() ? 0ms : slow ? kWatch : kWatchClosely);

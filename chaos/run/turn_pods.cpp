@@ -1,6 +1,7 @@
 // The run's own pods: where they run, whether they are lost, and their removal.
 #include "chaos/faults/plan.h"
 #include "chaos/probes/places.h"
+#include "chaos/probes/twin.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
 
@@ -37,6 +38,9 @@ std::optional<std::string> Turn::probeLost() {
     if (lost(status().probePodUid, seen_.probe)) {
         return whyLost(seen_.probe, status().probePodUid, seen_.series);
     }
+    if (run_.hasTwin() && lost(status().twinPodUid, seen_.twin)) {
+        return "the copy of a web pod ended: " + whyLost(seen_.twin, status().twinPodUid, {});
+    }
     if (!keepsLedger() || !lost(status().ledgerPodUid, seen_.ledger)) {
         return std::nullopt;
     }
@@ -44,6 +48,13 @@ std::optional<std::string> Turn::probeLost() {
 }
 
 void Turn::startPods() {
+    if (run_.hasTwin() && seen_.twin.uid.empty() && !seen_.webTemplate.is_null()) {
+        step_.actions.emplace_back(CreateProbe{twinRequest()});
+    }
+    // The probe needs the twin's address, and would count its start as errors.
+    if (run_.hasTwin() && !(seen_.twinPod && seen_.twinPod->serving())) {
+        return;
+    }
     if (seen_.probe.uid.empty()) {
         step_.actions.emplace_back(CreateProbe{probeRequest()});
     }
@@ -70,6 +81,13 @@ probes::PodRequest Turn::probeRequest() const {
     if (probes::goesToWorker(*seen_.app, spec_.load)) {
         std::erase_if(pod.places, [](const auto& place) { return place.name.starts_with("web"); });
     }
+    pod.overrides = spec_.load.overrides;
+    if (run_.hasTwin() && seen_.twinPod) {
+        pod.url = probes::urlOfPod(*seen_.twinPod, seen_.app->webPort, spec_.load.path);
+        // What web pods get from the Service.
+        pod.headers.try_emplace("Host", spec_.app + "." + run_.namespace_ + ".svc");
+        pod.places.clear();
+    }
     pod.placeRequestsPerSecond = probes::rateOf(pod.requestsPerSecond);
     // Longer than the run may last: its end is never what a run sees last.
     pod.lifetime = seconds(spec_.safety.abortAfterSeconds) + 2 * kProbeStart;
@@ -82,6 +100,16 @@ probes::PodRequest Turn::probeRequest() const {
     }
     // A probe in a failed domain has nothing to say about visitors elsewhere.
     pod.mustAvoid = fault_->lasts() && !fault_->targetsReturn();
+    return pod;
+}
+
+probes::PodRequest Turn::twinRequest() const {
+    auto pod = probeRequest();
+    pod.name = probes::twinName(run_.name);
+    pod.twin = probes::Twin{
+        .podTemplate = seen_.webTemplate,
+        .app = spec_.app,
+        .servers = probes::serversOf(spec_.fault.dependency.value(), spec_.app, run_.namespace_)};
     return pod;
 }
 
@@ -144,6 +172,7 @@ void Turn::cleanUp() {
     remove(probes::podName(run_.name), seen_.probe);
     remove(probes::stepName(run_.name), seen_.step);
     remove(probes::ledgerName(run_.name), seen_.ledger);
+    remove(probes::twinName(run_.name), seen_.twin);
 }
 
 }  // namespace chaos::run

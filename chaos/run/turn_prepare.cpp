@@ -2,6 +2,7 @@
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
 #include "chaos/kinds.h"
+#include "chaos/run/clearance.h"
 #include "chaos/run/reported.h"
 #include "chaos/run/sight.h"
 #include "chaos/run/steady.h"
@@ -32,12 +33,25 @@ std::string lastSetback(const Status& status) {
 
 }  // namespace
 
+// True if that has ended the run.
+bool Turn::isForbidden() {
+    const auto refusal = whyNotCleared(run_, seen_);
+    if (refusal) {
+        refuse({refusal->reason, "no fault was injected: " + refusal->message});
+    }
+    return refusal.has_value();
+}
+
 void Turn::pending() {
     if (!run_.abort.empty()) {
         return finish(Verdict::Inconclusive, kAborted, {"aborted before it began: " + run_.abort});
     }
-    if (!seen_.otherRun.empty() || run_.paused) {
-        waiting_ = run_.paused ? "paused" : "waiting for ChaosRun " + seen_.otherRun;
+    if (isForbidden()) {
+        return;
+    }
+    const bool paused = isOnHold(run_, seen_);
+    if (!seen_.otherRun.empty() || paused) {
+        waiting_ = paused ? "paused" : "waiting for ChaosRun " + seen_.otherRun;
         if (status().timeline.empty()) {
             tell(waiting_);
         }
@@ -106,7 +120,7 @@ bool Turn::appIsBusy() {
     // Once the probe runs, its own load may make the application scale.
     const bool stopsScheduled =
         busy == Busy::Working || (busy == Busy::Settling && seen_.probe.uid.empty());
-    if (busy == Busy::Exclusive || (run_.scheduled && stopsScheduled)) {
+    if (busy == Busy::Exclusive || (run_.scheduledAt && stopsScheduled)) {
         refuse(
             {"AppBusy", "no fault was injected: " + why + "; run the experiment again afterwards"});
         return true;
@@ -125,9 +139,13 @@ void Turn::steady() {
     if (auto refusal = predict::permission(run_, seen_)) {
         return refuse(*refusal);
     }
+    if (isForbidden()) {
+        return;
+    }
     if (auto error = rejectedProbe(); !error.empty()) {
         return finish(Verdict::Inconclusive, "ProbeNotRunning",
-                      {"the probe's pod was refused: " + error});
+                      {"the probe's pod was refused: " + error +
+                       "; if a policy demands labels or placement, set spec.load.overrides"});
     }
     if (auto why = probeLost()) {
         return finish(Verdict::Inconclusive, "ProbeFailed",
@@ -153,13 +171,13 @@ void Turn::steady() {
     } else if (!status().steadySince) {
         status().steadySince = now();
     }
-    waiting_ = run_.paused ? "paused" : look.problem;
-    if (look.problem.empty() && !run_.paused) {
+    const bool paused = isOnHold(run_, seen_);
+    waiting_ = paused ? "paused" : look.problem;
+    if (look.problem.empty() && !paused) {
         return intend();
     }
-    auto limit = seconds(spec_.steadyState.holdSeconds) + kProbeStart;
-    if (late() || (now() - *status().phaseSince > limit && !run_.paused)) {
-        return finish(Verdict::Inconclusive, run_.paused ? "Paused" : look.reason,
+    if (late() || (now() - *status().phaseSince > steadyStateLimit(run_, seen_) && !paused)) {
+        return finish(Verdict::Inconclusive, paused ? "Paused" : look.reason,
                       {"no fault was injected: " + waiting_ + lastSetback(status())});
     }
     again(kWatch);

@@ -306,6 +306,7 @@ void Turn::measureAndJudge() {
     auto series = seen_.series.value_or(probe::Series{});
     auto step = seen_.stepSeries.value_or(probe::Series{});
     status().measurements = measure(status(), series, step);
+    status().measurements->journeys = measureJourneys(spec_.load.journeys, status(), series, step);
     for (const auto& view : ledgersOf(spec_)) {
         if (const auto* of = ledgerOf(seen_, view); of != nullptr && of->header) {
             auto& measured = *status().measurements;

@@ -14,6 +14,7 @@ constexpr int64_t kTooManyMissed = 100;
 constexpr auto kAfter = milliseconds(100);
 // Applications are not watched.
 constexpr auto kBusyPoll = seconds(10);
+constexpr auto kMissingAppPoll = seconds(60);
 
 constexpr std::array<const char*, 7> kDays{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
 
@@ -47,25 +48,31 @@ const Child* lastEnded(const std::vector<Child>& children) {
     return last;
 }
 
-// Why it is too early for another run; empty: it is not.
-std::string tooEarly(const api::ChaosScheduleSpec& spec, const Seen& seen) {
-    if (spec.cooldownSeconds <= 0) {
+// The two parts of the cooldown. Each says why it is too early for a run; empty: it is not.
+std::string runTooRecent(const api::ChaosScheduleSpec& spec, const Seen& seen) {
+    const auto* last = lastEnded(seen.children);
+    if (spec.cooldownSeconds <= 0 || last == nullptr ||
+        seen.now - *last->completedAt >= seconds(spec.cooldownSeconds)) {
         return "";
     }
-    auto cooldown = seconds(spec.cooldownSeconds);
-    const auto* last = lastEnded(seen.children);
-    if (last != nullptr && last->verdict == run::Verdict::Failed) {
-        return "run " + last->name + " Failed: inspect it, then delete it to continue";
+    return "run " + last->name + " ended less than " + to_string(spec.cooldownSeconds) + " s ago";
+}
+
+std::string readyTooBriefly(const api::ChaosScheduleSpec& spec, const Seen& seen) {
+    if (spec.cooldownSeconds <= 0 ||
+        (seen.appReadySince && seen.now - *seen.appReadySince >= seconds(spec.cooldownSeconds))) {
+        return "";
     }
-    if (last != nullptr && seen.now - *last->completedAt < cooldown) {
-        return "run " + last->name + " ended less than " + to_string(spec.cooldownSeconds) +
-               " s ago";
-    }
-    if (!seen.appReadySince || seen.now - *seen.appReadySince < cooldown) {
-        return "ScalableApp " + spec.app + " has not been Ready for " +
-               to_string(spec.cooldownSeconds) + " s";
-    }
-    return "";
+    return "ScalableApp " + spec.app + " has not been Ready for " +
+           to_string(spec.cooldownSeconds) + " s";
+}
+
+std::string quietHoursText(const api::QuietHours& quiet) {
+    return quiet.name.empty() ? "quiet hours" : "quiet hours " + quiet.name;
+}
+
+std::string stopText(const Child& failed) {
+    return "run " + failed.name + " Failed, and has not been acknowledged";
 }
 
 // Times that passed; more than kTooManyMissed are not counted on.
@@ -107,10 +114,18 @@ class Deciding {
     Decision take() {
         prune(seen_.children, true, spec_.successfulRunsHistoryLimit, out_.prune);
         prune(seen_.children, false, spec_.failedRunsHistoryLimit, out_.prune);
+        if (const auto* failed = stoppedBy(spec_, seen_)) {
+            std::erase_if(out_.prune, [&](const Child& one) { return one.uid == failed->uid; });
+        }
         if (auto next = cron_.next(seen_.now, zone_)) {
             out_.wakeAt = *next + kAfter;
         }
-        auto since = seen_.lastScheduleTime.value_or(seen_.createdAt);
+        if (seen_.appMissing) {
+            out_.wakeAt =
+                std::min(out_.wakeAt.value_or(base::WallTime::max()), seen_.now + kMissingAppPoll);
+        }
+        const auto since = std::max(seen_.lastScheduleTime.value_or(seen_.createdAt),
+                                    seen_.timingChangedAt.value_or(base::WallTime()));
         if (auto due = cron_.latest(since, seen_.now, zone_)) {
             decideAbout(*due, since);
         }
@@ -137,7 +152,7 @@ class Deciding {
             out_.told.push_back({true, "TooManyMissedTimes",
                                  "more than " + to_string(kTooManyMissed) +
                                      " times were missed; only the most recent one counts. Is the "
-                                     "clock right, is startingDeadlineSeconds set?"});
+                                     "clock right?"});
         }
     }
 
@@ -155,18 +170,21 @@ class Deciding {
         }
         overtaken_ = passedBetween(spec_, cron_, zone_, since, due);
         if (const auto* quiet = quietAt(spec_.quietHours, due, zone_)) {
-            return skip(due, kQuietHours, wordsOf(*quiet));
+            return skip(due, kQuietHours, quietHoursText(*quiet));
         }
-        if (spec_.startingDeadlineSeconds &&
-            due + seconds(*spec_.startingDeadlineSeconds) < seen_.now) {
+        if (const auto* failed = stoppedBy(spec_, seen_)) {
+            return skip(due, kCoolDown, stopText(*failed), true);
+        }
+        if (due + seconds(spec_.startingDeadlineSeconds) < seen_.now) {
+            out_.skippedUnwillingly = true;
             return skip(due, kTooLate,
-                        "it is over by more than " + to_string(*spec_.startingDeadlineSeconds) +
+                        "it is over by more than " + to_string(spec_.startingDeadlineSeconds) +
                             " s (spec.startingDeadlineSeconds)" +
                             (seen_.appBusy.empty() ? "" : ", and " + seen_.appBusy),
                         true);
         }
         if (const auto* quiet = quietAt(spec_.quietHours, seen_.now, zone_)) {
-            return skip(due, kQuietHours, wordsOf(*quiet));
+            return skip(due, kQuietHours, quietHoursText(*quiet));
         }
         const bool waitsForRun = spec_.concurrencyPolicy == "Forbid" &&
                                  std::ranges::any_of(seen_.children, &Child::active);
@@ -174,14 +192,14 @@ class Deciding {
             out_.wakeAt = seen_.now + kBusyPoll;
             return wait(kAppBusy, base::formatTime(due) + " waits: " + seen_.appBusy);
         }
-        if (auto why = tooEarly(spec_, seen_); !why.empty()) {
+        if (auto why = runTooRecent(spec_, seen_); !why.empty()) {
+            return skip(due, kCoolDown, why);
+        }
+        if (auto why = readyTooBriefly(spec_, seen_); !why.empty()) {
+            out_.skippedUnwillingly = true;
             return skip(due, kCoolDown, why);
         }
         startUnlessBusy(due);
-    }
-
-    static std::string wordsOf(const api::QuietHours& quiet) {
-        return quiet.name.empty() ? "quiet hours" : "quiet hours " + quiet.name;
     }
 
     void startUnlessBusy(base::WallTime due) {
@@ -219,6 +237,42 @@ class Deciding {
 };
 
 }  // namespace
+
+const Child* stoppedBy(const api::ChaosScheduleSpec& spec, const Seen& seen) {
+    // An inconclusive run says nothing new, and may be one that this very stop has ended.
+    const Child* last = nullptr;
+    for (const auto& child : seen.children) {
+        if (child.completedAt && child.verdict != run::Verdict::Inconclusive &&
+            (last == nullptr || child.completedAt > last->completedAt)) {
+            last = &child;
+        }
+    }
+    const bool stops = spec.cooldownSeconds > 0 && last != nullptr &&
+                       last->verdict == run::Verdict::Failed && !last->acknowledged;
+    return stops ? last : nullptr;
+}
+
+std::optional<Told> whyForbidden(const api::ChaosScheduleSpec& spec, const base::TimeZone& zone,
+                                 const Seen& seen, base::WallTime due) {
+    if (spec.suspend) {
+        return Told{false, kSuspended, "it is suspended or paused"};
+    }
+    if (seen.timingChangedAt > due) {
+        return Told{false, "Rescheduled", "its timing was changed after this run was due"};
+    }
+    if (const auto* quiet = quietAt(spec.quietHours, seen.now, zone)) {
+        return Told{false, kQuietHours, "its " + quietHoursText(*quiet) + " have begun"};
+    }
+    if (const auto* failed = stoppedBy(spec, seen)) {
+        return Told{false, kStopped, stopText(*failed)};
+    }
+    for (const auto& why : {runTooRecent(spec, seen), readyTooBriefly(spec, seen)}) {
+        if (!why.empty()) {
+            return Told{false, kCoolDown, why};
+        }
+    }
+    return std::nullopt;
+}
 
 std::string runName(const std::string& schedule, base::WallTime scheduledAt) {
     return schedule + "-" +

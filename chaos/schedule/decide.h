@@ -8,15 +8,15 @@
 // What was asked for (a suspended schedule, quiet hours, a cool-down) is told apart from what went
 // wrong.
 //
-// Of all times that were missed, only the most recent one is made up for, and only within
-// startingDeadlineSeconds; more than a hundred are told and do not stop it. A time that was
-// started, skipped or suspended over is done with: lastScheduleTime never goes back, so a clock
-// that does cannot start anything twice. Forbid keeps a time due while another run goes on; Replace
-// ends that run, and the new one waits until nothing of it is left.
+// Only times after the last change of the timing count. Of several that were missed, only the most
+// recent one starts a run, and only within startingDeadlineSeconds. A time that was started or
+// skipped is done with: lastScheduleTime never goes back, so a clock that does cannot start anything
+// twice. Forbid keeps a time due while another run is active; Replace aborts that run, and the new
+// one waits until nothing of it is left.
 //
-// Quiet hours and the cool-down skip a time for good. The cool-down asks for: no run of this
-// schedule that ended within it, the application Ready for as long, and the last run not Failed
-// (people look first: delete that run to go on). Thread safety: pure.
+// Quiet hours and the cooldown skip a time for good. The cooldown requires that no run of this
+// schedule ended within it, and that the application has been Ready for as long. With a cooldown, a
+// Failed run stops the schedule until it is acknowledged. Thread safety: pure.
 #pragma once
 
 #include <array>
@@ -39,6 +39,7 @@ struct Child {
     std::optional<base::WallTime> completedAt;
     std::optional<run::Verdict> verdict;
     bool aborting = false;
+    bool acknowledged = false;
     bool active() const { return !verdict; }
 };
 
@@ -48,6 +49,7 @@ inline constexpr const char* kQuietHours = "QuietHours";
 inline constexpr const char* kCoolDown = "CoolDown";
 inline constexpr const char* kTooLate = "TooLate";      // past its starting deadline
 inline constexpr const char* kOvertaken = "Overtaken";  // a later one came before it was looked at
+inline constexpr const char* kStopped = "Stopped";
 // Why one waits.
 inline constexpr const char* kRunActive = "RunActive";
 inline constexpr const char* kAppBusy = "AppBusy";
@@ -61,7 +63,9 @@ struct Seen {
     std::string name;     // of the schedule
     std::vector<Child> children;
     std::optional<base::WallTime> appReadySince;  // empty: it is not Ready
-    std::string appBusy = {};                     // why no run may start; empty: one may
+    std::optional<base::WallTime> timingChangedAt = {};
+    bool appMissing = false;
+    std::string appBusy = {};  // why no run may start; empty: one may
 };
 
 struct Told {
@@ -80,10 +84,20 @@ struct Decision {
     std::string waiting;                    // why what is due does not start yet
     std::optional<base::WallTime> wakeAt;
     std::string waitingReason = {};
+    // The time was skipped although the schedule asked for it, such as for an unwell application.
+    bool skippedUnwillingly = false;
 };
 
 Decision decide(const api::ChaosScheduleSpec& spec, const base::Cron& cron,
                 const base::TimeZone& zone, const Seen& seen);
+
+// The Failed run that stops the schedule; null: there is none.
+const Child* stoppedBy(const api::ChaosScheduleSpec& spec, const Seen& seen);
+
+// What forbids, at this moment, the fault of the run for `due`. That run has been created, so this
+// is all that `decide` asks of the schedule itself but the starting deadline.
+std::optional<Told> whyForbidden(const api::ChaosScheduleSpec& spec, const base::TimeZone& zone,
+                                 const Seen& seen, base::WallTime due);
 
 // <schedule>-<minutes since 1970>: the same whoever makes it, however often.
 std::string runName(const std::string& schedule, base::WallTime scheduledAt);

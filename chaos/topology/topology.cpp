@@ -62,10 +62,7 @@ void readPodTimes(const base::Json& pod, Pod& out) {
     if (base::parseTime(base::textAt(pod, "/metadata/creationTimestamp"), time)) {
         out.createdAt = time;
     }
-    const auto* ready = api::conditionOf(pod, "Ready");
-    if (ready != nullptr && base::parseTime(base::viewAt(*ready, "/lastTransitionTime"), time)) {
-        out.readyChangedAt = time;
-    }
+    out.readyChangedAt = api::readinessChangedAt(pod);
 }
 
 void readAppQueues(const base::Json& app, App& out) {
@@ -120,6 +117,24 @@ std::string cacheFlushObstacle(const base::Json& app) {
         }
     }
     return "";
+}
+
+std::set<std::string> ownServersOf(const base::Json& app) {
+    const auto has = [&](const char* pointer) { return base::at(app, pointer) != nullptr; };
+    const auto purpose =
+        has("/spec/cache") ? base::textAt(app, "/spec/cache/purpose", "Cache") : "";
+    std::set<std::string> out;
+    for (const auto& [name, runs] :
+         {std::pair("Database", has("/spec/database") && !has("/spec/database/external")),
+          std::pair("Cache", purpose.starts_with("Cache")),
+          std::pair("Sessions", purpose.ends_with("Session")),
+          std::pair("Queue", has("/spec/queue")),
+          std::pair("Bucket", has("/spec/bucket") && !has("/spec/bucket/external"))}) {
+        if (runs) {
+            out.insert(name);
+        }
+    }
+    return out;
 }
 
 void readTiers(const base::Json& app, App& out) {
@@ -266,6 +281,7 @@ App parseApp(const base::Json& app) {
         out.fallbackBody = base::stringAt(*fallback, "/body").value_or(defaults.body);
     }
     out.whyNoCacheFlush = cacheFlushObstacle(app);
+    out.ownServers = ownServersOf(app);
     return out;
 }
 

@@ -14,6 +14,7 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -147,6 +148,7 @@ struct App {
     std::string fallbackBody = {};
     std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
     std::vector<api::WorkerHttp> workerRoutes = {};
+    std::set<std::string> ownServers = {};  // values of fault.dependency.name
 };
 
 // The one among equals that takes the writes, in tiers that have one.

@@ -131,6 +131,13 @@ run::Measurements imagined(const run::Status& status, int64_t requestsPerSecond,
         errors.peakFailed =
             std::min(errors.peakRequests, errors.peakFailed + unseen * requestsPerSecond);
     }
+    for (auto& journey : all.journeys) {
+        if (!well && unseen > 0) {
+            journey.finished += unseen * requestsPerSecond;
+            journey.failed += unseen * requestsPerSecond;
+            journey.errorSeconds = longestPossibleErrorSeconds(status);
+        }
+    }
     for (auto* ledger : {&all.writes, &all.messages}) {
         if (*ledger) {
             (*ledger)->longestGapMilliseconds =
@@ -210,6 +217,13 @@ Judgement gradeAll(const api::ChaosExperimentSpec& spec, const run::Status& stat
             auto more = expectation.judge({spec, status});
             assertions.insert(assertions.end(), more.begin(), more.end());
         }
+    }
+    // The probe visits the twin even then, but a Service would have had no pod left.
+    if (!status.twinPodUid.empty() && status.readyLowest < status.readyBefore) {
+        assertions.push_back({Grade::Broken, "ReadinessLost",
+                              "readiness is broken: the copy of a web pod failed its health check, "
+                              "so every web pod would have left the Service; use a health path "
+                              "that needs no other server"});
     }
     auto whole = wholeAgain(status);
     if (whole.grade != Grade::Holds || !asksRedundancy(spec)) {

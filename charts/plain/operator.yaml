@@ -801,6 +801,14 @@ spec:
     - name: secret
       expression: >-
         string(object.spec.?experiment.?load.?headersFrom.?secretName.orValue(object.spec.?load.?headersFrom.?secretName.orValue('')))
+    - name: journeySecrets
+      expression: >-
+        object.spec.?experiment.?load.?journeys.orValue(object.spec.?load.?journeys.orValue([]))
+        .filter(each, has(each.secretName)).map(each, string(each.secretName))
+    - name: shapesPods
+      expression: "variables.fault == 'Dependency' || object.spec.?experiment.?load.?overrides.hasValue() || object.spec.?load.?overrides.hasValue()"
+    - name: isController
+      expression: "request.userInfo.username == 'system:serviceaccount:scalableapp-system:scalableapp-chaos'"
     - name: isDryRun  # it touches nothing
       expression: "object.spec.?experiment.?safety.?dryRun.orValue(object.spec.?safety.?dryRun.orValue(false))"
   validations:
@@ -808,9 +816,45 @@ spec:
       message: "an experiment requires permission to delete pods in its namespace"
     # The chaos controller reads no Secret. It only copies a spec that has passed this check into a ChaosRun.
     - expression: >-
-        variables.secret == '' || request.userInfo.username == 'system:serviceaccount:scalableapp-system:scalableapp-chaos'
+        variables.secret == '' || variables.isController
         || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.secret).check('get').allowed()
       message: "`load.headersFrom` requires permission to read that Secret"
+    - expression: >-
+        size(variables.journeySecrets) <= 0 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[0]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[0]"
+    - expression: >-
+        size(variables.journeySecrets) <= 1 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[1]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[1]"
+    - expression: >-
+        size(variables.journeySecrets) <= 2 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[2]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[2]"
+    - expression: >-
+        size(variables.journeySecrets) <= 3 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[3]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[3]"
+    - expression: >-
+        size(variables.journeySecrets) <= 4 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[4]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[4]"
+    - expression: >-
+        size(variables.journeySecrets) <= 5 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[5]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[5]"
+    - expression: >-
+        size(variables.journeySecrets) <= 6 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[6]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[6]"
+    - expression: >-
+        size(variables.journeySecrets) <= 7 || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[7]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[7]"
+    - expression: >-
+        variables.isDryRun || !variables.shapesPods
+        || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('create').allowed()
+      message: "`load.overrides` and the fault Dependency require permission to create pods in the namespace"
     - expression: >-
         variables.isDryRun || !(variables.fault in ['NodeDrain', 'NodeStop', 'ZoneOutage'])
         || variables.mayTouchNodes

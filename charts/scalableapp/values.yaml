@@ -58,6 +58,9 @@ chaos:
   networkPolicies: false  # allows NetworkPartition; enable only if the cluster's network enforces NetworkPolicies
   containerKill: false  # allows ContainerKill: the chaos controller may change the image of pods
   freeze: false  # allows Freeze: the chaos controller may add its injector to pods, as an ephemeral container
+  dependencyFaults: false  # allows Dependency: a run starts a copy of a web pod, with the application's Secrets and data
+  webhook:
+    secretName: ""     # Secret in this namespace with the key `url`, and `ca.crt` for a private authority: gets scheduled runs that fail
   powerCommand: ""     # called with "off NODE" and "on NODE"; needs nodeFaults, and an image that contains the command
   networkCommand: ""   # called with "cut NODE" and "heal NODE"; same requirements
   sharedNodes: false   # lets experiments with safety.allowSharedNodes take down nodes that run other workloads

@@ -1,5 +1,6 @@
 #include "api/chaos.h"
 
+#include "api/chaos_load.h"
 #include "api/fields.h"
 #include "api/sharding.h"
 
@@ -7,7 +8,6 @@ namespace api {
 namespace {
 
 constexpr int64_t kHour = 3600;
-constexpr size_t kMostHeaders = 16;
 constexpr int64_t kMaxAddedRate = 10000;
 
 void readTarget(Fields& spec, ChaosTarget& out) {
@@ -91,6 +91,27 @@ void readFreezeOptions(Fields& from, ChaosFault& out) {
                     {"self.type == 'Freeze' || !(has(self.part) || has(self.percent))"});
 }
 
+void readDependency(Fields& from, ChaosDependency& out) {
+    from.oneOf("name", out.name, {"Database", "Cache", "Sessions", "Queue", "Bucket"},
+               "One of the application's own servers. `Database` includes its pooler.");
+    from.text("host", out.host,
+              {.least = 1, .most = 253, .pattern = "^([a-z0-9][-a-z0-9]*[.])*[a-z][-a-z0-9]*$"},
+              "In place of `name`: the DNS name of another server, as the application writes it.");
+    from.integer("port", out.port, 1, 65535, "With `host`: its TCP port. Defaults to 443.");
+    from.require("effect", "choose `Delay`, `Silence` or `Reset`");
+    from.oneOf("effect", out.effect, {"Delay", "Silence", "Reset"},
+               "`Delay` holds back the server's responses. `Silence` passes nothing in either "
+               "direction. `Reset` resets open and new connections.");
+    from.integer("delayMilliseconds", out.delayMilliseconds, 1, 60000,
+                 "With `Delay`: the time added to each response. Defaults to 200.");
+    from.rule(out.name.empty() != out.host.empty(),
+              "`dependency` must have exactly one of `name` and `host`",
+              {"has(self.name) != has(self.host)"});
+    from.serverRule("`port` may only be set with `host`", {"!has(self.port) || has(self.host)"});
+    from.serverRule("`delayMilliseconds` may only be set when `effect` is `Delay`",
+                    {"!has(self.delayMilliseconds) || self.effect == 'Delay'"});
+}
+
 void readFault(Fields& spec, ChaosFault& out) {
     spec.require("fault", "say what is done");
     spec.object("fault", "The fault to inject.", [&](Fields& from) {
@@ -99,7 +120,7 @@ void readFault(Fields& spec, ChaosFault& out) {
             "type", out.type,
             {"PodKill", "ContainerKill", "NodeDrain", "NodeStop", "ZoneOutage", "NetworkPartition",
              "OperatorKill", "LoadStep", "LoadRamp", "QueueBurst", "Freeze", "CacheFlush",
-             "External"},
+             "External", "Dependency"},
             "`PodKill` deletes pods. `ContainerKill` makes the kubelet restart their "
             "container. `NodeDrain` cordons a node and evicts the application's pods from "
             "it. `NodeStop` powers a node off (requires a driver). `ZoneOutage` removes the "
@@ -109,7 +130,9 @@ void readFault(Fields& spec, ChaosFault& out) {
             "latency or errors exceed a bound. `QueueBurst` publishes messages to one of "
             "the application's queues and times its workers. `Freeze` stops processes inside the "
             "pods. `CacheFlush` empties the cache. `External` injects nothing, and measures a "
-            "fault that you cause.");
+            "fault that you cause. `Dependency` delays, silences or resets the connections of a "
+            "copy "
+            "of a web pod to one server.");
         readFreezeOptions(from, out);
         from.integer("graceSeconds", out.graceSeconds, 1, kHour,
                      "Termination grace period of the pods, in seconds. Defaults to their own, as "
@@ -130,6 +153,10 @@ void readFault(Fields& spec, ChaosFault& out) {
                     "Messages of a `QueueBurst`. `durationSeconds` limits how long the run waits "
                     "for the workers. Published messages cannot be withdrawn.",
                     [&](Fields& burst) { readBurst(burst, out.burst.emplace()); });
+        from.object("dependency", "The server and the effect of a `Dependency` fault.",
+                    [&](Fields& one) { readDependency(one, out.dependency.emplace()); });
+        from.serverRule("`dependency` must be set when `type` is `Dependency`, and only then",
+                        {"has(self.dependency) == (self.type == 'Dependency')"});
         from.serverRule(
             "`graceSeconds` may only be set when `type` is `PodKill`, `NodeDrain`, `ZoneOutage` or "
             "`OperatorKill`",
@@ -170,101 +197,17 @@ void readSteadyState(Fields& spec, ChaosSteadyState& out) {
         Absent::AllDefaults);
 }
 
-std::string readLoadHeaderName(Fields& item) {
-    std::string name;
-    item.requiredText("name", name, {1, 128}, "name the header", "Name of the header.");
-    item.serverRule("`name` may only contain letters, digits, '-' and '_'",
-                    {"self.matches('^[A-Za-z0-9_-]+$')", "name"});
-    item.serverRule("`name` may not be `Host`: set `load.host` instead",
-                    {"self.lowerAscii() != 'host'", "name"});
-    item.serverRule(
-        "`name` may not be `Connection`, `Content-Length` or `Transfer-Encoding`, which the load "
-        "generator manages: remove the header",
-        {"!(self.lowerAscii() in ['connection', 'content-length', 'transfer-encoding'])", "name"});
-    return name;
-}
-
-void readLoadHeader(Fields& item, ChaosLoad& out) {
-    const auto name = readLoadHeaderName(item);
-    std::string value;
-    item.requiredText(
-        "value", value, {1, 1024}, "give the header a value",
-        "Value of the header, sent verbatim. Visible to anyone who can read the experiment.");
-    item.serverRule("`value` may not contain line breaks or other control characters",
-                    {"!self.matches('[[:cntrl:]]')", "value"});
-    if (!name.empty()) {
-        out.headers[name] = value;
-    }
-}
-
-// One Secret for all of them: an admission policy can afford only two permission checks.
-void readSecretHeaders(Fields& from, ChaosRequest& out) {
-    from.requiredText("secretName", out.secretName, {1, 253}, "name a Secret in this namespace",
-                      "Name of the Secret. The experiment's author needs permission to read it.");
-    from.require("headers", "list the headers, each with `name` and `key`");
-    from.list("headers", {.most = kMostHeaders, .key = "name"}, "The headers.", [&](Fields& item) {
-        const auto name = readLoadHeaderName(item);
-        std::string key;
-        item.requiredText("key", key, {1, 253}, "name a key of the Secret",
-                          "Key of the Secret that holds the header's value.");
-        if (!name.empty()) {
-            out.secretKeys[name] = key;
-        }
-    });
-}
-
-void readLoadRequest(Fields& from, ChaosRequest& out) {
-    from.oneOf("method", out.method, {"GET", "POST", "PUT", "PATCH", "DELETE"},
-               "HTTP method of the requests. Defaults to `GET`.");
-    from.text("body", out.body, {1, 4096},
-              "Body of every request. Visible to anyone who can read the experiment or its pods.");
-    from.serverRule("`body` needs a `method` other than `GET`: set `method: POST`, for example",
-                    {"!has(self.body) || (has(self.method) && self.method != 'GET')"});
-    from.integer("expectStatus", out.expectStatus, 200, 499,
-                 "The only status code that counts as success. Defaults to any below 400.");
-    from.serverRule(
-        "`expectStatus` may not be 429, which the load balancer sends itself: expect a status of "
-        "the application",
-        {"!has(self.expectStatus) || self.expectStatus != 429"});
-    from.text("expectBody", out.expectBody, {1, 1024},
-              "Text that the body of a successful response must contain.");
-    from.object("headersFrom", "Additional headers whose values come from a Secret.",
-                [&](Fields& secret) { readSecretHeaders(secret, out); });
-}
-
-void readLoad(Fields& spec, ChaosLoad& out) {
-    spec.object(
-        "load",
-        "Traffic that the run generates from inside the cluster before, during and after the "
-        "fault.",
-        [&](Fields& from) {
-            from.integer("requestsPerSecond", out.requestsPerSecond, 1, 10000,
-                         "HTTP requests per second to the application's public address.");
-            from.integer("writesPerSecond", out.writesPerSecond, 1, 1000,
-                         "Records per second that the run writes to the application's database "
-                         "over persistent connections. It uses its own table and drops it "
-                         "afterwards. Defaults to none.");
-            from.integer(
-                "messagesPerSecond", out.messagesPerSecond, 1, 1000,
-                "Messages per second that the run publishes to and consumes from the application's "
-                "brokers. It uses its own queue and deletes it afterwards. Defaults to none.");
-            from.integer("cpuMillicores", out.cpuMillicores, 10, 1000,
-                         "CPU request of each pod that the run starts, in millicores. Raise it if "
-                         "runs on busy nodes end as `ProbeBlind`. Defaults to 50.");
-            from.text("path", out.path, {1, 1024}, "Path of the requests.");
-            from.serverRule("`path` must begin with '/'", {"self.startsWith('/')", "path"});
-            from.text("host", out.host, {1, 260},
-                      "`Host` header of the requests. Defaults to the `Host` in the application's "
-                      "`web.health.headers`, or else to the name of its Service.");
-            from.serverRule(
-                "`host` must be a host name with an optional port, such as `shop.example.com`",
-                {"self.matches('^[][A-Za-z0-9_.:-]+$')", "host"});
-            from.list("headers", {.most = kMostHeaders, .key = "name"},
-                      "Additional headers of every request.",
-                      [&](Fields& item) { readLoadHeader(item, out); });
-            readLoadRequest(from, out.request);
-        },
-        Absent::AllDefaults);
+void readJourneyExpectation(Fields& from, ChaosJourneyExpectation& out) {
+    from.requiredText("name", out.name, {1, 32}, "name one of `load.journeys`",
+                      "Name of the journey.");
+    from.integer(
+        "errorPercent", out.errorPercent, 0, 100,
+        "Maximum percentage of these journeys that may fail, from the start of the fault.");
+    from.integer("maxErrorSeconds", out.maxErrorSeconds, 0, kHour,
+                 "Maximum number of seconds from the first failure of this journey to the last.");
+    from.rule(out.errorPercent || out.maxErrorSeconds,
+              "a journey's expectation must set `errorPercent` or `maxErrorSeconds`",
+              {"has(self.errorPercent) || has(self.maxErrorSeconds)"});
 }
 
 void readExpectations(Fields& spec, ChaosExpectations& out) {
@@ -307,6 +250,10 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
             from.integer("backlogClearedSeconds", out.backlogClearedSeconds, 1, kHour,
                          "Maximum time from the first message of a `QueueBurst` until no more "
                          "messages wait in the queue than before, in seconds.");
+            from.list(
+                "journeys", {.most = kMaxJourneys, .key = "name"},
+                "Limits for single journeys, so that the others cannot hide their failures.",
+                [&](Fields& item) { readJourneyExpectation(item, out.journeys.emplace_back()); });
             from.object(
                 "autoscaling", "Expected behavior of the web tier's autoscaler.",
                 [&](Fields& scaling) {

@@ -15,14 +15,14 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
+#include "api/chaos_journey.h"
+#include "api/pod_fields.h"
 #include "base/json_fwd.h"
 #include "base/result.h"
 
 namespace api {
-
-class Fields;
-struct Problem;
 
 // What a fault can aim at (chaos/registry.cpp says how).
 inline constexpr std::array kChaosTiers{"Web",   "LoadBalancer", "CDN",    "Database", "Cache",
@@ -61,6 +61,17 @@ struct ChaosBurst {
     bool operator==(const ChaosBurst&) const = default;
 };
 
+inline constexpr int64_t kDefaultDelayMilliseconds = 200;
+
+struct ChaosDependency {
+    std::string name = {};  // empty: `host` is set
+    std::string host = {};
+    std::optional<int64_t> port = {};  // empty: 443
+    std::string effect = {};
+    std::optional<int64_t> delayMilliseconds = {};
+    bool operator==(const ChaosDependency&) const = default;
+};
+
 struct ChaosFault {
     std::string type = "PodKill";
     std::optional<int64_t> graceSeconds;       // empty: the fault's own default
@@ -71,6 +82,7 @@ struct ChaosFault {
     std::optional<ChaosBurst> burst = {};      // QueueBurst
     std::string part = {};                     // Freeze: "" or Server, Commits, Replication, Replay
     std::optional<int64_t> percent = {};       // Freeze: of each second; empty: 100
+    std::optional<ChaosDependency> dependency = {};
     bool operator==(const ChaosFault&) const = default;
 
     int64_t lasts() const {
@@ -105,6 +117,8 @@ struct ChaosLoad {
     std::optional<int64_t> messagesPerSecond;  // the same through the queue
     std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
     ChaosRequest request = {};
+    std::vector<ChaosJourney> journeys = {};
+    Overrides overrides = {};  // only labels, annotations, nodeSelector and tolerations
     bool operator==(const ChaosLoad&) const = default;
 };
 
@@ -125,6 +139,13 @@ struct ChaosQueue {
     bool asks() const { return lostMessages || maxDuplicates; }
 };
 
+struct ChaosJourneyExpectation {
+    std::string name;
+    std::optional<int64_t> errorPercent;
+    std::optional<int64_t> maxErrorSeconds;
+    bool operator==(const ChaosJourneyExpectation&) const = default;
+};
+
 struct ChaosExpectations {
     std::optional<int64_t> webErrorPercent;
     std::optional<int64_t> maxErrorSeconds;
@@ -140,6 +161,7 @@ struct ChaosExpectations {
     std::optional<int64_t> backlogClearedSeconds = {};  // QueueBurst
     std::optional<int64_t> maxP99Milliseconds = {};
     std::optional<int64_t> reportedWithinSeconds = {};
+    std::vector<ChaosJourneyExpectation> journeys = {};
     bool operator==(const ChaosExpectations&) const = default;
 };
 

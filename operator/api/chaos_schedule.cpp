@@ -73,8 +73,7 @@ void readSchedule(Fields& spec, ChaosScheduleSpec& out, ChaosExperimentSpec& exp
         "timeZone", out.timeZone, {1, 64},
         "IANA time zone of `schedule` and `quietHours`, such as `Europe/Berlin`. Defaults to UTC.");
     spec.integer("startingDeadlineSeconds", out.startingDeadlineSeconds, 10, kWeek,
-                 "Deadline for starting a run that missed its scheduled time, in seconds. If "
-                 "unset, the run may start until the next scheduled time.");
+                 "A scheduled time is skipped if its run cannot start within this many seconds.");
     spec.oneOf("concurrencyPolicy", out.concurrencyPolicy, {"Allow", "Forbid", "Replace"},
                "Action when a run is due while another is active. `Forbid` waits for the active "
                "run. `Allow` starts another, although runs of the same application still wait for "
@@ -82,10 +81,11 @@ void readSchedule(Fields& spec, ChaosScheduleSpec& out, ChaosExperimentSpec& exp
     spec.boolean("suspend", out.suspend,
                  "If true, no runs start. Times missed while suspended are not caught up.");
     readQuietHours(spec, out.quietHours);
-    spec.integer("cooldownSeconds", out.cooldownSeconds, 0, kWeek,
-                 "Skips a scheduled time unless the last run ended at least this many seconds ago "
-                 "and the application has been Ready for as long. Also skips it if the last run is "
-                 "`Failed`; delete that run to continue. 0 disables these checks.");
+    spec.integer(
+        "cooldownSeconds", out.cooldownSeconds, 0, kWeek,
+        "Skips a scheduled time unless the last run ended at least this many seconds ago "
+        "and the application has been Ready for as long. A `Failed` run stops the "
+        "schedule until it is annotated `scalableapp.dev/acknowledged`. 0 disables these checks.");
     spec.integer("successfulRunsHistoryLimit", out.successfulRunsHistoryLimit, 0, 100,
                  "Number of `Resilient` runs to retain.");
     spec.integer("failedRunsHistoryLimit", out.failedRunsHistoryLimit, 0, 100,

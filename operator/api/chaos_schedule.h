@@ -32,7 +32,7 @@ struct QuietHours {
 struct ChaosScheduleSpec {
     std::string schedule;
     std::string timeZone;
-    std::optional<int64_t> startingDeadlineSeconds;
+    int64_t startingDeadlineSeconds = 600;
     std::string concurrencyPolicy = "Forbid";  // Allow | Forbid | Replace
     bool suspend = false;
     std::vector<QuietHours> quietHours;

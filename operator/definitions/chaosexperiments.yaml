@@ -61,6 +61,7 @@ spec:
               type: object
               properties:
                 observedGeneration: {<<: *count, description: "The generation of the spec whose run was started."}
+                restored: *restored
                 lastRun: {description: "Name of the last ChaosRun.", type: string, maxLength: 253}
                 lastPhase: {description: "Phase of the last run.", type: string, enum: [Pending, Predicting, SteadyState, Injecting, Observing, Reverting, Verifying, Done]}
                 lastVerdict: {description: "Verdict of the last evaluated run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}

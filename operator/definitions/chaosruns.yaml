@@ -86,6 +86,7 @@ spec:
                 seed: {<<: *count, description: "Random seed for target selection. The same seed and the same pods give the same targets."}
                 probePodUID: {description: "UID of the probe pod, which generates the traffic.", type: string, maxLength: 64}
                 ledgerPodUID: {description: "UID of the ledger pod, which writes to the application's database.", type: string, maxLength: 64}
+                twinPodUID: {description: "UID of the copy of a web pod that a `Dependency` fault disturbs.", type: string, maxLength: 64}
                 primary: {description: "The pod that was the tier's primary before the fault.", type: string, maxLength: 253}
                 newPrimary: {description: "The pod that became the new primary.", type: string, maxLength: 253}
                 reportedAt: {<<: *time, description: "When the application's status first named a target."}
@@ -173,7 +174,7 @@ spec:
                   items:
                     type: object
                     properties:
-                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, BurstPod, Isolation, Freeze, FlushPod, External]}
+                      kind: {description: "Kind of change.", type: string, enum: [NodeMark, NodePower, NodeCable, LoadPod, BurstPod, Isolation, Freeze, FlushPod, External, RelayPod]}
                       name: {description: "Name of the changed object.", type: string, maxLength: 253}
                       uid: {description: "UID of the changed object.", type: string, maxLength: 64}
                       state: {description: "State of the change.", type: string, enum: [Pending, Applied, Reverted]}
@@ -325,6 +326,32 @@ spec:
                         lastedMilliseconds: {<<: *count, description: "Time from the first failed request to the last."}
                         peakRequests: {<<: *count, description: "Number of requests in the worst five seconds."}
                         peakFailed: {<<: *count, description: "Number of those requests that failed."}
+                    relayedConnections: {<<: *count, description: "Connections of the application that a `Dependency` fault affected."}
+                    journeys:
+                      description: "Results of `load.journeys`, from the start of the fault to the end of the run."
+                      type: array
+                      maxItems: 8
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "Name of the journey.", type: string, maxLength: 32}
+                          finished: {<<: *count, description: "Journeys that ended, with or without success."}
+                          failed: {<<: *count, description: "Journeys in which a step failed, or that could not log in."}
+                          errorSeconds: {<<: *count, description: "Seconds from the first failure to the last, inclusive."}
+                          steps:
+                            description: "Its steps, those of the login first."
+                            type: array
+                            maxItems: 12
+                            x-kubernetes-list-type: atomic
+                            items:
+                              type: object
+                              required: [name]
+                              properties:
+                                name: {description: "Name of the step.", type: string, maxLength: 32}
+                                requests: {<<: *count, description: "Requests sent."}
+                                failed: {<<: *count, description: "Requests without the expected response in time."}
                     loadStep:
                       description: "What was served during a `LoadStep`, and how long errors outlasted it."
                       type: object

@@ -40,6 +40,15 @@ spec:
           type: string
           description: The verdict of the last run.
           jsonPath: .status.lastVerdict
+        - name: Next
+          type: string
+          description: Next time at which a run is due; empty if the schedule starts none.
+          jsonPath: .status.nextScheduleTime
+        - name: State
+          type: string
+          description: Reason of the condition Scheduled.
+          jsonPath: .status.conditions[?(@.type=="Scheduled")].reason
+          priority: 1
         - name: Age
           type: date
           description: Time since creation.
@@ -60,11 +69,33 @@ spec:
               type: object
               properties:
                 lastScheduleTime: {<<: *time, description: "Last scheduled time that was processed, by starting a run or by skipping it for a reason."}
+                nextScheduleTime: {<<: *time, description: "Next scheduled time outside the quiet hours. Unset while the schedule starts no runs."}
+                timingHash: {description: "Digest of the settings that decide when runs start.", type: string, maxLength: 16}
+                timingChangedAt: {<<: *time, description: "When a change of those settings was last observed. Earlier times start no run."}
+                restored: *restored
                 active: {description: "Names of the active runs.", type: array, maxItems: 100, x-kubernetes-list-type: atomic, items: {type: string, maxLength: 253}}
                 lastRun: {description: "Name of the last finished run.", type: string, maxLength: 253}
                 lastVerdict: {description: "Verdict of the last finished run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
+                lastRunTime: {<<: *time, description: "When that run finished."}
+                inconclusiveTimes: {<<: *count, description: "Scheduled times since the last conclusive run whose run was `Inconclusive`, or could not start."}
+                pendingNotifications:
+                  description: "Messages that the webhook has not accepted yet, oldest first."
+                  type: array
+                  maxItems: 20
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    required: [run]
+                    properties:
+                      run: {description: "Name of the run.", type: string, maxLength: 253}
+                      app: {description: "Its application.", type: string, maxLength: 253}
+                      verdict: {description: "Its verdict.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
+                      reason: {description: "Reason for the verdict.", type: string, maxLength: 1024}
+                      message: {description: "The deciding measurement.", type: string, maxLength: 1024}
+                      completedAt: {<<: *time, description: "When the run finished."}
+                      stopped: {description: "Whether the run has stopped the schedule.", type: boolean}
                 statistics:
-                  description: "Statistics over the runs that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
+                  description: "Statistics over the runs of the current experiment that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
                   type: object
                   properties:
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
@@ -95,7 +126,7 @@ spec:
                     verdict: {description: "`Worse` or `Better` if the failure rates differ at the 5% significance level, or one median recovery time exceeds the other 95th percentile. `Unknown` with fewer than five runs on either side.", type: string, enum: [Worse, Same, Better, Unknown]}
                     message: {description: "The figures behind the verdict.", type: string, maxLength: 1024}
                 conditions:
-                  description: "`Scheduled`: runs are started when they are due."
+                  description: "`Scheduled`: runs are started when they are due. `Verified`: the latest runs show that the application is resilient."
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map

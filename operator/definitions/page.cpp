@@ -21,6 +21,11 @@ constexpr const char* kHead =
     "| field | type | default | bounds | |\n"
     "|---|---|---|---|---|\n";
 
+// The pods of a chaos run take only some of the overrides, so theirs are listed in place.
+bool isOfChaosRun(const std::string& name, const Json& object) {
+    return name == "overrides" && !object.at("properties").contains("podTemplatePatch");
+}
+
 std::string cell(std::string text) {
     for (size_t at = 0; (at = text.find('|', at)) != std::string::npos; at += 2) {
         text.insert(at, "\\");
@@ -154,7 +159,7 @@ class Page {
         for (const auto& [name, field] : object.at("properties").items()) {
             std::string path = prefix + name;
             const auto* inside = insideOf(field);
-            if (inside != nullptr &&
+            if (inside != nullptr && !isOfChaosRun(name, *inside) &&
                 std::find(std::begin(kShared), std::end(kShared), name) != std::end(kShared)) {
                 shared_.emplace(name, field);
                 Json linked = field;

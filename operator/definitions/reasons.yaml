@@ -406,6 +406,8 @@ sections:
       SettledLate: "Pods and latency did not settle within `settleWithinSeconds`."
       RateTooLow: "A ramp sustained less than `minRequestsPerSecond`."
       SlowWorkers: "The backlog was not cleared within `backlogClearedSeconds`."
+      JourneyFailed: "A journey failed more often, or for longer, than `expectations.journeys` allows."
+      ReadinessLost: ["During a `Dependency` fault, the copy of a web pod failed its health check.", "use a health path that needs no other server"]
       NotFinished: "The report is of a run that has no verdict yet."
   - title: Inconclusive chaos runs
     text: "The run was refused, or could not measure the outcome."
@@ -440,6 +442,9 @@ sections:
       DryRun: "`safety.dryRun` is set."
       Paused: "The run stayed paused."
       SteadyStateNotMet: ["The application was not stable before the fault.", "if every request got a 4xx status, check `load.path` and the [headers](chaos-reference.md#requests-and-responses)"]
+      NotOwned: "The run names a schedule or an experiment that does not own it, as after a restore."
+      Rescheduled: "The timing of the run's schedule was changed before the fault."
+      TwinNotReady: ["The copy of a web pod did not become ready.", "check the pod `RUN-twin` during the run, and `load.overrides`"]
       ProbeNotRunning: ["The pod that sends the requests did not start.", "check that pod and its image"]
       ProbeFailed: ["That pod failed, or its log is incomplete.", "check that pod"]
       ProbeBlind: ["The probe missed seconds that affect the verdict.", "raise `load.cpuMillicores`, or `safety.abortAfterSeconds` if the message says so"]
@@ -470,3 +475,10 @@ sections:
       QuietHours: "The time was skipped, because it is within the quiet hours."
       CoolDown: "The time was skipped, because it is within the cooldown."
       Suspended: "The schedule is suspended."
+      Stopped: ["The schedule has a cooldown, and its last conclusive run `Failed`.", "annotate that run `scalableapp.dev/acknowledged=true`"]
+      RestoredFromBackup: ["The object has Velero's restore label. A restored run never starts a fault.", "change the spec of the experiment or schedule, or remove the label"]
+      NoVerdictYet: "No run of the schedule has been conclusive."
+      RunFailed: "The schedule's last conclusive run was `Failed` or `Degraded`."
+      ProvesNothing: "Twice or more in a row, the schedule's run was `Inconclusive` or could not start."
+      WorseThanBaseline: "The schedule's runs are worse than the accepted ones."
+      WebhookFailed: ["The webhook's receiver did not accept a message, which is sent again every 30 s.", "check the Secret of `chaos.webhook.secretName`"]

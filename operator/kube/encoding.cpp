@@ -9,23 +9,12 @@
 #include <fstream>
 #include <sstream>
 
+#include "base/percent.h"
+
 namespace kube {
 
 std::string percentEncode(std::string_view text) {
-    static constexpr char kHex[] = "0123456789ABCDEF";
-    std::string out;
-    for (char c : text) {
-        const auto byte = static_cast<unsigned char>(c);
-        const bool plain = (byte >= '0' && byte <= '9') || (byte >= 'a' && byte <= 'z') ||
-                           (byte >= 'A' && byte <= 'Z') || c == '-' || c == '.' || c == '_' ||
-                           c == '~';
-        if (plain) {
-            out += c;
-        } else {
-            out += {'%', kHex[byte >> 4U], kHex[byte & 15U]};
-        }
-    }
-    return out;
+    return base::percentEncode(text);
 }
 
 std::string percentDecode(std::string_view text) {

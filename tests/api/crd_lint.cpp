@@ -34,6 +34,8 @@ constexpr const char* kWritten =
 constexpr const char* kExactlyOne = "its rule asks for exactly one of the fields, in better words";
 constexpr const char* kAsInPods = "pods name them so";
 constexpr const char* kUnknown = "may not take unknown fields";
+constexpr const char* kListMap = "a list of named objects is a list-map by `name`";
+constexpr const char* kOrdered = "the order of the steps matters, and a merge would not keep it";
 constexpr const char* kPatch = "it may have every field of a pod template";
 
 constexpr Exception kExceptions[] = {
@@ -41,6 +43,9 @@ constexpr Exception kExceptions[] = {
     {kNoPhase, "ChaosRun status.phaseSince", kOneWay},
     {kNoPhase, "ChaosExperiment status.lastPhase", "of its last run, which has one"},
     {kArrayOfStruct, "ScalableApp *.overrides.tolerations", kMirror},
+    {kArrayOfStruct, "Chaos*.load.overrides.tolerations", kMirror},
+    {kListMap, "Chaos*.load.journeys[].login", kOrdered},
+    {kListMap, "Chaos*.load.journeys[].steps", kOrdered},
     {kArrayOfStruct, "ChaosSchedule spec.quietHours",
      "each bound alone makes sense, and none of them is needed beside another"},
     {kArrayOfStruct, "ChaosRun status.prediction.tiers", kWritten},
@@ -271,7 +276,7 @@ class Linter {
         // Applied by two people, a list that is replaced whole loses what one of them wrote.
         bool named = has(items.value("required", Json::array()), "name");
         if (kind == "atomic" && named && !inStatus) {
-            add(path, "a list of named objects is a list-map by `name`");
+            unlessExcepted(path, kListMap);
         }
         if (items.contains("properties") && items.value("required", Json::array()).empty()) {
             unlessExcepted(path, kArrayOfStruct);

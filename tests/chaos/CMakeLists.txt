@@ -5,7 +5,7 @@ target_link_libraries(flaky_server PUBLIC sa_probe Boost::headers)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_test.cpp url_test.cpp
         load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp ledger_test.cpp ledger_queue_test.cpp burst_test.cpp
-        LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
+        journeys_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(chaos_probe_test scalableapp-probe)
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
@@ -21,8 +21,9 @@ add_dependencies(chaos_stopwatch scalableapp-probe)
 sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deletion_test.cpp farewell_test.cpp outage_test.cpp
         schedule_reconciler_test.cpp safety_test.cpp neighbours_test.cpp series_test.cpp
         report_test.cpp history_test.cpp hindrance_test.cpp chaos_cli_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp
-        gray_test.cpp load_step_test.cpp pod_reader_test.cpp support/injectors.cpp
-        LINK sa_cli sa_test_apiserver PROPERTIES TIMEOUT 600)
+        gray_test.cpp load_step_test.cpp pod_reader_test.cpp support/injectors.cpp support/twin.cpp
+        start_time_test.cpp start_time_property_test.cpp standing_test.cpp dependency_test.cpp journey_run_test.cpp
+        LINK sa_cli sa_test_apiserver http_stub PROPERTIES TIMEOUT 600)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")
 add_test(NAME unit.ChaosFlags.WrongUsageIsOneLineAndTwo
@@ -33,6 +34,11 @@ foreach(case Injector PostgresInjector CacheFlush ProbeRequests)
   add_test(NAME unit.ChaosPrograms.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/programs_test.py
            $<TARGET_FILE:scalableapp-probe> $<TARGET_FILE:scalableapp-ledger> ${case})
   set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
+endforeach()
+
+foreach(case Journeys Relay)
+  add_test(NAME unit.ChaosPrograms.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/traffic_test.py $<TARGET_FILE:scalableapp-probe> ${case})
+  set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()
 
 # What the report's own test has written, against the schema that is promised.

@@ -3,12 +3,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "chaos/abort.h"
 #include "chaos/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/cluster.h"
 #include "chaos/support/samples.h"
 #include "cli/chaos/chaos_objects.h"
 #include "cli/chaos/chaos_run.h"
+#include "cli/chaos/run_several.h"
 
 namespace {
 
@@ -96,6 +98,33 @@ TEST_F(ChaosCli, OneRunOfSeveralThatIsNotResilientIsEnough) {
     ASSERT_TRUE(document) << out;
     ASSERT_EQ((*document)["runs"].size(), 2U);
     EXPECT_EQ((*document)["runs"][0]["verdict"], "Failed");
+}
+
+TEST_F(ChaosCli, SeveralRunInOrderAndAllMustHold) {
+    std::vector all{podKill({{"runs", 2}}), podKill({{"safety", {{"maxTargetsPercent", 1}}}}),
+                    podKill()};
+    for (size_t i = 0; i < all.size(); ++i) {
+        all[i]["metadata"] = {{"namespace", "ns"}, {"name", std::string(1, "cba"[i])}};
+    }
+    EXPECT_EQ(call([&] { return cli::runInOrder(on, all, "text"); }), 1);
+    EXPECT_THAT(out, testing::ContainsRegex(
+                         "c-1 +Resilient.*c-1-r2 +Resilient.* b +Inconclusive.* a +Resilient"));
+    all.erase(all.begin(), all.begin() + 2);
+    EXPECT_EQ(call([&] { return cli::runInOrder(on, all, "json"); }), 0) << out;
+    EXPECT_EQ(cluster.podDeletes(), 4U);
+}
+
+TEST_F(ChaosCli, AnAbortStopsTheRestOfAFile) {
+    std::vector all{podKill(), podKill()};
+    all[0]["metadata"]["namespace"] = "ns";
+    all[1]["metadata"] = {{"namespace", "ns"}, {"name", "later"}};
+    on.pause = [&] {
+        cluster.drive(1);
+        EXPECT_TRUE(chaos::abortRuns(client, "ns", "enough", {}).problems.empty());
+    };
+    EXPECT_EQ(call([&] { return cli::runInOrder(on, all, "text"); }), 1);
+    EXPECT_THAT(out, HasSubstr("later: Skipped (Stopped)"));
+    EXPECT_EQ(cluster.runs().size(), 1U);
 }
 
 TEST_F(ChaosCli, WithoutAControllerItSaysSo) {

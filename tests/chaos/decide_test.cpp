@@ -78,7 +78,7 @@ TEST_F(Deciding, NothingFromBeforeItWasMade) {
 }
 
 TEST_F(Deciding, OfManyMissedTimesOnlyTheMostRecentCounts) {
-    seen.now = at("2026-01-01T09:30:00Z");
+    seen.now = at("2026-01-01T09:05:00Z");
     auto decision = decide();
     EXPECT_EQ(decision.start, at("2026-01-01T09:00:00Z"));
     EXPECT_EQ(decision.missed, (Missed{{"Overtaken", 6}}));
@@ -216,6 +216,7 @@ TEST_F(Deciding, ALateStartDoesNotReachIntoQuietHours) {
     quiet.fromMinute = 3 * 60 + 10;
     quiet.toMinute = 4 * 60;
     spec.quietHours = {quiet};
+    spec.startingDeadlineSeconds = 3600;
     EXPECT_TRUE(decide().start);
     seen.now = at("2026-01-01T03:20:00Z");
     EXPECT_FALSE(decide().start);
@@ -256,6 +257,7 @@ TEST_F(Deciding, KeepsTheLastRunsOfEitherKind) {
 // A clock that jumps either way, a process that dies between its two writes: every scheduled time
 // is started at most once, and none that is older than one that was started.
 TEST_F(Deciding, ExactlyOnceUnderAnyClock) {
+    spec.startingDeadlineSeconds = 3600;
     std::mt19937 random(11);
     for (int round = 0; round < 50; ++round) {
         seen.lastScheduleTime.reset();

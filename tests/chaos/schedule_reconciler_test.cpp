@@ -92,13 +92,13 @@ TEST_F(Scheduled, WhatPassesIsCountedByReasonAndOnce) {
 }
 
 TEST_F(Scheduled, ARunThatGoesOnIsToldOnce) {
-    start(hourly());
+    auto object = hourly();
+    object["spec"]["experiment"]["fault"] = {{"type", "External"}, {"durationSeconds", 3600}};
+    object["spec"]["experiment"]["safety"]["abortAfterSeconds"] = 7200;
+    start(object);
     cluster.clock.advance(std::chrono::minutes(61));
-    cluster.drive(5);
-    cluster.server->edit(chaos::kChaosRuns, {"ns", "hourly-29453820"}, [](Json& run) {
-        run["metadata"]["annotations"][chaos::kPauseAnnotation] = "true";
-    });
-    cluster.clock.advance(std::chrono::minutes(60));
+    cluster.drive(20);
+    cluster.clock.advance(std::chrono::minutes(59));
     cluster.drive(20);
     auto told = std::count_if(cluster.events.begin(), cluster.events.end(),
                               [](const auto& event) { return event.reason == "RunActive"; });

@@ -52,6 +52,16 @@ tests:
       - expr: 'count by (alertname, app) (ALERTS{alertstate="firing"})'
         eval_time: 60h
         exp_samples: [{labels: '{alertname="ScalableAppChaosProvesNothing", app="shop"}', value: 1}]
+  - name: a schedule that has stopped fires for as long as that lasts
+    interval: 1m
+    input_series:
+      - {series: 'scalableapp_chaos_schedule_problem{namespace="ns", name="nightly", reason="Stopped"}', values: '1+0x200'}
+      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0+0x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
+      - expr: 'count by (alertname, name, reason) (ALERTS{alertstate="firing"})'
+        eval_time: 3h
+        exp_samples: [{labels: '{alertname="ScalableAppChaosScheduleNeedsAttention", name="nightly", reason="Stopped"}', value: 1}]
   - name: a chaos process that is away is told of
     interval: 1m
     input_series:

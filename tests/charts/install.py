@@ -75,6 +75,41 @@ def check_headers_need_their_secret() -> None:
     assert not said, said
 
 
+def check_nobody_gains_a_right_through_chaos() -> None:
+    """Uses the roles of check_headers_need_their_secret."""
+    run("kubectl", "create", "role", "killer", "--verb=create,delete", "--resource=chaosexperiments,chaosschedules,chaosruns")
+    run("kubectl", "create", "role", "deleter", "--verb=delete", "--resource=pods")
+    for role in ("killer", "deleter"):
+        run("kubectl", "create", "rolebinding", role, f"--role={role}", "--user=killer")
+
+    def refusals(user: str, fields: dict[str, Any]) -> str:
+        spec = {"app": "shop", "fault": {"type": "PodKill"}, **fields}
+        manifests = [{**app("try", {"schedule": "@daily", "experiment": spec} if kind == "ChaosSchedule" else spec), "kind": kind}
+                     for kind in ("ChaosExperiment", "ChaosSchedule", "ChaosRun")]
+        text = "\n".join(map(json.dumps, manifests))
+        return attempt("kubectl", "create", "--dry-run=server", f"--as={user}", "-f", "-", text=text).stderr
+
+    def journeys(*secrets: str) -> dict[str, Any]:
+        return {"load": {"journeys": [{"name": f"j{number}", "secretName": secret, "steps": [{"name": "a", "path": "/"}]}
+                                      for number, secret in enumerate(secrets)]}}
+
+    for secrets in (["foreign"], ["own"] * 7 + ["foreign"]):
+        said = refusals("tester", journeys(*secrets))
+        assert said.count("requires permission to read the Secret foreign") == 3, said
+    said = refusals("tester", journeys(*["own"] * 8)) + refusals("killer", {})
+    assert not said, said
+    assert "at most 8" in refusals("tester", journeys(*["own"] * 8, "foreign"))
+    for fields in ({"load": {"overrides": {"labels": [{"name": "team", "value": "blue"}]}}},
+                   {"fault": {"type": "Dependency", "dependency": {"name": "Cache", "effect": "Reset"}}}):
+        said = refusals("killer", fields)
+        assert said.count("require permission to create pods") == 3, said
+        said = refusals("tester", fields)
+        assert not said, said
+    said = refusals("tester", {"load": {"overrides": {"labels": [{"name": "scalableapp.dev/tier", "value": "web"}]}}})
+    assert "belong to the operator" in said, said
+    assert "unknown field" in refusals("tester", {"load": {"overrides": {"serviceAccountName": "admin"}}})
+
+
 def check_only_the_injector_is_added() -> None:
     image = run("kubectl", "get", "deployment", "scalableapp-chaos", "-n", "scalableapp-system", "-o",
                 "jsonpath={.spec.template.spec.containers[0].image}")
@@ -179,5 +214,6 @@ if __name__ == "__main__":
     check_requests_fit_limits_everywhere()
     if sys.argv[1] == "helm":
         check_headers_need_their_secret()
+        check_nobody_gains_a_right_through_chaos()
         check_only_the_injector_is_added()
         check_patches_are_forbidden_everywhere()

@@ -10,6 +10,7 @@
 #include "base/cron.h"
 #include "chaos/predict/predict.h"
 #include "cli/chaos/suite/derive.h"
+#include "cli/chaos/suite/load_file.h"
 #include "cli/chaos/suite/manifests.h"
 #include "cli/common/manifest.h"
 #include "cli/common/yaml.h"
@@ -96,6 +97,7 @@ void expectAccepted(const Json& object, const api::ScalableApp& app, const Exper
     chaos::run::Seen seen;
     seen.site.nodes = true;
     seen.site.freeze = true;
+    seen.site.dependencies = true;
     seen.app = chaos::topology::parseApp(object);
     // As after the split: a run is refused on a cluster without shards.
     seen.app->shards[1] = run.spec.target.cluster.value_or(0);
@@ -137,8 +139,9 @@ TEST(SuiteDerive, EveryExperimentOfEveryStageIsValid) {
         if (file.path().extension() == ".yaml") {
             SCOPED_TRACE(file.path());
             const auto app = stageApp(file.path());
-            const bool redundant = base::intAt(app, "/spec/web/replicas") != 1;
-            EXPECT_EQ(expectAllAccepted(app) > 0, redundant);
+            const bool testable = base::intAt(app, "/spec/web/replicas") != 1 ||
+                                  base::at(app, "/spec/database") != nullptr;
+            EXPECT_EQ(expectAllAccepted(app) > 0, testable);
             ++stages;
         }
     }
@@ -152,7 +155,7 @@ TEST(SuiteDerive, StaysValidAtTheLimitsOfTheSpecAndTheOptions) {
         " database: {replicas: 1, durability: Synchronous, pooler: {}}",
         std::string(40, 'a'));
     for (const auto rate : {kMinRate, kMaxRate}) {
-        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 11U);
+        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 12U);
     }
 }
 
@@ -181,7 +184,9 @@ TEST(SuiteDerive, CoversEveryTierOfTheLastStage) {
                                                                  "cache-frozen",
                                                                  "pooler-frozen",
                                                                  "database-replay",
-                                                                 "database-commits"}));
+                                                                 "database-commits",
+                                                                 "cache-dead",
+                                                                 "database-slow"}));
     EXPECT_EQ(base::intAt(derived(app, "cluster-1-primary").spec, "/target/cluster"), 1);
     EXPECT_EQ(base::intAt(derived(app, "queue-primary").spec, "/expectations/queue/lostMessages"),
               0);
@@ -217,7 +222,7 @@ TEST(SuiteDerive, NeverKillsTheOnlyPodOfATier) {
         outlineOf(app),
         ElementsAre("web-pod: SinglePointOfFailure", "cache-primary: SinglePointOfFailure",
                     "database-primary: SinglePointOfFailure", "queue-primary: SinglePointOfFailure",
-                    "node: SinglePointOfFailure", "zone: NoZones"));
+                    "node: SinglePointOfFailure", "zone: NoZones", "cache-dead", "database-slow"));
     EXPECT_THAT(derived(app, "database-primary").skip->message, HasSubstr("database.replicas"));
     EXPECT_THAT(derived(app, "node").skip->message, HasSubstr("web, cache, database, queue"));
 }
@@ -328,8 +333,27 @@ TEST(SuiteOfHttpWorkers, EachIsKilledUnderALoadThatReachesIt) {
     EXPECT_TRUE(derived(app, "worker-admin-pod").skip);
 }
 
-TEST(SuiteSurge, ComesLastAndOnlyOnRequest) {
-    const auto app = appWithTiers("cache: {}");
+TEST(SuiteLoad, JourneysGoIntoEveryExperiment) {
+    const auto fields =
+        parseLoadFile("journeys: [{name: cart, steps: [{name: show, path: /cart}]}]\r\n");
+    const auto app = appWithTiers("cache: {}, database: {}");
+    for (const auto& experiment : derive(*subjectOf(app, {}), {.fields = fields.value()})) {
+        EXPECT_TRUE(experiment.skip ||
+                    base::textAt(experiment.spec, "/load/journeys/0/name") == "cart");
+    }
+    expectAllAccepted(app, {.fields = fields.value()});
+    EXPECT_EQ(base::intAt(derived(app, "database-slow").spec, "/load/requestsPerSecond"), 16);
+    for (const auto& [text, remedy] : std::vector<std::pair<std::string, std::string>>{
+             {"journey: []", "unknown field"},
+             {"requestsPerSecond: 5", "--rate"},
+             {"", "give one"},
+             {"journeys: [{name: a, steps: [{name: a, path: '/{{x}}'}]}]", "capture it"}}) {
+        EXPECT_THAT(parseLoadFile(text).error().message, HasSubstr(remedy));
+    }
+}
+
+TEST(SuiteSurge, ComesAfterTheFreezesAndOnlyOnRequest) {
+    const auto app = appWithTiers("cache: {purpose: Session}");
     EXPECT_THAT(outlineOf(app), testing::Not(testing::Contains("surge")));
     const auto subject = *subjectOf(app, {});
     const auto surge = derive(subject, {.surgeRequestsPerSecond = 300}).back();

@@ -69,7 +69,7 @@ makeImage() {
                 paths+=("$(built "$name" "$1")")
             done
             tests/cluster/image --strip --name "$operatorImage" --entrypoint /usr/bin/scalableapp-operator \
-                --copy /usr/share/zoneinfo --out "$out" "${paths[@]}" ;;
+                --copy /usr/share/zoneinfo --copy /etc/ssl/certs/ca-certificates.crt --out "$out" "${paths[@]}" ;;
         shop)
             tests/cluster/image --strip --name "$shopImage" --entrypoint /usr/bin/shop \
                 --copy /etc/ssl/certs/ca-certificates.crt --out "$out" "$(built shop "$1")" ;;

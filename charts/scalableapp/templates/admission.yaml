@@ -174,6 +174,14 @@ spec:
     - name: secret
       expression: >-
         string(object.spec.?experiment.?load.?headersFrom.?secretName.orValue(object.spec.?load.?headersFrom.?secretName.orValue('')))
+    - name: journeySecrets
+      expression: >-
+        object.spec.?experiment.?load.?journeys.orValue(object.spec.?load.?journeys.orValue([]))
+        .filter(each, has(each.secretName)).map(each, string(each.secretName))
+    - name: shapesPods
+      expression: "variables.fault == 'Dependency' || object.spec.?experiment.?load.?overrides.hasValue() || object.spec.?load.?overrides.hasValue()"
+    - name: isController
+      expression: "request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:{{ $name }}-chaos'"
     - name: isDryRun  # it touches nothing
       expression: "object.spec.?experiment.?safety.?dryRun.orValue(object.spec.?safety.?dryRun.orValue(false))"
   validations:
@@ -181,9 +189,20 @@ spec:
       message: "an experiment requires permission to delete pods in its namespace"
     # The chaos controller reads no Secret. It only copies a spec that has passed this check into a ChaosRun.
     - expression: >-
-        variables.secret == '' || request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:{{ $name }}-chaos'
+        variables.secret == '' || variables.isController
         || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.secret).check('get').allowed()
       message: "`load.headersFrom` requires permission to read that Secret"
+    {{- /* A rule for each of the 8 journeys that the CRD allows, because one rule can afford only two permission checks. */}}
+    {{- range until 8 }}
+    - expression: >-
+        size(variables.journeySecrets) <= {{ . }} || variables.isController
+        || authorizer.group('').resource('secrets').namespace(object.metadata.namespace).name(variables.journeySecrets[{{ . }}]).check('get').allowed()
+      messageExpression: "'`load.journeys` requires permission to read the Secret ' + variables.journeySecrets[{{ . }}]"
+    {{- end }}
+    - expression: >-
+        variables.isDryRun || !variables.shapesPods
+        || authorizer.group('').resource('pods').namespace(object.metadata.namespace).check('create').allowed()
+      message: "`load.overrides` and the fault Dependency require permission to create pods in the namespace"
     - expression: >-
         variables.isDryRun || !(variables.fault in ['NodeDrain', 'NodeStop', 'ZoneOutage'])
         || variables.mayTouchNodes

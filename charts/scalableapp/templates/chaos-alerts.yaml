@@ -41,6 +41,14 @@ spec:
               The chaos controller was down for longer than startingDeadlineSeconds (TooLate), or it was down or another run
               was active until the next scheduled time (Overtaken).
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosScheduleMissed") | nindent 12 }}
+        - alert: ScalableAppChaosScheduleNeedsAttention
+          expr: max by (namespace, name, reason) (scalableapp_chaos_schedule_problem) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: ChaosSchedule {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} needs attention ({{ "{{ $labels.reason }}" }})
+            description: The schedule has stopped, its last run failed, or its runs prove nothing. Its conditions say which.
+            {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosScheduleNeedsAttention") | nindent 12 }}
         - alert: ScalableAppChaosProvesNothing
           expr: >-
             (sum by (namespace, app) (increase(scalableapp_chaos_runs_total{verdict="Inconclusive"}[1w])) > 1.5)

@@ -7,13 +7,21 @@
 {{- if .Values.chaos.networkPolicies }}{{ $args = append $args "--network-policies" }}{{ end -}}
 {{- if .Values.chaos.containerKill }}{{ $args = append $args "--container-kill" }}{{ end -}}
 {{- if .Values.chaos.freeze }}{{ $args = append $args "--freeze" }}{{ end -}}
+{{- if .Values.chaos.dependencyFaults }}{{ $args = append $args "--dependency-faults" }}{{ end -}}
 {{- if .Values.chaos.sharedNodes }}{{ $args = append $args "--shared-nodes" }}{{ end -}}
 {{- if and (or .Values.chaos.powerCommand .Values.chaos.networkCommand) (not .Values.chaos.nodeFaults) }}
 {{- fail "chaos.powerCommand and chaos.networkCommand switch nodes: set chaos.nodeFaults=true as well" }}
 {{- end -}}
 {{- with .Values.chaos.powerCommand }}{{ $args = append $args (printf "--power-command=%s" . | quote) }}{{ end -}}
 {{- with .Values.chaos.networkCommand }}{{ $args = append $args (printf "--network-command=%s" . | quote) }}{{ end -}}
-{{ include "scalableapp.deployment" (dict "root" $ "component" "chaos" "replicas" .Values.chaos.replicas "resources" .Values.chaos.resources "args" $args "own" .Values.chaos) }}
+{{- $own := deepCopy .Values.chaos -}}
+{{- with (.Values.chaos.webhook).secretName }}
+{{- /* Optional, because a missing Secret must not keep the controller from reverting a fault. */ -}}
+{{- $args = append $args "--webhook-secret=/etc/scalableapp/webhook" -}}
+{{- $_ := set $own "extraVolumes" (append ($own.extraVolumes | default list) (dict "name" "scalableapp-webhook" "secret" (dict "secretName" . "optional" true))) -}}
+{{- $_ := set $own "extraVolumeMounts" (append ($own.extraVolumeMounts | default list) (dict "name" "scalableapp-webhook" "mountPath" "/etc/scalableapp/webhook" "readOnly" true)) -}}
+{{- end -}}
+{{ include "scalableapp.deployment" (dict "root" $ "component" "chaos" "replicas" .Values.chaos.replicas "resources" .Values.chaos.resources "args" $args "own" $own) }}
 ---
 {{ include "scalableapp.account" (dict "root" $ "component" "chaos") }}
 {{ include "scalableapp.grant" (dict "root" $ "component" "chaos" "rules" "scalableapp.chaosRules") }}

@@ -1,11 +1,10 @@
 #include "cli/chaos/chaos_command.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
-#include <fstream>
 #include <functional>
 #include <iostream>
-#include <sstream>
 #include <thread>
 
 #include "base/json.h"
@@ -13,7 +12,10 @@
 #include "chaos/report/report.h"
 #include "cli/chaos/chaos_objects.h"
 #include "cli/chaos/chaos_run.h"
-#include "cli/common/yaml.h"
+#include "cli/chaos/run_several.h"
+#include "cli/chaos/schedules.h"
+#include "cli/common/dry_run.h"
+#include "cli/common/manifest.h"
 
 namespace cli {
 namespace {
@@ -24,30 +26,22 @@ using chaos::kChaosRuns;
 
 constexpr auto kPeriod = 1s;
 
-base::Result<base::Json> experimentIn(const std::string& file) {
-    std::ifstream in(file);
-    std::stringstream text;
-    text << in.rdbuf();
-    if (!in) {
-        return base::fail("cannot read " + file);
+base::Result<std::vector<base::Json>> experimentsIn(const std::string& file) {
+    auto found = readManifests({file}, "", kChaosExperiments.kind);
+    if (found.unreadable || !found.errors.empty()) {
+        return base::fail(found.unreadable ? *found.unreadable : found.errors.front());
     }
-    auto documents = parseYaml(text.str());
-    if (!documents) {
-        return base::fail(file + ": " + documents.error().message);
+    if (found.objects.empty()) {
+        return base::fail(file + " holds no ChaosExperiment");
     }
-    for (const auto& document : *documents) {
-        if (base::textAt(document.value, "/kind") != kChaosExperiments.kind) {
-            continue;
-        }
-        const auto* spec = base::at(document.value, "/spec");
-        const auto* metadata = base::at(document.value, "/metadata");
-        if (spec == nullptr || !spec->is_object() || metadata == nullptr ||
-            !metadata->is_object()) {
+    for (const auto& experiment : found.objects) {
+        const auto* spec = base::at(experiment, "/spec");
+        if (spec == nullptr || !spec->is_object() ||
+            base::textAt(experiment, "/metadata/name").empty()) {
             return base::fail(file + ": the ChaosExperiment needs metadata.name and a spec");
         }
-        return document.value;
     }
-    return base::fail(file + " holds no ChaosExperiment");
+    return std::move(found.objects);
 }
 
 std::string row(const std::vector<std::string>& cells) {
@@ -76,17 +70,37 @@ int withCluster(const Globals& globals, const std::function<int(ChaosCluster)>& 
 }  // namespace
 
 int chaosRun(const Globals& globals, const ChaosFlags& flags) {
-    auto experiment = experimentIn(flags.file);
-    if (!experiment) {
-        return complain(experiment.error().message);
+    auto experiments = experimentsIn(flags.file);
+    if (!experiments) {
+        return complain(experiments.error().message);
     }
-    auto own = base::textAt(*experiment, "/metadata/namespace");
-    return withCluster(globals, [&](ChaosCluster cluster) {
-        if (!own.empty() && globals.namespace_.empty()) {
-            cluster.namespace_ = own;
+    if (flags.noWait && experiments->size() > 1) {
+        return complain("--no-wait cannot keep the order of the " +
+                        std::to_string(experiments->size()) + " experiments in " + flags.file +
+                        ": leave it out, or use kubectl apply");
+    }
+    auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    for (auto& experiment : *experiments) {
+        if (!globals.namespace_.empty() ||
+            base::textAt(experiment, "/metadata/namespace").empty()) {
+            experiment["metadata"]["namespace"] = session->namespace_;
         }
-        return runExperiment(cluster, std::move(*experiment), globals, flags.noWait);
-    });
+    }
+    const ChaosCluster cluster{*session->client,
+                               base::textAt(experiments->front(), "/metadata/namespace"),
+                               [] { std::this_thread::sleep_for(kPeriod); }};
+    if (experiments->size() == 1) {
+        return runExperiment(cluster, std::move(experiments->front()), globals, flags.noWait);
+    }
+    kube::Client trial(std::make_shared<DryRun>(session->transport),
+                       {.fieldManager = kProgram, .mayWrite = {}, .observe = {}});
+    if (const auto accepted = checkExperiments(trial, *experiments); !accepted) {
+        return complain("nothing was started: " + accepted.error().message, kFailed);
+    }
+    return runInOrder(cluster, *experiments, globals.output);
 }
 
 int chaosList(const Globals& globals, const ChaosFlags&) {
@@ -127,13 +141,18 @@ int chaosWatch(const Globals& globals, const ChaosFlags& flags) {
 }
 
 int chaosReport(const Globals& globals, const ChaosFlags& flags) {
-    if (flags.name.empty() == flags.experiment.empty()) {
-        return complain("chaos report needs the name of a run, or --experiment, and not both");
+    const std::array subjects{flags.name, flags.experiment, flags.scheduleName};
+    if (std::ranges::count(subjects, "") != 2) {
+        return complain(
+            "chaos report needs exactly one of the name of a run, --experiment and --schedule");
     }
     if (!flags.experiment.empty() && flags.format == "html") {
         return complain("-o html needs a single run: chaos report RUN -o html");
     }
     return withCluster(globals, [&](const ChaosCluster& cluster) {
+        if (!flags.scheduleName.empty()) {
+            return reportSchedule(cluster, flags.scheduleName, flags.format);
+        }
         return flags.experiment.empty() ? reportRun(cluster, flags.name, flags.format)
                                         : reportSeries(cluster, flags.experiment, flags.format);
     });

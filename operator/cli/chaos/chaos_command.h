@@ -17,6 +17,7 @@ struct ChaosFlags {
     std::string file;
     std::string name;
     std::string experiment;       // of report: all its runs
+    std::string scheduleName;     // of report: its history
     std::string format = "text";  // of report: text | json | yaml | html | junit
     std::string why = "by hand";
     bool all = false;

@@ -10,6 +10,7 @@
 #include "chaos/kinds.h"
 #include "chaos/report/report.h"
 #include "chaos/report/series.h"
+#include "chaos/restore.h"
 #include "cli/common/token.h"
 
 namespace cli {
@@ -195,7 +196,8 @@ Outlook outlookOf(const Json& experiment, int64_t generation) {
         if (one.type == "Complete" && one.reason == chaos::kNameTaken) {
             return {Coming::NobodySaw, one.message};
         }
-        bool over = one.status == api::kTrue || one.reason == chaos::kSeriesAborted;
+        bool over = one.status == api::kTrue || one.reason == chaos::kSeriesAborted ||
+                    one.reason == chaos::kRestored;
         if (one.type == "Complete" && one.observedGeneration == generation && over) {
             return {Coming::Never, "its runs ended with " + one.reason +
                                        (one.message.empty() ? "" : ": " + one.message)};

@@ -42,6 +42,11 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
     command->add_option("--path", flags->options.load.path, "path of the test requests")
         ->type_name("PATH")
         ->capture_default_str();
+    command
+        ->add_option("--load", flags->loadFile,
+                     "YAML file with fields of an experiment's `load`, such as journeys, headers "
+                     "and overrides")
+        ->type_name("FILE");
     command->add_option("--rate", flags->options.load.requestsPerSecond, "test requests per second")
         ->check(CLI::Range(suite::kMinRate, suite::kMaxRate).description(""))
         ->type_name("N")
@@ -98,7 +103,9 @@ void declareChaos(CLI::App& app, CommandLine& line) {
     chaos->require_subcommand(1);
     auto* run = verb(*chaos, line, flags, "run",
                      "run an experiment, show its progress, and print the verdict", chaosRun);
-    run->add_option("-f,--filename", flags->file, "YAML file with a ChaosExperiment")
+    run->add_option(
+           "-f,--filename", flags->file,
+           "YAML file with ChaosExperiments; several run in order, and end with a scorecard")
         ->required()
         ->type_name("FILE");
     run->add_flag("--no-wait", flags->noWait, "only start it, and print the name of its first run");
@@ -112,11 +119,16 @@ void declareChaos(CLI::App& app, CommandLine& line) {
     addRun(*watch, flags);
     addOutput(*watch, line.globals);
     auto* report = verb(*chaos, line, flags, "report",
-                        "the full report of a run, or of all runs of an experiment", chaosReport);
+                        "the full report of a run, or of all runs of an experiment or a schedule",
+                        chaosReport);
     report->add_option("name", flags->name, "the ChaosRun")->type_name("RUN");
     report
         ->add_option("--experiment", flags->experiment,
                      "the runs of a ChaosExperiment as it is now, and what they prove together")
+        ->type_name("NAME");
+    report
+        ->add_option("--schedule", flags->scheduleName,
+                     "the history of a ChaosSchedule: verdicts, errors, write gaps and recovery")
         ->type_name("NAME");
     report->add_option("-o,--output", flags->format, "how to print")
         ->check(CLI::IsMember({"text", "json", "yaml", "html", "junit"}).description(""))

@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "chaos/kinds.h"
+#include "cli/chaos/schedule_summary.h"
 #include "cli/check/checks.h"
 #include "cli/check/platform_checks.h"
 #include "cli/check/pooler_checks.h"
@@ -216,6 +217,25 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
     }
 }
 
+// Never worse than a warning: a failed experiment is no fault of the installation or the spec.
+void addScheduleChecks(const std::vector<ScheduleSummary>& schedules, std::vector<Check>& checks) {
+    for (const auto& one : schedules) {
+        const bool isUnread = one.name.empty();
+        checks.push_back({isUnread || !one.problem.empty() ? Verdict::Warning : Verdict::Good,
+                          (isUnread ? "chaos schedules " : "chaos schedule ") + one.line,
+                          isUnread ? "a cluster administrator's `check` says more" : one.problem});
+    }
+}
+
+void askForSchedules(const Session& session, std::vector<Check>& checks) {
+    const auto now = base::systemClock().wall();
+    auto schedules = readSchedules(*session.client, "", "", now);
+    if (!schedules.empty() && schedules.front().name.empty()) {
+        schedules = readSchedules(*session.client, session.namespace_, "", now);
+    }
+    addScheduleChecks(schedules, checks);
+}
+
 void printChecks(const Globals& globals, const std::vector<Check>& checks) {
     std::cout << (globals.output == "text" ? text(checks) : render(json(checks), globals.output));
 }
@@ -232,6 +252,9 @@ int checkApplication(const Globals& globals, const NamedApp& named) {
     for (auto& check : poolerChecks(globals, named, *app)) {
         checks.push_back(std::move(check));
     }
+    addScheduleChecks(readSchedules(named.client, named.key.namespace_, named.key.name,
+                                    base::systemClock().wall()),
+                      checks);
     printChecks(globals, checks);
     return allWell(checks) ? kOk : kFailed;
 }
@@ -254,6 +277,9 @@ int checkCommand(const Globals& globals, const CheckFlags& flags) {
         askForPlatform(*session->client, ask);
     } else {
         askForInstalled(ask, session->namespace_);
+        if (!ask.error) {
+            askForSchedules(*session, ask.checks);
+        }
     }
     printChecks(globals, ask.checks);
     if (ask.error) {

@@ -9,6 +9,8 @@
 #include <iterator>
 #include <sstream>
 
+#include "base/text.h"
+#include "cli/common/command.h"
 #include "cli/common/yaml.h"
 #include "kube/encoding.h"
 
@@ -53,8 +55,8 @@ std::string kindOf(const base::Json& object) {
     return base::stringAt(object, "/kind").value_or("");
 }
 
-bool isApp(const base::Json& object) {
-    return kindOf(object) == api::kKind &&
+bool isOfKind(const base::Json& object, const std::string& kind) {
+    return kindOf(object) == kind &&
            base::stringAt(object, "/apiVersion").value_or("").starts_with("scalableapp.dev/");
 }
 
@@ -116,7 +118,7 @@ void addOne(Manifests& manifests, const std::string& name, const YamlDocument& d
         }
         return;
     }
-    if (!isApp(document.value)) {
+    if (!isOfKind(document.value, manifests.kind)) {
         manifests.skipped.push_back(
             origin(document.line) + ": " +
             (kindOf(document.value).empty() ? "no kind" : kindOf(document.value)));
@@ -126,6 +128,10 @@ void addOne(Manifests& manifests, const std::string& name, const YamlDocument& d
         manifests.errors.push_back(origin(line) + ": " + what);
     }
     if (!document.doubts.empty()) {
+        return;
+    }
+    if (manifests.kind != api::kKind) {
+        manifests.objects.push_back(document.value);
         return;
     }
     Manifest manifest{.origin = origin(document.line), .object = document.value, .app = {}};
@@ -160,8 +166,10 @@ void addManifests(Manifests& manifests, const std::string& name, const std::stri
     }
 }
 
-Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_) {
+Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
+                        const std::string& kind) {
     Manifests manifests;
+    manifests.kind = kind;
     for (const auto& given : files) {
         auto all = filesOf(given);
         if (all.empty()) {
@@ -176,6 +184,14 @@ Manifests readManifests(const std::vector<std::string>& files, const std::string
             }
             addManifests(manifests, text->name, text->content, namespace_);
         }
+    }
+    // The caller's error says that nothing was read, in one line.
+    if (manifests.apps.empty() && manifests.objects.empty()) {
+        return manifests;
+    }
+    for (const auto& skipped : manifests.skipped) {
+        complain(base::oneLine(skipped) + " is ignored: this command reads only the kind " + kind +
+                 " of scalableapp.dev");
     }
     return manifests;
 }

@@ -26,12 +26,16 @@ struct Manifest {
 struct Manifests {
     std::vector<Manifest> apps;
     std::vector<std::string> skipped;  // documents of other kinds
+    std::string kind = api::kKind;     // that is wanted
+    std::vector<base::Json> objects;   // of that kind, unless it is ScalableApp
     std::vector<std::string> errors;   // one line each
     std::optional<std::string> unreadable;
 };
 
-// `namespace_` is given to apps that name none; it may be empty.
-Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_);
+// `namespace_` is given to apps that name none; it may be empty. Documents of other kinds are named
+// on standard error.
+Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
+                        const std::string& kind = api::kKind);
 
 // The same from text. `name` is the file's, for the errors.
 void addManifests(Manifests& manifests, const std::string& name, const std::string& text,

@@ -147,6 +147,7 @@ function drawSide() {
       element("span", "muted", one.text))))),
     list("Warnings", state.warnings),
     list("Backups", state.backups),
+    list("Chaos schedules", state.chaosSchedules),
     list("Single points of failure", state.singlePointsOfFailure),
     list("Not measured", Object.entries(state.notMeasured).map(([what, why]) => `${what}: ${why}`)));
 }

@@ -116,6 +116,14 @@ Json backupsOf(const AppStatus& status) {
     return out;
 }
 
+Json scheduleLines(const AppView& view) {
+    auto out = Json::array();
+    for (const auto& schedule : view.chaosSchedules) {
+        out.push_back(schedule.line);
+    }
+    return out;
+}
+
 }  // namespace
 
 Json stateOf(const AppStatus& status, const load::Load& load, const Activity& activity,
@@ -170,6 +178,7 @@ Json stateOf(const AppStatus& status, const load::Load& load, const Activity& ac
             {"inProgress", inProgress(status.app, activity)},
             {"recent", recent(activity)},
             {"backups", backupsOf(status)},
+            {"chaosSchedules", scheduleLines(view)},
             {"warnings", view.warnings},
             {"notMeasured", notMeasured},
             {"singlePointsOfFailure", view.singlePointsOfFailure}};

@@ -148,8 +148,15 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     if (const auto now = std::chrono::steady_clock::now(); now >= nextOperatorCheck_) {
         nextOperatorCheck_ = now + kOperatorCheckEvery;
         operator_ = findOperator(client_, base::systemClock().wall());
+        schedules_ = readSchedules(client_, key_.namespace_, key_.name, base::systemClock().wall());
     }
     view.operator_ = operator_;
+    view.chaosSchedules = schedules_;
+    for (const auto& schedule : schedules_) {
+        if (!schedule.problem.empty()) {
+            view.warnings.push_back("chaos schedule " + schedule.name + ": " + schedule.problem);
+        }
+    }
     view.outOfDate = whyOutOfDate(object, evidence.pods, base::systemClock().wall());
     return AppStatus{
         .app = std::move(object), .pods = std::move(evidence.pods), .view = std::move(view)};

@@ -39,6 +39,7 @@ class StatusReader {
     std::vector<std::string> changedSecrets_;
     std::chrono::steady_clock::time_point nextSecretCheck_;
     OperatorPresence operator_;
+    std::vector<ScheduleSummary> schedules_;  // read together with that
     std::chrono::steady_clock::time_point nextOperatorCheck_;
 };
 

@@ -486,6 +486,10 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     if (auto lines = operationLines(view, now); !lines.empty()) {
         out += "\n" + paint.title("Operations") + "\n" + lines;
     }
+    out += view.chaosSchedules.empty() ? "" : "\n" + paint.title("Chaos schedules") + "\n";
+    for (const auto& schedule : view.chaosSchedules) {
+        out += "  " + schedule.line + "\n";
+    }
     if (!view.warnings.empty()) {
         out += "\n" + paint.title("Warnings") + "\n";
         for (const auto& warning : view.warnings) {
@@ -531,6 +535,10 @@ base::Json json(const AppView& view) {
     }
     if (!view.warnings.empty()) {
         out["warnings"] = view.warnings;
+    }
+    for (const auto& schedule : view.chaosSchedules) {
+        out["chaosSchedules"].push_back(
+            {{"name", schedule.name}, {"summary", schedule.line}, {"problem", schedule.problem}});
     }
     if (!view.errors.empty()) {
         out["errors"] = {{"message", view.errors}, {"whatToDo", view.errorsRemedy}};

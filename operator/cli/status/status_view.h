@@ -16,6 +16,7 @@
 #include "api/condition.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "cli/chaos/schedule_summary.h"
 #include "plan/tier.h"
 
 namespace cli {
@@ -63,6 +64,7 @@ struct AppView {
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
     OperatorPresence operator_ = {};
     std::string outOfDate = {};  // how the pods contradict the status (out_of_date.h)
+    std::vector<ScheduleSummary> chaosSchedules = {};
 };
 
 // What the name that visitors ask for leads to, seen from here.

@@ -53,6 +53,9 @@ const std::vector<FaultCase>& faultCases() {
         {.name = "Freeze", .spec = with(lasting("Freeze"))},
         {.name = "OperatorKill", .spec = with({{"type", "OperatorKill"}}), .dies = 1},
         {.name = "LoadStep", .spec = with(lasting("LoadStep", {{"requestsPerSecond", 200}}))},
+        {.name = "Dependency",
+         .spec = with(
+             lasting("Dependency", {{"dependency", {{"name", "Database"}, {"effect", "Reset"}}}}))},
     };
     return all;
 }
@@ -79,6 +82,9 @@ void prepare(Cluster& cluster, const FaultCase& one) {
     cluster.enforcesPolicies = one.policies;
     cluster.addApp("shop", 6, true);
     cluster.addBudget("shop", 3);
+    if (base::at(one.spec, "/fault/dependency") != nullptr) {
+        cluster.addDatabaseAndWebTemplate("shop");
+    }
     cluster.addOperators();
     cluster.experiment("try", one.spec);
 }

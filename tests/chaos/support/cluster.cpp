@@ -39,7 +39,7 @@ struct Cluster::Process {
           schedules(
               client,
               [&cluster](runtime::Event event) { cluster.events.push_back(std::move(event)); },
-              cluster.metrics, cluster.clock),
+              cluster.metrics, cluster.clock, cluster.hasWebhook),
           experiments(
               client,
               [&cluster](runtime::Event event) { cluster.events.push_back(std::move(event)); },
@@ -57,7 +57,8 @@ struct Cluster::Process {
                         .operatorNamespace = "system",
                         .podNamespace = kChaosNamespace,
                         .podName = "chaos-0",
-                        .freeze = true},
+                        .freeze = true,
+                        .dependencies = true},
                .drivers = {.power = &cluster.power, .cable = &cluster.cable}},
               [&cluster](runtime::Event event) { cluster.events.push_back(std::move(event)); },
               cluster.metrics, cluster.clock) {}
@@ -297,6 +298,9 @@ std::string Cluster::logOf(const std::string& target) {
     if (started == started_.end() || !pod) {
         return "";
     }
+    if (stringAt(*pod, "/spec/containers/0/args/0") == "disturb") {
+        return relayLog(*pod);
+    }
     int64_t rate = 50;
     int64_t most = 100'000;
     for (const auto& argument : base::arrayAt(*pod, "/spec/containers/0/args")) {
@@ -335,6 +339,9 @@ void Cluster::moveOwnPod(const Json& pod) {
         server->edit(kPods, {"ns", name}, [](Json& one) { one["status"]["phase"] = "Running"; });
         started_[name] = clock.wall();
         return;
+    }
+    if (name.ends_with("-twin")) {
+        return moveTwin(name);
     }
     auto lifetime =
         flushesCache(pod) ? 0 : base::intAt(pod, "/spec/activeDeadlineSeconds").value_or(60) - 60;
@@ -503,6 +510,11 @@ void Cluster::driveUntilDead() {
     dead_ = false;
     crashAfterWrite = -1;
     process_.reset();
+}
+
+void Cluster::restartAfter(std::chrono::seconds down) {
+    process_.reset();
+    clock.advance(down);
 }
 
 Swept Cluster::sweep(bool all, std::optional<std::chrono::seconds> overdueBy) {

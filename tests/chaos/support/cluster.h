@@ -67,6 +67,8 @@ class Cluster {
     // Marks, cordons, power, policies and pods of runs that are still there.
     std::vector<std::string> leftovers() const;
     void addApp(const std::string& name, int replicas, bool optedIn);
+    // For a Dependency fault: a database, and the Deployment that a twin is copied from.
+    void addDatabaseAndWebTemplate(const std::string& app);
     void experiment(const std::string& name, const base::Json& spec);
     // Runs the process until every run is Done and nothing is left to do, at most `turns` looks.
     void drive(int turns = 2000);
@@ -74,6 +76,8 @@ class Cluster {
     // The same until something holds, or until the process has died for good.
     void driveUntil(const std::function<bool()>& condition);
     void driveUntilDead();
+    // The process is down for so long, and a new one follows.
+    void restartAfter(std::chrono::seconds down);
     Swept sweep(bool all, std::optional<std::chrono::seconds> overdueBy = {});
 
     std::vector<base::Json> runs() const;
@@ -94,6 +98,9 @@ class Cluster {
     int64_t imageUser = 0;       // an injector of another user only reports this one; 0: any works
     int thawExitCode = 0;
     std::string flushResult = "keys deleted: 7";
+    int64_t relayedConnections = 3;  // that the relay of a twin reports
+    bool twinIsReady = true;
+    bool hasWebhook = false;
     int refuseEvictions = 0;                      // as a disruption budget does
     std::function<void(probe::Second&)> traffic;  // may spoil a second of the probe
     std::chrono::seconds stepClock{0};            // how far that of a step's pod is ahead
@@ -139,6 +146,9 @@ class Cluster {
     // support/injectors.cpp
     kube::HttpResponse addInjector(const kube::HttpRequest& request);
     std::string injectorLog(const topology::Injector& injector) const;
+    // support/twin.cpp
+    void moveTwin(const std::string& name);
+    std::string relayLog(const base::Json& pod) const;
     void replace();
     void addPod(const std::string& app);
     std::string logOf(const std::string& target);

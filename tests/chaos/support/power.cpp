@@ -71,7 +71,8 @@ void Cluster::movePower() {
         return !boots[one.first] && started.insert(one.first).second;
     });
     for (const auto& pod : server->all(kPods)) {
-        if (!topology::labelOf(pod, api::kAppLabel).empty()) {
+        if (!topology::labelOf(pod, api::kAppLabel).empty() &&
+            !base::textAt(pod, "/metadata/name").ends_with("-twin")) {
             auto node = stringAt(pod, "/spec/nodeName").value_or("");
             bool on = power.off.count(node) == 0 && cable.off.count(node) == 0 && !boots[node];
             showPower(pod, on, started.count(node) > 0);

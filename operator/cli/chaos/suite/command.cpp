@@ -7,9 +7,11 @@
 
 #include "base/text.h"
 #include "cli/chaos/suite/formats.h"
+#include "cli/chaos/suite/load_file.h"
 #include "cli/chaos/suite/manifests.h"
 #include "cli/chaos/suite/observe.h"
 #include "cli/common/lookup.h"
+#include "kube/encoding.h"
 
 namespace cli::suite {
 namespace {
@@ -86,8 +88,17 @@ int command(const Globals& globals, const Flags& flags) {
                         " adds no load: choose more than --rate, which is " +
                         std::to_string(load.requestsPerSecond));
     }
+    auto complete = flags;
+    if (!flags.loadFile.empty()) {
+        const auto text = kube::readFile(flags.loadFile);
+        const auto fields = text ? parseLoadFile(*text) : base::failWith(text.error());
+        if (!fields) {
+            return complain("--load " + flags.loadFile + ": " + fields.error().message);
+        }
+        complete.options.load.fields = *fields;
+    }
     return withApp(globals, flags.name,
-                   [&](const NamedApp& app) { return suiteOfApp(app, flags); });
+                   [&](const NamedApp& app) { return suiteOfApp(app, complete); });
 }
 
 }  // namespace cli::suite

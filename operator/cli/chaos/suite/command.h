@@ -18,6 +18,7 @@ struct Flags {
     std::vector<std::string> only;
     std::string format = "text";  // text | json | yaml | html | junit
     bool print = false;
+    std::string loadFile;
     Options options;
 };
 

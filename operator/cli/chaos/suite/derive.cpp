@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "cli/chaos/suite/common_spec.h"
+#include "cli/chaos/suite/queue_burst.h"
 #include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 
@@ -12,25 +14,14 @@ namespace {
 
 using base::Json;
 
-// A killed pod may take the requests with it that it was serving.
-constexpr int64_t kErrorPercent = 1;
-constexpr int64_t kFailoverSeconds = 30;
-// Longer than a failover may take, so that errors have to end while the fault is still in force.
-constexpr int64_t kSustainedSeconds = 60;
 // A primary that still answers is given more time before it is replaced.
 constexpr int64_t kStalledPrimarySeconds = 40;
 constexpr int64_t kReportSeconds = 30;
-constexpr int64_t kSchedulingSeconds = 30;
-constexpr int64_t kMaxRecoverySeconds = 3600;
-// For the probe to start, and for the steady state before and after the fault.
-constexpr int64_t kRunOverheadSeconds = 180;
 // After a load step, a run waits up to this long for the autoscaler to scale down.
 constexpr int64_t kScaleDownSeconds = 180;
 constexpr int64_t kRecordsPerSecond = 20;
 constexpr int64_t kLoadStepFactor = 5;
 constexpr int64_t kAbortErrorPercent = 50;
-// For workers whose spec does not say how fast they are.
-constexpr int64_t kDefaultDrainSeconds = 300;
 
 int64_t recoverySeconds(const Group& group) {
     return std::min(group.startupSeconds + kSchedulingSeconds, kMaxRecoverySeconds);
@@ -58,17 +49,6 @@ int64_t outageSeconds(const Subject& subject, const Group& group, int64_t downSe
         return downSeconds + recoverySeconds(group);
     }
     return kFailoverSeconds + (group.tier == "Cache" ? subject.app.cache->failoverAfterSeconds : 0);
-}
-
-Json commonSpec(const Subject& subject, const Load& load, Json target, Json fault,
-                int64_t seconds) {
-    return {{"app", subject.app.name},
-            {"target", std::move(target)},
-            {"fault", std::move(fault)},
-            {"load", {{"requestsPerSecond", load.requestsPerSecond}, {"path", load.path}}},
-            // A long recovery dilutes the share of errors, so their duration is always bounded too.
-            {"expectations", {{"maxErrorSeconds", kFailoverSeconds}}},
-            {"safety", {{"abortAfterSeconds", kRunOverheadSeconds + seconds}}}};
 }
 
 // Lost writes are counted even where the spec allows them, because the scorecard shows the count.
@@ -154,6 +134,9 @@ void aimAtWorker(const api::Worker& worker, Experiment& out) {
         return;
     }
     out.spec["load"]["path"] = http.healthPath;
+    for (const char* field : {"journeys", "method", "body", "expectStatus", "expectBody"}) {
+        out.spec["load"].erase(field);
+    }
     if (!http.host.empty()) {
         out.spec["load"]["host"] = http.host;
     }
@@ -361,68 +344,35 @@ Experiment surgeExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
-std::vector<std::string> queuesWithWorkers(const Subject& subject) {
-    std::vector<std::string> names;
-    for (const auto& worker : subject.app.workers) {
-        if (!worker.queue.empty() && std::ranges::find(names, worker.queue) == names.end()) {
-            names.push_back(worker.queue);
-        }
-    }
-    return names;
+// One pod serves these requests, so it gets one pod's share of the rate.
+Experiment dependencyExperiment(const Subject& subject, Load load, const char* name,
+                                const char* action, const Json& dependency) {
+    const auto& web = subject.app.web;
+    load.requestsPerSecond =
+        std::max(kMinRate, load.requestsPerSecond / std::max<int64_t>(1, web.leastReplicas()));
+    auto spec =
+        commonSpec(subject, load, {{"tier", "Web"}},
+                   {{"type", "Dependency"},
+                    {"dependency", dependency},
+                    {"durationSeconds", kSustainedSeconds}},
+                   kSustainedSeconds + std::min(web.health.startupSeconds, kMaxRecoverySeconds));
+    return {.name = name, .action = action, .spec = std::move(spec)};
 }
 
-std::string commaSeparated(const std::vector<std::string>& names) {
-    std::string out;
-    for (const auto& name : names) {
-        out += (out.empty() ? "" : ", ") + name;
+// Errors have to end while the fault lasts. The session store has nothing to fall back on.
+void addDependencyFaults(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
+    constexpr int64_t kSlowMilliseconds = 100;
+    const auto& app = subject.app;
+    if (app.cache && app.cache->purpose != api::CachePurpose::Session) {
+        out.push_back(dependencyExperiment(subject, load, "cache-dead",
+                                           "silence the cache for a copy of a web pod",
+                                           {{"name", "Cache"}, {"effect", "Silence"}}));
     }
-    return out;
-}
-
-// What `scaling` promises for that many messages, plus the time to start the workers.
-int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t messages) {
-    for (const auto& worker : subject.app.workers) {
-        if (worker.queue == queue && worker.followsBacklog()) {
-            const auto& scaling = worker.scaling;
-            const auto perRound =
-                std::max<int64_t>(1, scaling.maxReplicas * scaling.messagesPerWorker);
-            const auto rounds = (messages + perRound - 1) / perRound;
-            return std::min(rounds * scaling.drainTargetSeconds + worker.health.startupSeconds +
-                                kSchedulingSeconds,
-                            kMaxRecoverySeconds);
-        }
+    if (app.database) {
+        out.push_back(dependencyExperiment(
+            subject, load, "database-slow", "delay the database by 100 ms for a copy of a web pod",
+            {{"name", "Database"}, {"effect", "Delay"}, {"delayMilliseconds", kSlowMilliseconds}}));
     }
-    return kDefaultDrainSeconds;
-}
-
-// Precondition: `queues` is not empty.
-Experiment queueBurstExperiment(const Subject& subject, const Load& load,
-                                const std::vector<std::string>& queues) {
-    Experiment out{.name = "queue-burst",
-                   .action = "publish " + std::to_string(load.burstMessages) + " messages at once",
-                   .spec = {}};
-    if (load.burstBody.empty()) {
-        out.skip = Skip{"NoBurstBody",
-                        "the application's workers would process the messages: pass --burst-body "
-                        "with a message that is safe to process many times"};
-        return out;
-    }
-    if (load.burstQueue.empty() && queues.size() > 1) {
-        out.skip =
-            Skip{"NoBurstQueue", "several queues have workers: pass --burst-queue with one of " +
-                                     commaSeparated(queues)};
-        return out;
-    }
-    const auto& queue = load.burstQueue.empty() ? queues.front() : load.burstQueue;
-    const auto seconds = drainSeconds(subject, queue, load.burstMessages);
-    const Json burst{{"queue", queue}, {"messages", load.burstMessages}, {"body", load.burstBody}};
-    out.action += " to queue " + queue;
-    out.spec = commonSpec(subject, load, {{"tier", "Web"}},
-                          {{"type", "QueueBurst"}, {"burst", burst}, {"durationSeconds", seconds}},
-                          seconds);
-    out.spec["expectations"]["backlogClearedSeconds"] = seconds;
-    out.spec["expectations"]["webErrorPercent"] = kErrorPercent;
-    return out;
 }
 
 }  // namespace
@@ -449,37 +399,16 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     if (subject.app.web.autoscaling) {
         out.push_back(loadStepExperiment(subject, load));
     }
-    if (const auto queues = queuesWithWorkers(subject); !queues.empty()) {
-        out.push_back(queueBurstExperiment(subject, load, queues));
-    }
+    addQueueBurst(subject, load, out);
     addFreezes(subject, load, out);
     if (load.surgeRequestsPerSecond > 0) {
         out.push_back(surgeExperiment(subject, load));
     }
+    addDependencyFaults(subject, load, out);
     for (size_t position = 0; position < out.size(); ++position) {
         out[position].position = position;
     }
     return out;
-}
-
-base::Status checkBurst(const Subject& subject, const Load& load) {
-    if (load.burstBody.empty()) {
-        return {};
-    }
-    if (load.burstBody.size() > api::kMaxBurstBodyLength) {
-        return base::fail("--burst-body has " + std::to_string(load.burstBody.size()) +
-                          " bytes: use at most " + std::to_string(api::kMaxBurstBodyLength));
-    }
-    const auto queues = queuesWithWorkers(subject);
-    if (queues.empty()) {
-        return base::fail(
-            "--burst-body: no worker of this application consumes a queue: leave it out");
-    }
-    if (!load.burstQueue.empty() && std::ranges::find(queues, load.burstQueue) == queues.end()) {
-        return base::fail("--burst-queue \"" + base::oneLine(load.burstQueue) +
-                          "\" is not a queue with workers: choose from " + commaSeparated(queues));
-    }
-    return {};
 }
 
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,

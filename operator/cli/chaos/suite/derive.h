@@ -35,6 +35,7 @@ struct Load {
     std::string burstQueue = {};  // empty: the only queue that has workers
     int64_t burstMessages = 100;
     int64_t surgeRequestsPerSecond = 0;  // 0: no surge, because it fails real visitors' requests
+    base::Json fields = base::Json::object();  // further ones of every experiment's `load`
 };
 
 struct Skip {
@@ -50,8 +51,8 @@ struct Experiment {
     size_t position = 0;  // in the whole suite, also after a selection
 };
 
-// Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes and the
-// surge.
+// Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes, the
+// surge and the dependencies. The position decides a schedule's hour, so new ones come last.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
 
 // Fails if the burst options do not fit the application.

@@ -2,10 +2,10 @@
 
 #include <array>
 #include <cstdint>
-#include <cstdio>
 #include <string>
 #include <utility>
 
+#include "base/digest.h"
 #include "chaos/kinds.h"
 
 namespace cli::suite {
@@ -18,24 +18,13 @@ constexpr size_t kFirstHour = 9;
 // Short enough for the application to qualify again an hour after the previous experiment.
 constexpr int64_t kCooldownSeconds = 1800;
 
-// FNV-1a, because std::hash may differ between builds of the plugin.
-std::string nameDigest(const std::string& text) {
-    uint32_t hash = 2166136261U;
-    for (const char c : text) {
-        hash = (hash ^ static_cast<unsigned char>(c)) * 16777619U;
-    }
-    std::array<char, 9> hex{};
-    std::snprintf(hex.data(), hex.size(), "%08x", hash);
-    return hex.data();
-}
-
 // The digest keeps applications apart whose long names begin alike.
 std::string objectNameOf(const std::string& app, const std::string& experiment) {
     const auto suffix = "-suite-" + experiment;
     if (app.size() + suffix.size() <= kMaxNameLength) {
         return app + suffix;
     }
-    const auto tail = "-" + nameDigest(app) + suffix;
+    const auto tail = "-" + base::shortDigest(app) + suffix;
     return app.substr(0, kMaxNameLength - tail.size()) + tail;
 }
 
@@ -61,7 +50,6 @@ base::Json scheduleManifest(const api::ScalableApp& app, const Experiment& exper
     const auto hour = kFirstHour + experiment.position / kDays.size();
     const auto cron =
         "0 " + std::to_string(hour) + " * * " + kDays.at(experiment.position % kDays.size());
-    // Without a deadline, a missed run could start at night.
     return manifestOf(chaos::kChaosSchedules, app, experiment,
                       {{"schedule", cron},
                        {"startingDeadlineSeconds", 600},

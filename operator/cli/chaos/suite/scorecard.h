@@ -39,7 +39,7 @@ struct Row {
         {};  // the longest between two acknowledged writes
     Loss lostWrites = {};
     Loss lostMessages = {};
-    std::string warning = {};  // that the run's observer was starved; empty if it was not
+    std::string warning = {};                  // of the run's report; empty if it has none
     std::optional<double> failedSeconds = {};  // the failed requests, in seconds of the steady load
     std::optional<double> errorBudgetPercent = {};
     base::Json loadStep = nullptr;  // as in the run's measurements

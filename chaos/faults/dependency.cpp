@@ -1,0 +1,127 @@
+// Dependency: the run's requests go to a copy of a web pod (probes/twin.h), whose connections to one
+// server are delayed, silenced or reset. The application's own pods are not touched.
+#include "chaos/faults/faults.h"
+#include "chaos/faults/plan.h"
+
+namespace chaos::faults {
+namespace {
+
+std::string serverText(const api::ChaosDependency& dependency) {
+    return dependency.name.empty() ? dependency.host : dependency.name;
+}
+
+std::string effectText(const api::ChaosDependency& dependency) {
+    if (dependency.effect == "Delay") {
+        return "delayed by " +
+               std::to_string(
+                   dependency.delayMilliseconds.value_or(api::kDefaultDelayMilliseconds)) +
+               " ms";
+    }
+    return dependency.effect == "Reset" ? "reset" : "silenced";
+}
+
+std::string whyNoTwin(const Scene& scene, const api::ChaosDependency& dependency) {
+    const auto& app = scene.seen.app.value();
+    if (!dependency.name.empty() && !app.ownServers.contains(dependency.name)) {
+        std::string names;
+        for (const auto& name : app.ownServers) {
+            names += name + ", ";
+        }
+        return "spec.fault.dependency.name: the operator runs no " + dependency.name +
+               " for ScalableApp " + faults::quoted(app.name) + ": choose " +
+               (names.empty() ? "" : names + "or ") + "`host` for an external server";
+    }
+    if (scene.seen.webTemplate.is_null()) {
+        return "ScalableApp " + faults::quoted(app.name) + " has no web Deployment to copy";
+    }
+    if (base::boolAt(scene.seen.webTemplate, "/spec/hostNetwork") == true) {
+        return "web pods with hostNetwork cannot have a relay of their own";
+    }
+    return "";
+}
+
+class Dependency final : public Fault {
+  public:
+    const char* type() const override { return "Dependency"; }
+    bool lasts() const override { return true; }
+    bool endsItself() const override { return true; }
+    bool over(const Scene& scene) const override { return scene.seen.step.ended; }
+    run::Needs needs() const override {
+        run::Needs out;
+        out.step = true;
+        out.twin = true;
+        return out;
+    }
+
+    std::optional<Refusal> refuses(const api::ChaosExperimentSpec& spec,
+                                   const run::Site& site) const override {
+        if (!site.dependencies) {
+            return Refusal{"FaultNotSupported",
+                           "Dependency starts a copy of a web pod, which this chaos controller may "
+                           "not: set the chart value chaos.dependencyFaults"};
+        }
+        if (!spec.fault.dependency) {
+            return Refusal{"Contradiction",
+                           "spec.fault.dependency: name the server and the effect"};
+        }
+        return std::nullopt;
+    }
+
+    // The twin stands for every web pod: it is its readiness that the fault can take.
+    std::vector<topology::Pod> subjects(const Scene& scene) const override {
+        return scene.seen.twinPod ? std::vector{*scene.seen.twinPod} : std::vector<topology::Pod>();
+    }
+    std::optional<int64_t> wanted(const Scene&) const override { return 1; }
+
+    Plan plan(const Scene& scene, uint64_t) const override {
+        const auto& dependency = scene.run.spec.fault.dependency.value();
+        Plan out;
+        out.effects.push_back(
+            {effects::kRelayPod, probes::stepName(scene.run.name), "", {}, {}, {}});
+        auto& prediction = out.prediction;
+        prediction.readyBefore = prediction.readyAfter = prediction.minimum = 1;
+        prediction.errorPercent = 100;
+        prediction.wholeWithinSeconds = scene.seen.app.value().startupSeconds;
+        prediction.message = "the connections of a copy of a web pod to " + serverText(dependency) +
+                             " are " + effectText(dependency) +
+                             "; only the run's requests reach it";
+        if (const auto why = whyNoTwin(scene, dependency); !why.empty()) {
+            refuse(out, "NoTarget", why);
+        }
+        return out;
+    }
+
+    void conclude(const Scene& scene, run::Status& status) const override {
+        const auto& seen = scene.seen;
+        if (status.measurements && seen.stepSeries) {
+            status.measurements->relayedConnections = seen.stepSeries->relayed;
+        }
+        if (seen.twinPod && seen.twinPod->container.startedAt > status.intentAt) {
+            status.tell(seen.now,
+                        "the application's container was restarted during the run, so "
+                        "it did not recover by itself");
+        }
+    }
+
+    std::string unproved(const run::Run& run, const probe::Series& step) const override {
+        if (step.end != "Finished") {
+            return "the fault did not last to its end: " +
+                   (step.end.empty() ? "its pod reported no end" : step.end);
+        }
+        if (step.relayed.value_or(0) == 0) {
+            return "no connection to " + serverText(run.spec.fault.dependency.value()) +
+                   " passed the relay during the fault: choose a path or a journey that uses it. A "
+                   "client that uses an IP address, Sentinel or a proxy bypasses the relay";
+        }
+        return "";
+    }
+};
+
+}  // namespace
+
+const Fault& dependencyFault() {
+    static const Dependency kFault;
+    return kFault;
+}
+
+}  // namespace chaos::faults

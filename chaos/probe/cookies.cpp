@@ -1,0 +1,71 @@
+#include "chaos/probe/cookies.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <ctime>
+#include <utility>
+
+#include "base/lower_case.h"
+
+namespace chaos::probe {
+namespace {
+
+// Servers refuse a longer Cookie header.
+constexpr size_t kMaxCookieBytes = 16'384;
+
+std::string withoutBlanks(std::string_view text) {
+    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+    return std::string(text.substr(0, text.find_last_not_of(" \t") + 1));
+}
+
+// Takes the next NAME=VALUE from `text`.
+std::pair<std::string, std::string> takeCookiePair(std::string_view& text) {
+    const auto part = text.substr(0, text.find(';'));
+    text.remove_prefix(std::min(part.size() + 1, text.size()));
+    const auto equals = part.find('=');
+    return {withoutBlanks(part.substr(0, equals)),
+            equals == std::string_view::npos ? "" : withoutBlanks(part.substr(equals + 1))};
+}
+
+bool isPastDate(std::string date, base::WallTime now) {
+    std::ranges::replace(date, '-', ' ');  // Netscape's format
+    std::tm parts{};
+    return strptime(date.c_str(), "%a, %d %b %Y %H:%M:%S", &parts) != nullptr &&
+           timegm(&parts) < std::chrono::system_clock::to_time_t(now);
+}
+
+}  // namespace
+
+void CookieJar::set(std::string_view header, base::WallTime now) {
+    auto [name, value] = takeCookiePair(header);
+    std::optional<bool> expiredByAge;
+    bool expiredByDate = false;
+    while (!header.empty()) {
+        const auto [attribute, argument] = takeCookiePair(header);
+        if (base::lowerCase(attribute) == "max-age") {
+            expiredByAge = std::strtoll(argument.c_str(), nullptr, 10) <= 0;
+        } else if (base::lowerCase(attribute) == "expires") {
+            expiredByDate = isPastDate(argument, now);
+        }
+    }
+    cookies_.erase(name);
+    if (!name.empty() && !expiredByAge.value_or(expiredByDate) &&
+        this->header().size() + name.size() + value.size() <= kMaxCookieBytes) {
+        cookies_[name] = std::move(value);
+    }
+}
+
+std::optional<std::string> CookieJar::valueOf(const std::string& name) const {
+    const auto found = cookies_.find(name);
+    return found == cookies_.end() ? std::nullopt : std::optional(found->second);
+}
+
+std::string CookieJar::header() const {
+    std::string out;
+    for (const auto& [name, value] : cookies_) {
+        out.append(out.empty() ? "" : "; ").append(name).append("=").append(value);
+    }
+    return out;
+}
+
+}  // namespace chaos::probe

@@ -1,0 +1,26 @@
+// The cookies of one visitor. All requests go to one site over HTTP inside the cluster, so Domain,
+// Path and Secure are ignored. Thread safety: none.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "base/clock.h"
+
+namespace chaos::probe {
+
+class CookieJar {
+  public:
+    // The value of a Set-Cookie header.
+    void set(std::string_view header, base::WallTime now);
+    std::optional<std::string> valueOf(const std::string& name) const;
+    // The value of a Cookie header; empty: there are none.
+    std::string header() const;
+
+  private:
+    std::map<std::string, std::string> cookies_;
+};
+
+}  // namespace chaos::probe

@@ -1,0 +1,123 @@
+#include "chaos/probe/journey_step.h"
+
+#include <algorithm>
+#include <functional>
+#include <string_view>
+
+#include "base/json.h"
+#include "base/lower_case.h"
+#include "base/percent.h"
+#include "base/text.h"
+
+namespace chaos::probe {
+namespace {
+
+constexpr size_t kSearchedBodyBytes = 262'144;
+constexpr size_t kMaxCapturedBytes = 8192;
+constexpr size_t kMaxHeaderBytes = 32'768;
+constexpr const char* kFormType = "application/x-www-form-urlencoded";
+
+using Escape = std::string (*)(std::string_view);
+
+std::string unescaped(std::string_view value) {
+    return std::string(value);
+}
+
+std::string inJsonString(std::string_view value) {
+    const auto quoted = base::dumpJson(base::Json(std::string(value)));
+    return quoted.substr(1, quoted.size() - 2);
+}
+
+std::string filledIn(const std::string& text, const Values& values, Escape escape) {
+    return api::withPlaceholders(text, [&](const std::string& name) {
+        const auto found = values.find(name);
+        return found == values.end() ? "" : escape(found->second);
+    });
+}
+
+bool looksLikeJson(std::string_view body) {
+    body.remove_prefix(std::min(body.find_first_not_of(" \t\r\n"), body.size()));
+    return body.starts_with('[') || (body.starts_with('{') && !body.starts_with("{{"));
+}
+
+Escape escapeForBody(const std::string& contentType) {
+    const auto type = base::lowerCase(contentType);
+    if (type.starts_with(kFormType)) {
+        return base::percentEncode;
+    }
+    return type.find("json") == std::string::npos ? unescaped : inJsonString;
+}
+
+std::optional<std::string> valueInJson(const std::string& body, const std::string& pointer) {
+    const auto json = base::parseJson(body);
+    const auto* value = json ? base::at(*json, pointer) : nullptr;
+    if (value == nullptr || value->is_structured()) {
+        return std::nullopt;
+    }
+    return value->is_string() ? value->get<std::string>() : base::dumpJson(*value);
+}
+
+std::optional<std::string> valueInText(const std::string& body,
+                                       const api::JourneyCapture& capture) {
+    const auto marker = body.find(capture.after);
+    if (marker == std::string::npos) {
+        return std::nullopt;
+    }
+    const auto begin = marker + capture.after.size();
+    const auto end = body.find(capture.until, begin);
+    return end == std::string::npos ? std::nullopt : std::optional(body.substr(begin, end - begin));
+}
+
+std::optional<std::string> valueInHeaders(const Reply& reply, const std::string& name) {
+    for (const auto& [key, value] : reply.headers) {
+        if (key == name) {
+            return value;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, const Headers& common,
+                          const CookieJar& cookies) {
+    StepRequest out;
+    out.path = filledIn(step.path, values, base::percentEncode);
+    for (const auto& [name, value] : common) {
+        out.headers[base::lowerCase(name)] = value;
+    }
+    for (const auto& [name, value] : step.headers) {
+        out.headers[base::lowerCase(name)] =
+            filledIn(value, values, base::oneLine).substr(0, kMaxHeaderBytes);
+    }
+    if (const auto stored = cookies.header(); !stored.empty()) {
+        auto& header = out.headers["cookie"];
+        header += (header.empty() ? "" : "; ") + stored;
+    }
+    if (!step.body.empty()) {
+        const auto type = out.headers.try_emplace(
+            "content-type", looksLikeJson(step.body) ? "application/json" : kFormType);
+        out.exchange.body = filledIn(step.body, values, escapeForBody(type.first->second));
+    }
+    out.exchange.method = step.method;
+    out.exchange.expectStatus = static_cast<int>(step.expectStatus.value_or(0));
+    out.exchange.expectBody = filledIn(step.expectBody, values, unescaped);
+    // A redirect is what a visitor without a session gets.
+    out.exchange.redirectsFail = true;
+    const bool readsBody = std::ranges::any_of(step.captures, [](const api::JourneyCapture& one) {
+        return !one.jsonPointer.empty() || !one.after.empty();
+    });
+    out.bodyBytes = readsBody ? kSearchedBodyBytes : 0;
+    return out;
+}
+
+std::optional<std::string> capturedValue(const api::JourneyCapture& capture, const Reply& reply,
+                                         const CookieJar& cookies) {
+    auto value = !capture.cookie.empty()   ? cookies.valueOf(capture.cookie)
+                 : !capture.header.empty() ? valueInHeaders(reply, base::lowerCase(capture.header))
+                 : !capture.after.empty()  ? valueInText(reply.body, capture)
+                                           : valueInJson(reply.body, capture.jsonPointer);
+    return value && !value->empty() && value->size() <= kMaxCapturedBytes ? value : std::nullopt;
+}
+
+}  // namespace chaos::probe

@@ -1,0 +1,12 @@
+// The probe's two subcommands for a Dependency fault: `relay` is the sidecar of the copy of a web pod,
+// and `disturb` keeps that relay's disturbance in force for as long as it runs.
+#pragma once
+
+#include <optional>
+
+namespace chaos::probe {
+
+// The exit code; empty if the arguments name neither subcommand.
+std::optional<int> runRelayCommand(int argc, char** argv);
+
+}  // namespace chaos::probe

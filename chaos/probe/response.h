@@ -1,0 +1,24 @@
+// How the probe judges a response. Thread safety: plain values.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "chaos/probe/exchange.h"
+#include "chaos/probe/samples.h"
+
+namespace chaos::probe {
+
+// A body that is searched as it arrives, so that slow responses take little memory at any length.
+struct SearchedBody {
+    std::string_view missing;  // the expected text, until it is found
+    std::string tail;          // in which a match may have begun
+    size_t headSize = 0;
+    std::string head;  // its first `headSize` bytes
+
+    void add(std::string_view bytes);
+};
+
+Outcome outcomeOf(int status, bool noStore, const SearchedBody& body, const Exchange& exchange);
+
+}  // namespace chaos::probe

@@ -1,0 +1,20 @@
+// Reads `spec.load` of a chaos experiment. Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "api/chaos.h"
+
+namespace api {
+
+void readLoad(Fields& spec, ChaosLoad& out);
+
+// The fields that the steps of a journey have too.
+void readLoadHeader(Fields& item, std::map<std::string, std::string>& out);
+void readExpectedStatus(Fields& from, std::optional<int64_t>& out, std::string_view about);
+
+}  // namespace api

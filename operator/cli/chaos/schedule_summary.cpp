@@ -1,0 +1,69 @@
+#include "cli/chaos/schedule_summary.h"
+
+#include "api/object.h"
+#include "base/json.h"
+#include "base/text.h"
+#include "chaos/kinds.h"
+#include "chaos/schedule/standing.h"
+#include "kube/client.h"
+
+namespace cli {
+namespace {
+
+// The controller moves `nextScheduleTime` on as soon as that time has come.
+constexpr std::chrono::minutes kScheduleOverdue{5};
+
+std::string problemOfSchedule(const base::Json& schedule, base::WallTime now) {
+    const bool hasStatus = base::at(schedule, "/status/conditions") != nullptr;
+    const auto expected = chaos::schedule::timeIn(
+        schedule, hasStatus ? "/status/nextScheduleTime" : "/metadata/creationTimestamp");
+    if (expected && now > *expected + kScheduleOverdue) {
+        return "the chaos controller has not processed it since " + base::formatTime(*expected) +
+               ": kubectl scalableapp check";
+    }
+    const auto problem = chaos::schedule::problemOf(schedule);
+    return problem ? base::oneLine(problem->text) : "";
+}
+
+}  // namespace
+
+ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now) {
+    const auto name = base::textAt(schedule, "/metadata/name");
+    auto line = name + ": " + base::textAt(schedule, "/status/lastVerdict", "no verdict yet");
+    if (const auto ended = chaos::schedule::timeIn(schedule, "/status/lastRunTime")) {
+        line += " at " + base::formatTime(*ended);
+    }
+    const auto* scheduled = api::conditionOf(schedule, "Scheduled");
+    if (const auto next = base::textAt(schedule, "/status/nextScheduleTime"); !next.empty()) {
+        line += ", next at " + next;
+    } else if (scheduled != nullptr && base::viewAt(*scheduled, "/status") == "False") {
+        line += ", starts no runs (" + base::textAt(*scheduled, "/reason") + ")";
+    }
+    if (const auto waiting = base::arrayAt(schedule, "/status/pendingNotifications").size()) {
+        line += ", messages not yet accepted by the webhook: " + std::to_string(waiting);
+    }
+    return {.name = name, .line = line, .problem = problemOfSchedule(schedule, now)};
+}
+
+std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::string& namespace_,
+                                           const std::string& app, base::WallTime now) {
+    std::vector<ScheduleSummary> out;
+    const auto list = client.list(chaos::kChaosSchedules, {.namespace_ = namespace_}, {});
+    if (!list) {
+        if (!list.error().is(kube::ErrorKind::NotFound)) {  // then the kind is not installed
+            out.push_back(
+                {.name = "", .line = "not checked: " + list.error().str(), .problem = ""});
+        }
+        return out;
+    }
+    for (const auto& item : list->items) {
+        const auto schedule = item->json();
+        if (app.empty() || base::textAt(schedule, "/spec/experiment/app") == app) {
+            auto& added = out.emplace_back(summaryOfSchedule(schedule, now));
+            added.line.insert(0, namespace_.empty() ? item->meta().key.namespace_ + "/" : "");
+        }
+    }
+    return out;
+}
+
+}  // namespace cli

@@ -1,0 +1,35 @@
+// What all experiments of a suite have in common. Thread safety: a pure function.
+#pragma once
+
+#include <cstdint>
+#include <utility>
+
+#include "cli/chaos/suite/derive.h"
+
+namespace cli::suite {
+
+// A killed pod may take the requests with it that it was serving.
+inline constexpr int64_t kErrorPercent = 1;
+inline constexpr int64_t kFailoverSeconds = 30;
+// Longer than a failover may take, so that errors have to end while the fault is still in force.
+inline constexpr int64_t kSustainedSeconds = 60;
+inline constexpr int64_t kSchedulingSeconds = 30;
+inline constexpr int64_t kMaxRecoverySeconds = 3600;
+// For the probe to start, and for the steady state before and after the fault.
+inline constexpr int64_t kRunOverheadSeconds = 180;
+
+// `seconds`: how long the fault and the recovery may take.
+inline base::Json commonSpec(const Subject& subject, const Load& load, base::Json target,
+                             base::Json fault, int64_t seconds) {
+    base::Json requests{{"requestsPerSecond", load.requestsPerSecond}, {"path", load.path}};
+    requests.update(load.fields);
+    return {{"app", subject.app.name},
+            {"target", std::move(target)},
+            {"fault", std::move(fault)},
+            {"load", std::move(requests)},
+            // A long recovery dilutes the share of errors, so their duration is always bounded too.
+            {"expectations", {{"maxErrorSeconds", kFailoverSeconds}}},
+            {"safety", {{"abortAfterSeconds", kRunOverheadSeconds + seconds}}}};
+}
+
+}  // namespace cli::suite

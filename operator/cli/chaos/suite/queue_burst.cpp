@@ -1,0 +1,109 @@
+#include "cli/chaos/suite/queue_burst.h"
+
+#include <algorithm>
+#include <string>
+
+#include "base/text.h"
+#include "cli/chaos/suite/common_spec.h"
+
+namespace cli::suite {
+namespace {
+
+using base::Json;
+
+// For workers whose spec does not say how fast they are.
+constexpr int64_t kDefaultDrainSeconds = 300;
+
+std::vector<std::string> queuesWithWorkers(const Subject& subject) {
+    std::vector<std::string> names;
+    for (const auto& worker : subject.app.workers) {
+        if (!worker.queue.empty() && std::ranges::find(names, worker.queue) == names.end()) {
+            names.push_back(worker.queue);
+        }
+    }
+    return names;
+}
+
+std::string commaSeparated(const std::vector<std::string>& names) {
+    std::string out;
+    for (const auto& name : names) {
+        out += (out.empty() ? "" : ", ") + name;
+    }
+    return out;
+}
+
+// What `scaling` promises for that many messages, plus the time to start the workers.
+int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t messages) {
+    for (const auto& worker : subject.app.workers) {
+        if (worker.queue == queue && worker.followsBacklog()) {
+            const auto& scaling = worker.scaling;
+            const auto perRound =
+                std::max<int64_t>(1, scaling.maxReplicas * scaling.messagesPerWorker);
+            const auto rounds = (messages + perRound - 1) / perRound;
+            return std::min(rounds * scaling.drainTargetSeconds + worker.health.startupSeconds +
+                                kSchedulingSeconds,
+                            kMaxRecoverySeconds);
+        }
+    }
+    return kDefaultDrainSeconds;
+}
+
+// Precondition: `queues` is not empty.
+Experiment queueBurstExperiment(const Subject& subject, const Load& load,
+                                const std::vector<std::string>& queues) {
+    Experiment out{.name = "queue-burst",
+                   .action = "publish " + std::to_string(load.burstMessages) + " messages at once",
+                   .spec = {}};
+    if (load.burstBody.empty()) {
+        out.skip = Skip{"NoBurstBody",
+                        "the application's workers would process the messages: pass --burst-body "
+                        "with a message that is safe to process many times"};
+        return out;
+    }
+    if (load.burstQueue.empty() && queues.size() > 1) {
+        out.skip =
+            Skip{"NoBurstQueue", "several queues have workers: pass --burst-queue with one of " +
+                                     commaSeparated(queues)};
+        return out;
+    }
+    const auto& queue = load.burstQueue.empty() ? queues.front() : load.burstQueue;
+    const auto seconds = drainSeconds(subject, queue, load.burstMessages);
+    const Json burst{{"queue", queue}, {"messages", load.burstMessages}, {"body", load.burstBody}};
+    out.action += " to queue " + queue;
+    out.spec = commonSpec(subject, load, {{"tier", "Web"}},
+                          {{"type", "QueueBurst"}, {"burst", burst}, {"durationSeconds", seconds}},
+                          seconds);
+    out.spec["expectations"]["backlogClearedSeconds"] = seconds;
+    out.spec["expectations"]["webErrorPercent"] = kErrorPercent;
+    return out;
+}
+
+}  // namespace
+
+void addQueueBurst(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
+    if (const auto queues = queuesWithWorkers(subject); !queues.empty()) {
+        out.push_back(queueBurstExperiment(subject, load, queues));
+    }
+}
+
+base::Status checkBurst(const Subject& subject, const Load& load) {
+    if (load.burstBody.empty()) {
+        return {};
+    }
+    if (load.burstBody.size() > api::kMaxBurstBodyLength) {
+        return base::fail("--burst-body has " + std::to_string(load.burstBody.size()) +
+                          " bytes: use at most " + std::to_string(api::kMaxBurstBodyLength));
+    }
+    const auto queues = queuesWithWorkers(subject);
+    if (queues.empty()) {
+        return base::fail(
+            "--burst-body: no worker of this application consumes a queue: leave it out");
+    }
+    if (!load.burstQueue.empty() && std::ranges::find(queues, load.burstQueue) == queues.end()) {
+        return base::fail("--burst-queue \"" + base::oneLine(load.burstQueue) +
+                          "\" is not a queue with workers: choose from " + commaSeparated(queues));
+    }
+    return {};
+}
+
+}  // namespace cli::suite

@@ -1,0 +1,123 @@
+// A Dependency fault in the cluster in memory: its pods, its evidence, and its verdicts.
+#include <gmock/gmock.h>
+
+#include "api/labels.h"
+#include "chaos/faults/fault.h"
+#include "chaos/kinds.h"
+#include "chaos/support/cases.h"
+#include "chaos/support/samples.h"
+
+namespace chaos::fake {
+namespace {
+
+using testing::HasSubstr;
+
+class DependencyFault : public testing::Test {
+  protected:
+    void start(const char* patch = "{}") {
+        auto one = faultCase("Dependency");
+        one.spec.merge_patch(base::parseJson(patch).value());
+        prepare(cluster, one);
+        cluster.driveUntil(
+            [&] { return status("/phase") == "Observing" || status("/phase") == "Done"; });
+    }
+    std::string status(const std::string& pointer) const {
+        return cluster.runs().empty() ? ""
+                                      : base::textAt(cluster.runs().front(), "/status" + pointer);
+    }
+    std::string outcome() {
+        cluster.drive();
+        EXPECT_EQ(cluster.leftovers(), std::vector<std::string>());
+        EXPECT_EQ(cluster.podDeletes(), 0U);
+        return status("/verdict") + " " + status("/reason") + ": " + status("/reasons/0");
+    }
+    base::Json podOf(const std::string& role) const {
+        return cluster.server->find(kPods, {"ns", "try-1-" + role}).value();
+    }
+
+    Cluster cluster;
+};
+
+TEST_F(DependencyFault, OnlyTheProbeReachesTheTwin) {
+    start();
+    const auto twin = podOf("twin");
+    EXPECT_EQ(topology::labelOf(twin, api::kAppLabel), "shop");
+    EXPECT_EQ(topology::labelOf(twin, api::kTierLabel) + topology::labelOf(twin, "visited-by"), "");
+    EXPECT_EQ(base::textAt(twin, "/metadata/annotations/vault~1role"), "shop");
+    EXPECT_EQ(base::textAt(twin, "/spec/hostAliases/0/hostnames/0"), "shop-pg-rw.ns.svc");
+    EXPECT_EQ(base::textAt(twin, "/spec/initContainers/0/image"), "scalableapp:test");
+    EXPECT_EQ(base::textAt(twin, "/spec/initContainers/1/name"), "assets");
+    EXPECT_EQ(base::at(twin, "/spec/topologySpreadConstraints"), nullptr);
+    EXPECT_THAT(
+        base::dumpJson(podOf("probe")),
+        testing::AllOf(HasSubstr("--url=http://10.0.0.7:8080/"), HasSubstr("Host: shop.ns.svc")));
+    EXPECT_THAT(outcome(), HasSubstr("Resilient"));
+    EXPECT_EQ(base::intAt(cluster.runs().front(), "/status/measurements/relayedConnections"), 3);
+}
+
+TEST_F(DependencyFault, AnOutsideHostOnALowPortNeedsNoPrivilege) {
+    start(R"({"fault": {"dependency": {"name": null, "host": "api.example.com"}}})");
+    EXPECT_EQ(base::textAt(podOf("twin"), "/spec/initContainers/0/args/2"),
+              "--route=127.77.0.1=api.example.com:443");
+    EXPECT_EQ(base::textAt(podOf("twin"), "/spec/securityContext/sysctls/0/name"),
+              "net.ipv4.ip_unprivileged_port_start");
+}
+
+TEST_F(DependencyFault, EveryPodOfTheRunGetsTheOverrides) {
+    start(R"({"load": {"overrides": {
+        "labels": [{"name": "team", "value": "blue"}], "nodeSelector": {"pool": "a"},
+        "annotations": [{"name": "mesh", "value": "off"}], "tolerations": [{"operator": "Exists"}]}}})");
+    for (const char* role : {"twin", "probe", "step"}) {
+        const auto object = podOf(role);
+        EXPECT_EQ(topology::labelOf(object, "team") +
+                      base::textAt(object, "/spec/nodeSelector/pool") +
+                      base::textAt(object, "/metadata/annotations/mesh") +
+                      base::textAt(object, "/spec/tolerations/0/operator"),
+                  "blueaoffExists")
+            << role;
+    }
+}
+
+TEST_F(DependencyFault, TakesNoLabelOfOurs) {
+    auto spec = faultCase("Dependency").spec;
+    spec["load"]["overrides"]["labels"].push_back({{"name", api::kTierLabel}, {"value", "web"}});
+    EXPECT_THAT(api::parseChaosSpec({{"spec", spec}}).error().message,
+                HasSubstr("belong to the operator"));
+}
+
+TEST_F(DependencyFault, ProvesNothingWithoutARelayedConnection) {
+    cluster.relayedConnections = 0;
+    start();
+    EXPECT_THAT(outcome(), HasSubstr("Inconclusive TargetMissed: no connection to Database"));
+}
+
+TEST_F(DependencyFault, FailsIfTheHealthCheckNeedsTheServer) {
+    start();
+    cluster.twinIsReady = false;
+    cluster.drive(3);
+    cluster.twinIsReady = true;
+    EXPECT_THAT(outcome(), HasSubstr("Failed ReadinessLost"));
+}
+
+TEST_F(DependencyFault, SaysWhenTheTwinDoesNotStart) {
+    cluster.twinIsReady = false;
+    start();
+    EXPECT_THAT(outcome(), HasSubstr("Inconclusive TwinNotReady"));
+}
+
+TEST_F(DependencyFault, ProvesNothingIfTheTwinIsLost) {
+    start();
+    cluster.server->drop(kPods, {"ns", "try-1-twin"});
+    EXPECT_THAT(outcome(), HasSubstr("the copy of a web pod ended"));
+}
+
+TEST_F(DependencyFault, IsRefusedWithoutItsServerOrItsChartValue) {
+    start(R"({"fault": {"dependency": {"name": "Queue"}}})");
+    EXPECT_THAT(outcome(),
+                HasSubstr("runs no Queue for ScalableApp \"shop\": choose Database, or"));
+    const auto refusal = faults::named("Dependency")->refuses({}, {});
+    EXPECT_THAT(refusal.value().message, HasSubstr("chaos.dependencyFaults"));
+}
+
+}  // namespace
+}  // namespace chaos::fake
