@@ -222,8 +222,8 @@ Judgement gradeAll(const api::ChaosExperimentSpec& spec, const run::Status& stat
     if (!status.twinPodUid.empty() && status.readyLowest < status.readyBefore) {
         assertions.push_back({Grade::Broken, "ReadinessLost",
                               "readiness is broken: the copy of a web pod failed its health check, "
-                              "so every web pod would have left the Service; use a health path "
-                              "that needs no other server"});
+                              "so every web pod would have left the Service; give the client a "
+                              "timeout, and use a health path that needs no other server"});
     }
     auto whole = wholeAgain(status);
     if (whole.grade != Grade::Holds || !asksRedundancy(spec)) {

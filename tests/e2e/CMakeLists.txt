@@ -87,7 +87,7 @@ target_include_directories(queue-client PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 
 # Their first runs build what they test: earlier releases from the git history, the images with buildah, Traefik's and NetBox's.
 file(GLOB installations CONFIGURE_DEPENDS upgrade/*_test.cpp images/*_test.cpp platforms/*_test.cpp examples/*_test.cpp)
-sa_test(e2e_installations LABEL e2e SOURCES ${installations} LINK e2e_support PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
+sa_test(e2e_installations LABEL e2e SOURCES ${installations} LINK e2e_support http_stub PROPERTIES TIMEOUT 3600 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_CURRENT_SOURCE_DIR}/upgrade/build-release"
                                                      E2E_BUILD_IMAGES="${CMAKE_CURRENT_SOURCE_DIR}/images/build"
                                                      E2E_TRAEFIK="${CMAKE_CURRENT_SOURCE_DIR}/platforms/traefik"
