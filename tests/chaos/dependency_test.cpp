@@ -55,6 +55,27 @@ TEST_F(DependencyFault, OnlyTheProbeReachesTheTwin) {
     EXPECT_EQ(base::intAt(cluster.runs().front(), "/status/measurements/relayedConnections"), 3);
 }
 
+// The addresses are those in the application's bindings.
+TEST(DependencyRoutes, CoverEachServerOfTheApplication) {
+    for (const auto& [name, address] : {std::pair("Database", "shop-pooler.ns.svc:5432"),
+                                        std::pair("Cache", "shop-redis-rw.ns.svc:6379"),
+                                        std::pair("Sessions", "shop-sessions-rw.ns.svc:6379"),
+                                        std::pair("Queue", "shop-queue.ns.svc:5672"),
+                                        std::pair("Bucket", "shop-bucket.ns.svc:7070")}) {
+        Cluster cluster;
+        auto one = faultCase("Dependency");
+        one.spec["fault"]["dependency"]["name"] = name;
+        prepare(cluster, one);
+        cluster.server->edit(kScalableApps, {"ns", "shop"}, [](base::Json& app) {
+            app["spec"]["cache"]["purpose"] = "CacheAndSession";
+            app["spec"]["queue"] = app["spec"]["bucket"] = base::Json::object();
+        });
+        const auto twin = [&] { return cluster.server->find(kPods, {"ns", "try-1-twin"}); };
+        cluster.driveUntil([&] { return twin().has_value(); });
+        EXPECT_THAT(base::dumpJson(twin().value()), HasSubstr(std::string("=") + address)) << name;
+    }
+}
+
 TEST_F(DependencyFault, AnOutsideHostOnALowPortNeedsNoPrivilege) {
     start(R"({"fault": {"dependency": {"name": null, "host": "api.example.com"}}})");
     EXPECT_EQ(base::textAt(podOf("twin"), "/spec/initContainers/0/args/2"),
