@@ -60,6 +60,9 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
     out.connection.server = url.substr(0, authority) + kube::authorityOf(origin);
     out.connection.basicAuth = kube::userOf(origin);
     out.connection.certificateAuthority.data = kube::readFile(folder + "/ca.crt").valueOr("");
+    const auto host = kube::hostOf(origin);
+    out.connection.ignoresProxyVariables = host.find_first_of(".:") == std::string::npos ||
+                                           (host + ".").find(".svc.") != std::string::npos;
     out.connection.transport = kube::TransportKind::Beast;
     return out;
 }

@@ -2,14 +2,17 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "base/json.h"
 #include "chaos/sweep_loop.h"
+#include "kube/encoding.h"
 #include "plan/default_images.h"
 #include "reconcile/operator.h"
+#include "reconcile/platform.h"
 #include "runtime/process.h"
 
 namespace {
@@ -48,7 +51,25 @@ void declare(CLI::App& app, plan::GatewaySettings& gateway) {
                  "turn off an HTTPRoute's timeout where `resilience.timeoutSeconds` is set");
 }
 
+void declare(CLI::App& app, api::Platform& platform) {
+    const char* apiServer = std::getenv("KUBERNETES_SERVICE_HOST");
+    platform = reconcile::detectPlatform(kube::readFile("/etc/resolv.conf").valueOr(""),
+                                         apiServer == nullptr ? "" : apiServer);
+    app.add_option("--cluster-domain", platform.domain,
+                   "DNS domain of the cluster; default: from the pod's search list, else "
+                   "cluster.local")
+        ->check([](const std::string& text) {
+            return reconcile::isClusterDomain(text)
+                       ? std::string()
+                       : "\"" + text + "\" is not a DNS name in lower case, such as cluster.local";
+        })
+        ->type_name("DOMAIN");
+    app.add_flag("--openshift", platform.openShift,
+                 "let the cluster assign the user IDs of new pods");
+}
+
 void declare(CLI::App& app, reconcile::ExposureSettings& exposure) {
+    declare(app, exposure.platform);
     declare(app, exposure.gateway);
     app.add_option("--ingress-class", exposure.ingressClass,
                    "class of the Ingresses that the operator creates; default: the cluster's")

@@ -236,9 +236,10 @@ base::Json ownPodSpec(const PodRequest& request) {
                     {"enableServiceLinks", false},
                     {"terminationGracePeriodSeconds", request.ledger ? kLedgerGrace : kGrace}};
     spec["securityContext"] = {{"runAsNonRoot", true},
-                               {"runAsUser", kProbeUser},
-                               {"runAsGroup", kProbeUser},
                                {"seccompProfile", {{"type", "RuntimeDefault"}}}};
+    if (!request.platform.openShift) {
+        spec["securityContext"].update({{"runAsUser", kProbeUser}, {"runAsGroup", kProbeUser}});
+    }
     if (auto affinity = affinityOf(request); !affinity.empty()) {
         spec["affinity"]["nodeAffinity"] = std::move(affinity);
     }

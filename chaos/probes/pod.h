@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "api/chaos.h"
+#include "api/platform.h"
 #include "base/json.h"
 
 namespace chaos::probes {
@@ -91,6 +92,7 @@ struct PodRequest {
     bool mustAvoid = false;  // rather not run at all than run there
     std::vector<base::Json> imagePullSecrets{};
     std::vector<base::Json> tolerations{};
+    api::Platform platform{};
     api::ChaosRequest http{};
     int64_t fallbackStatus = 0;  // as in topology::App
     std::string fallbackBody{};

@@ -30,7 +30,10 @@ const std::map<std::string, DependencyServices>& servicesOfDependencies() {
 
 base::Json relayContainer(const PodRequest& request, const base::Json& args) {
     auto context = restrictedContext();
-    context.update({{"runAsNonRoot", true}, {"runAsUser", kProbeUser}});
+    context["runAsNonRoot"] = true;
+    if (!request.platform.openShift) {
+        context["runAsUser"] = kProbeUser;
+    }
     const base::Json listens{{"tcpSocket", {{"port", probe::kRelayControlPort}}},
                              {"periodSeconds", 1},
                              {"failureThreshold", 30}};
@@ -67,7 +70,7 @@ std::string twinName(const std::string& runName) {
 }
 
 std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, const std::string& app,
-                                    const std::string& namespace_) {
+                                    const std::string& namespace_, const std::string& domain) {
     const auto own = servicesOfDependencies().find(dependency.name);
     if (own == servicesOfDependencies().end()) {
         return {{.names = {dependency.host}, .port = dependency.port.value_or(kHttpsPort)}};
@@ -76,7 +79,7 @@ std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, cons
     for (const char* suffix : own->second.suffixes) {
         const auto service = app + suffix;
         const auto inNamespace = std::string(service).append(".").append(namespace_);
-        out.push_back({.names = {inNamespace + ".svc", inNamespace + ".svc.cluster.local",
+        out.push_back({.names = {inNamespace + ".svc", (inNamespace + ".svc.").append(domain),
                                  inNamespace, service},
                        .port = own->second.port});
     }

@@ -14,7 +14,7 @@ namespace chaos::probes {
 std::string twinName(const std::string& runName);
 
 std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, const std::string& app,
-                                    const std::string& namespace_);
+                                    const std::string& namespace_, const std::string& domain);
 
 base::Json twinSpec(const PodRequest& request, const Twin& twin);
 

@@ -73,6 +73,7 @@ probes::PodRequest Turn::probeRequest() const {
     probes::describeRequests(*seen_.app, spec_.load, pod);
     pod.imagePullSecrets = seen_.app->imagePullSecrets;
     pod.tolerations = seen_.app->tolerations;
+    pod.platform = seen_.app->platform;
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
     pod.cpuMillicores = spec_.load.cpuMillicores;
     const bool cutsOff = fault_->takesZone() && !fault_->kills();
@@ -106,10 +107,10 @@ probes::PodRequest Turn::probeRequest() const {
 probes::PodRequest Turn::twinRequest() const {
     auto pod = probeRequest();
     pod.name = probes::twinName(run_.name);
-    pod.twin = probes::Twin{
-        .podTemplate = seen_.webTemplate,
-        .app = spec_.app,
-        .servers = probes::serversOf(spec_.fault.dependency.value(), spec_.app, run_.namespace_)};
+    pod.twin = probes::Twin{.podTemplate = seen_.webTemplate,
+                            .app = spec_.app,
+                            .servers = probes::serversOf(spec_.fault.dependency.value(), spec_.app,
+                                                         run_.namespace_, pod.platform.domain)};
     return pod;
 }
 

@@ -271,6 +271,7 @@ App parseApp(const base::Json& app) {
         }
     }
     out.tolerations = base::arrayAt(app, "/spec/web/overrides/tolerations");
+    out.platform = api::platformOf(app);
     readTiers(app, out);
     readAppQueues(app, out);
     out.activity = parseActivity(app, conditions);

@@ -20,6 +20,7 @@
 
 #include "api/chaos.h"
 #include "api/condition.h"
+#include "api/platform.h"
 #include "api/workers.h"
 #include "base/clock.h"
 #include "base/json.h"
@@ -121,6 +122,7 @@ struct App {
     // What its web pods need to be scheduled and to pull their image, as lists of a pod's spec.
     std::vector<base::Json> imagePullSecrets;
     std::vector<base::Json> tolerations;
+    api::Platform platform;
     bool deleting = false;
     bool ready = false;
     bool reconciling = false;  // a change is being rolled out

@@ -17,6 +17,9 @@ defaultImages:         # for applications that set no image; empty: the operator
   nginx: ""
 imagePullSecrets: []   # [{name: registry-key}]
 
+clusterDomain: ""      # the cluster's DNS domain; empty: detected
+openShift: auto        # true: the cluster assigns the pods' user IDs; auto: true if it has the API security.openshift.io/v1
+
 crds:
   install: true        # the CRDs are kept on uninstall, because deleting a CRD deletes all its resources
 

@@ -93,8 +93,13 @@ class Server::Impl {
     Impl(const ServerOptions& options, std::vector<Route> routes)
         : options_(options), routes_(std::move(routes)), workers_(options.workers) {
         try {
-            const asio::ip::tcp::endpoint any(asio::ip::tcp::v4(), options.port);
-            acceptor_.open(any.protocol());
+            asio::ip::tcp::endpoint any(asio::ip::tcp::v6(), options.port);
+            if (boost::system::error_code noIpv6; acceptor_.open(any.protocol(), noIpv6)) {
+                any = {asio::ip::tcp::v4(), options.port};
+                acceptor_.open(any.protocol());
+            } else {
+                acceptor_.set_option(asio::ip::v6_only(false));
+            }
             acceptor_.set_option(asio::ip::tcp::acceptor::reuse_address(true));
             acceptor_.bind(any);
             acceptor_.listen(asio::socket_base::max_listen_connections);

@@ -334,6 +334,7 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object, UnknownFiel
         return base::fail(problem.text());
     }
     out.rawSpec = std::make_shared<const base::Json>(object.at("spec"));
+    out.platform = platformOf(object);
     out.conditions = parseConditions(base::arrayAt(object, "/status/conditions"));
     if (const auto* status = base::at(object, "/status")) {
         out.remember(*status);

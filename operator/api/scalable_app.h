@@ -29,6 +29,7 @@
 #include "api/geo.h"
 #include "api/maintenance.h"
 #include "api/monitoring.h"
+#include "api/platform.h"
 #include "api/pod_fields.h"
 #include "api/queue.h"
 #include "api/remembered.h"
@@ -109,6 +110,9 @@ struct ScalableApp {
     std::vector<EnvVar> env;
     std::vector<EnvSource> envFrom;
     std::optional<int64_t> runAsUser;
+    std::optional<int64_t> fsGroup;
+    bool allowRoot = false;
+    bool libpqTimeouts = false;
     Web web;
     LoadBalancer loadBalancer;
     Resilience resilience;
@@ -125,6 +129,9 @@ struct ScalableApp {
     Maintenance maintenance;
     Monitoring monitoring;
     std::optional<Copy> copy;
+
+    // Not part of the spec. The operator sets it, and other programs get it from the status.
+    Platform platform;
 
     bool scalesByRequests() const {
         return web.autoscaling && web.autoscaling->targetConcurrentRequests;

@@ -36,6 +36,7 @@ sections:
       PodSecurityViolation: "Pod Security admission rejects the pod."
       ServiceAccountMissing: "The pod's ServiceAccount does not exist."
       AdmissionDenied: "An admission policy or webhook rejects the pod."
+      SecurityContextConstraintViolation: "[OpenShift](platforms.md#openshift) rejects the pod, usually for its user ID."
       AdmissionWebhookFailed: "An admission webhook does not respond."
       PodCreationFailed: "The API server rejects the pod for another cause, such as a missing PriorityClass or RuntimeClass."
   - title: The spec and its objects
@@ -117,6 +118,7 @@ sections:
       GatewayAPIMissing: "The cluster lacks the Gateway API."
       GatewayClassUnknown: "The operator cannot tell which GatewayClass to use."
       NotExpressible: "An Ingress or Gateway cannot enforce a setting of the spec (`PartiallyEnforced`)."
+      NoServers: "Web pods are ready, but the load balancers or the edges have not reached any for 30 s."
       OriginUnreachable: "The edges cannot reach one of their origins."
       OriginDown: "The edges reach no origin, and serve expired responses (`ServingStale`)."
       OriginFails: "The origin returns errors, and the edges serve expired responses (`ServingStale`)."

@@ -767,6 +767,13 @@ spec:
                         description: Why there is no failover, and how to add it.
                         type: string
                         maxLength: 512
+                platform:
+                  description: "Properties of the cluster that the operator has adapted to. Absent if it has the usual ones."
+                  type: object
+                  properties:
+                    clusterDomain: {description: "DNS domain, if it is not `cluster.local`.", type: string, maxLength: 253}
+                    ipv6: {description: "Whether the first or only address of a Service is IPv6.", type: boolean}
+                    openShift: {description: "Whether new pods get their user ID from the range of their namespace.", type: boolean}
                 effective:
                   description: "Resolved values of defaults that depend on other fields."
                   type: object

@@ -128,7 +128,12 @@ std::string ClusterConfig::str() const {
 }
 
 base::Result<ClusterConfig> loadConfig(const ConfigOptions& options) {
-    return withEnvironment(findConfig(options));
+    auto config = findConfig(options);
+    if (config) {
+        config->ignoresProxyVariables =
+            hostOf(config->server) == environment("KUBERNETES_SERVICE_HOST");
+    }
+    return withEnvironment(std::move(config));
 }
 
 base::Result<ClusterConfig> loadConfigAsKubectl(const ConfigOptions& options,

@@ -49,6 +49,7 @@ struct ClusterConfig {
     bool disableCompression = false;
     bool insecureSkipTlsVerify = false;
     std::string proxyUrl{};
+    bool ignoresProxyVariables = false;  // for a server inside the cluster
     Material clientCertificate{};
     Material clientKey{};
     Material token{};

@@ -168,7 +168,7 @@ bool supportedProxy(const std::string& url) {
 
 std::string proxyFor(const ClusterConfig& config,
                      const std::map<std::string, std::string>& environment) {
-    if (!config.proxyUrl.empty()) {
+    if (!config.proxyUrl.empty() || config.ignoresProxyVariables) {
         return config.proxyUrl;
     }
     const std::string proxy = config.server.starts_with("https://")

@@ -12,7 +12,7 @@ import sys
 import threading
 import time
 
-from . import http_api, paths
+from . import http_api, paths, termination
 
 PORT, OWN_PORT = 9187, 9188
 TIMEOUT_SECONDS = 20
@@ -74,4 +74,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

@@ -2,32 +2,19 @@
 and every other member waits. It does not note who. So all of them would wait for good after a member that was ended before it
 had any data, and after a note that a slow API server wrote but did not confirm in time: Patroni asks again, and takes its own
 note for somebody else's. Here the note has its maker's name, who takes it back."""
-import json
-import ssl
 import time
 import urllib.error
-import urllib.request
 from typing import Any
 
+from . import api_server
 from .patching import patch
 
-ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/"
 NOTE = "initialize"  # empty until there is a system identifier
 MAKER = "scalableapp.dev/initialized-by"
 
 
-def call(path: str, method: str = "GET", change: Any = None, timeout: float = 10) -> Any:
-    with open(ACCOUNT + "token", encoding="ascii") as file:
-        token = file.read()
-    request = urllib.request.Request(
-        "https://kubernetes.default.svc/api/v1/" + path, change and json.dumps(change).encode(),
-        {"Authorization": "Bearer " + token, "Content-Type": "application/merge-patch+json"}, method=method)
-    with urllib.request.urlopen(request, timeout=timeout, context=ssl.create_default_context(cafile=ACCOUNT + "ca.crt")) as answer:
-        return json.load(answer)
-
-
 def ask_server(settings, method="GET", change=None):
-    return call(f"namespaces/{settings['kubernetes']['namespace']}/endpoints/{settings['scope']}-config", method, change)
+    return api_server.call(f"namespaces/{settings['kubernetes']['namespace']}/endpoints/{settings['scope']}-config", method, change)
 
 
 def read_notes(settings: dict[str, Any]) -> Any:

@@ -6,11 +6,13 @@ import http.client
 import http.server
 import json
 import os
+import socket
+import socketserver
 import threading
 from collections.abc import Callable
 from typing import Any
 
-from . import paths
+from . import network
 
 PORT = 8008
 MOST_BODY_BYTES = 4096
@@ -23,9 +25,14 @@ class BoundedServer(http.server.ThreadingHTTPServer):
     """Each connection has a thread. The limit for one client keeps it from locking out the kubelet's probes."""
 
     def __init__(self, port: int, handler: type[http.server.BaseHTTPRequestHandler]) -> None:
-        super().__init__((paths.LISTEN, port), handler)
+        address = network.listen_address()
+        self.address_family = socket.AF_INET6 if ":" in address else socket.AF_INET
+        super().__init__((address, port), handler)
         self._lock = threading.Lock()
         self._open: collections.Counter[str] = collections.Counter()
+
+    def server_bind(self) -> None:
+        socketserver.TCPServer.server_bind(self)  # HTTPServer would also wait for DNS to name the address
 
     def verify_request(self, request: Any, client_address: Any) -> bool:
         with self._lock:

@@ -6,7 +6,7 @@ import sys
 import time
 from typing import Any
 
-from scalableapp import data_directory, first_member, paths, programs
+from scalableapp import api_server, data_directory, first_member, ownership, paths, programs, termination
 
 # The operator blames the image for the exit code that shells give for a missing command.
 NOT_FOUND = 127
@@ -50,6 +50,10 @@ def prepare(file):
     data = settings["postgresql"]["data_dir"]
     if missing := programs.find():
         refuse(f"the image has no {', '.join(missing)}", NOT_FOUND)
+    for directory in (data, data + data_directory.PREVIOUS):
+        ownership.require_owner(directory, "database")
+        ownership.restrict_mode(directory)
+    api_server.require_connection()
     data_directory.repair(data, lambda: first_member.read_notes(settings).get(first_member.NOTE))
     kept.set_aside_if_replaced(data, lambda: first_member.read_notes(settings))
     data_directory.remove_lock_files(data, settings["postgresql"]["parameters"]["unix_socket_directories"])
@@ -63,8 +67,9 @@ def prepare(file):
 
 
 if __name__ == "__main__":
-    if os.path.isfile(sys.argv[-1]):
-        prepare(sys.argv[-1])
-    from patroni.__main__ import main
+    with termination.reported():
+        if os.path.isfile(sys.argv[-1]):
+            prepare(sys.argv[-1])
+        from patroni.__main__ import main
 
-    main()
+        main()

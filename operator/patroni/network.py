@@ -1,19 +1,35 @@
-"""Whether a server can be reached."""
+"""Addresses, and whether a server can be reached."""
 import contextlib
 import socket
 import time
 
+from . import paths
+
 LONGEST_WAIT_SECONDS = 30
 
 
-def await_server(host: str, port: int) -> None:
+def listen_address() -> str:
+    """A socket on :: also accepts IPv4, but a kernel may lack IPv6."""
+    return paths.LISTEN or ("::" if socket.has_dualstack_ipv6() else "0.0.0.0")
+
+
+def addresses_of(host: str) -> list[str]:
+    return list(dict.fromkeys(str(one[4][0]) for one in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)))
+
+
+def is_in_cluster(host: str) -> bool:
+    return ".svc." in host + "." or not {".", ":"} & set(host)
+
+
+def await_server(host: str, port: int) -> bool:
     """Some network plugins, such as that of k3s, admit a new pod to a NetworkPolicy only seconds after it has started.
-    Returns in any case, so that the real request reports what is wrong."""
+    Raises nothing, so that the real request can report what is wrong."""
     deadline = time.monotonic() + LONGEST_WAIT_SECONDS
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError), socket.create_connection((host, port), timeout=2):
-            return
+            return True
         time.sleep(0.3)
+    return False
 
 
 def postgres_answers(host: str, port: int, seconds: float) -> bool:

@@ -8,7 +8,7 @@ MOUNTS = os.environ.get("SCALABLEAPP_MOUNTS", "/etc/scalableapp")  # a folder fo
 WORK = os.environ.get("SCALABLEAPP_WORK", "/tmp/scalableapp")
 TERMINATION_LOG = os.environ.get("SCALABLEAPP_TERMINATION_LOG", "/dev/termination-log")
 SOCKETS = os.environ.get("SCALABLEAPP_SOCKETS", "/var/run/postgresql")
-LISTEN = os.environ.get("SCALABLEAPP_LISTEN", "0.0.0.0")
+LISTEN = os.environ.get("SCALABLEAPP_LISTEN", "")  # empty: every address
 
 
 def secret(mount: str, key: str) -> str | None:

@@ -12,6 +12,8 @@ from typing import Any
 
 import psycopg2
 
+from . import network
+
 FRESH_SECONDS = 1
 REFRESH_WAIT_SECONDS = 0.2  # before the last addresses are used
 
@@ -24,7 +26,7 @@ class Lookup:
 
     def run(self, host: str) -> None:
         try:
-            self.addresses = list(dict.fromkeys(str(one[4][0]) for one in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)))
+            self.addresses = network.addresses_of(host)
         except (OSError, UnicodeError) as error:
             if isinstance(error, socket.gaierror) and error.errno == socket.EAI_NONAME:
                 self.addresses = []  # the name is gone, and another server may get its address

@@ -39,6 +39,10 @@ std::vector<Failure> refused() {
          "comply with that policy, or ask its owner", "", true},
         {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
          "comply with that policy, or ask its owner", "", true},
+        {Creation, "", "any security context constraint", "SecurityContextConstraintViolation", "",
+         "remove a user ID or `fsGroup` that the spec sets; for the operator's own IDs, follow "
+         "docs/platforms.md#openshift",
+         "", true},
         {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in $QUOTA", kQuota,
          true},
         {Creation, "", "exceeded quota", "QuotaExceeded", "", "raise the quota, or request less",
@@ -329,7 +333,8 @@ std::vector<Failure> unanswered() {
          "X-Forwarded-Proto: https to `web.health.headers`",
          kLogs},
         {Probe, "", "connection refused", kReason, "nothing listens there",
-         "correct `web.port`, or let the program listen on all addresses (0.0.0.0), or for a slow "
+         "correct `web.port`, or let the program listen on all addresses (0.0.0.0, or :: with "
+         "IPv6), or for a slow "
          "start raise `web.health.startupSeconds`",
          kLogs},
         {Probe, "", "deadline exceeded", kReason, "no answer comes in time", kCorrectProbe, kLogs},

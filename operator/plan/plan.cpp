@@ -164,6 +164,9 @@ class Planner {
         retainClaims();
         auto verdict = judge(app_, reports, undone_, observed_.now, observed_.chaos);
         plan_.status = std::move(verdict.status);
+        if (app_.platform != api::Platform()) {
+            plan_.status["platform"] = api::platformStatus(app_.platform);
+        }
         if (observed_.environment.operatorReplicas == 1) {
             plan_.status["singlePointsOfFailure"].push_back(
                 {{"tier", "operator"},

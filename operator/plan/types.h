@@ -53,6 +53,7 @@ struct Environment {
     base::Json metricsReaders = nullptr;
     // Peers that may read the metrics of databases, poolers, caches and queues.
     base::Json scrapers = base::Json::array();
+    api::Platform platform = {};
 };
 
 // The operator's own log-in at a pod. Its password is derived where it is used: no plan holds one.

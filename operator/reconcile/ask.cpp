@@ -71,7 +71,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
         request_.method_string(question.method);
         request_.target(question.path);
         request_.version(11);
-        request_.set(http::field::host, question.address);
+        request_.set(http::field::host,
+                     server_.address().is_v6() ? "[" + question.address + "]" : question.address);
         request_.keep_alive(pool.keepsConnections());
         if (!question.user.empty()) {
             request_.set(http::field::authorization,

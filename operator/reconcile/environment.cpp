@@ -73,6 +73,7 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
     out.bucketImage = settings_.bucketImage;
     out.metricsReaders = settings_.metricsReaders;
     out.scrapers = settings_.scrapers;
+    out.platform = settings_.platform;
     out.ingressClass = settings_.ingressClass;
     out.sharedGateway = settings_.sharedGateway;
     out.gateway = settings_.gateway;

@@ -39,6 +39,7 @@ struct ExposureSettings {
     std::map<std::string, std::string> defaultImages = {};  // by tier: instead of the built-in ones
     base::Json metricsReaders = nullptr;                    // as in plan::Environment
     base::Json scrapers = base::Json::array();              // likewise
+    api::Platform platform = {};
 };
 
 // Whether what the cluster has or lacks decides about the app as it is; `object` as in look().

@@ -168,6 +168,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         stopPolling(key);
         return *ended;
     }
+    app->platform = std::get<plan::Environment>(environment).platform;
     auto family = observer_.family(object->meta());
     auto runs = observer_.chaosRuns(key);
     auto fingerprint = fingerprintOf(*object, family, runs);

@@ -316,8 +316,8 @@ bool Manager::Impl::awaitSync() {
             std::replace(what.begin(), what.end(), '\n', ' ');
             base::logError(
                 "no first list in time: is the definition there, and may this account list and "
-                "watch it?",
-                {{"missing", what}});
+                "watch it? Does a NetworkPolicy block the API server?",
+                {{"missing", what}, {"apiServer", options.cluster.server}});
         }
         if (!keepGoing(said ? -1ms : left)) {
             return false;

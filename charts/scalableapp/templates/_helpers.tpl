@@ -241,14 +241,17 @@ where the component is named otherwise, and "restartPolicy" "OnFailure" where it
       {{- end }}
       securityContext:
         runAsNonRoot: true
+        {{- if not (include "scalableapp.openShift" .root) }}
         runAsUser: 65532
         runAsGroup: 65532
+        {{- end }}
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: {{ .component }}
           image: {{ $own.image | default (include "scalableapp.image" .root) }}
           imagePullPolicy: {{ $values.image.pullPolicy }}
           command: [/usr/bin/scalableapp-{{ $program }}]
+          terminationMessagePolicy: FallbackToLogsOnError
           args:
             {{- range .args }}
             - {{ . }}
@@ -333,4 +336,9 @@ runbook_url: {{ printf "%s/%s#%s" (trimSuffix "/" .) $.page (lower $.alert) | qu
 {{- else -}}
 runbook: {{ printf "%s, %s" $.page $.alert | quote }}
 {{- end -}}
+{{- end }}
+
+{{/* Not empty if the cluster assigns user IDs. */}}
+{{- define "scalableapp.openShift" -}}
+{{- if ternary .Values.openShift (.Capabilities.APIVersions.Has "security.openshift.io/v1") (kindIs "bool" .Values.openShift) }}true{{ end -}}
 {{- end }}

@@ -8,6 +8,8 @@
 {{- $args = append $args (printf "--bucket-image=%s" (include "scalableapp.bucketImage" .)) -}}
 {{- with .Values.imageRegistry }}{{ $args = append $args (printf "--image-registry=%s" (trimSuffix "/" .)) }}{{ end -}}
 {{- range $server, $image := .Values.defaultImages }}{{ if $image }}{{ $args = append $args (printf "--%s-image=%s" $server $image) }}{{ end }}{{ end -}}
+{{- with .Values.clusterDomain }}{{ $args = append $args (printf "--cluster-domain=%s" (trimSuffix "." . | lower)) }}{{ end -}}
+{{- if include "scalableapp.openShift" . }}{{ $args = append $args "--openshift" }}{{ end -}}
 {{- $policy := .Values.networkPolicy | default dict -}}
 {{- if $policy.applications }}{{ $args = append $args (printf "--proxy-policies=%s" (toJson ($policy.from | default list)) | quote) }}{{ end -}}
 {{- if or $policy.servers (.Values.podMonitor).enabled -}}
@@ -153,6 +155,11 @@ spec:
 - apiGroups: [""]
   resources: [endpoints]  # where they do so: what the operator grants it must have itself
   verbs: [get, list, watch, create, patch]
+{{- if include "scalableapp.openShift" . }}
+- apiGroups: [""]
+  resources: [endpoints/restricted]  # OpenShift requires it of Endpoints with a pod's address
+  verbs: [create]
+{{- end }}
 - apiGroups: [batch]
   resources: [jobs, cronjobs]  # migrations, and jobs on a schedule
   verbs: [get, list, watch, create, patch, delete]

@@ -68,6 +68,9 @@ struct Transfer {
     Bucket::Outcome run(const std::string& url, long seconds) {
         set(CURLOPT_URL, url.c_str());
         set(CURLOPT_NOSIGNAL, 1L);
+        if (isInsideTheCluster(url)) {
+            set(CURLOPT_PROXY, "");
+        }
         set(CURLOPT_CONNECTTIMEOUT, kConnectSeconds);
         set(CURLOPT_TIMEOUT, seconds);
         set(CURLOPT_WRITEFUNCTION, &Transfer::receive);

@@ -1,6 +1,8 @@
 #include "cli/check/check_command.h"
 
+#include <algorithm>
 #include <iostream>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <utility>
@@ -166,6 +168,37 @@ void askForPlatform(kube::Client& client, Questions& ask) {
     }
 }
 
+void askForProperties(const Session& session, Questions& ask) {
+    if (ask.error) {
+        return;
+    }
+    const auto items = [&](const std::string& target, const std::string& what) {
+        const auto text = session.client->getRaw(target, {});
+        if (!text && !text.error().is(kube::ErrorKind::NotFound)) {
+            ask.add({Verdict::Warning, "not checked: " + what, text.error().str()});
+        }
+        const auto list = base::parseJson(text ? *text : "");
+        return list ? base::arrayAt(*list, "/items").get<std::vector<base::Json>>()
+                    : std::vector<base::Json>();
+    };
+    ClusterProperties cluster{
+        .isOpenShift = session.client->getRaw("/apis/security.openshift.io/v1", {}).ok(),
+        .systemPods = items("/api/v1/namespaces/kube-system/pods?limit=50", "an HTTP proxy"),
+        .nodes = items("/api/v1/nodes?limit=500", "the nodes' architectures")};
+    for (const auto& service :
+         items("/api/v1/namespaces/default/services?fieldSelector=metadata.name%3Dkubernetes",
+               "IPv6")) {
+        cluster.firstFamily = base::textAt(service, "/spec/ipFamilies/0");
+    }
+    for (const auto& name : std::set<std::string>{session.namespace_, "scalableapp-system"}) {
+        std::ranges::move(
+            items("/apis/networking.k8s.io/v1/namespaces/" + name + "/networkpolicies",
+                  "the NetworkPolicies of " + name),
+            std::back_inserter(cluster.policies));
+    }
+    std::ranges::move(propertyChecks(cluster), std::back_inserter(ask.checks));
+}
+
 void askForCluster(Questions& ask) {
     ask.add(serverCheck(ask.raw("/version")));
     ask.add(nodesCheck(ask.list(chaos::kNodes, "")));
@@ -275,6 +308,7 @@ int checkCommand(const Globals& globals, const CheckFlags& flags) {
     if (flags.pre) {
         askForInstallation(ask);
         askForPlatform(*session->client, ask);
+        askForProperties(*session, ask);
     } else {
         askForInstalled(ask, session->namespace_);
         if (!ask.error) {

@@ -2,9 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string_view>
 
+#include "api/pod.h"
 #include "base/json.h"
+#include "base/lower_case.h"
 
 namespace cli {
 namespace {
@@ -41,13 +44,40 @@ constexpr const char* kAllowPods =
 
 constexpr std::array<KnownAddOn, 4> kKnownWebhooks{
     {{"", "sidecar-injector.istio.io", "Istio injects sidecars",
-      "give the database, cache and queue the label sidecar.istio.io/inject: \"false\" in "
+      "give the database, cache, queue and bucket the label sidecar.istio.io/inject: \"false\" in "
       "`overrides.labels` (docs/platforms.md)"},
      {"", "linkerd-proxy-injector", "Linkerd injects sidecars",
-      "give the database, cache and queue the annotation linkerd.io/inject: disabled in "
+      "give the database, cache, queue and bucket the annotation linkerd.io/inject: disabled in "
       "`overrides.annotations` (docs/platforms.md)"},
      {"", "kyverno.svc", "Kyverno checks pods", kAllowPods},
      {"", "gatekeeper.sh", "Gatekeeper checks pods", kAllowPods}}};
+
+constexpr std::array<std::string_view, 6> kDriversWithOwnOwners{
+    "file.csi.azure.com", "blob.csi.azure.com", "smb.csi.k8s.io",
+    "efs.csi.aws.com",    "s3.csi.aws.com",     "gcsfuse.csi.storage.gke.io"};
+
+bool restrictsEveryPod(const Json& policy) {
+    const auto* selector = base::at(policy, "/spec/podSelector");
+    return selector == nullptr || selector->empty();
+}
+
+bool hasProxyVariable(const Json& pod) {
+    return std::ranges::any_of(base::arrayAt(api::mainContainer(pod), "/env"), [](const Json& one) {
+        return base::lowerCase(base::textAt(one, "/name")) == "https_proxy";
+    });
+}
+
+// Such as "linux/arm64", of the nodes that take a pod without tolerations.
+std::set<std::string> untaintedPlatforms(const std::vector<Json>& nodes) {
+    std::set<std::string> out;
+    for (const auto& node : nodes) {
+        if (base::arrayAt(node, "/spec/taints").empty()) {
+            out.insert(base::textAt(node, "/status/nodeInfo/operatingSystem") + "/" +
+                       base::textAt(node, "/status/nodeInfo/architecture"));
+        }
+    }
+    return out;
+}
 
 template <size_t N, class Matches>
 std::vector<Check> checksOfKnown(const std::array<KnownAddOn, N>& known,
@@ -75,11 +105,53 @@ Check storageCheck(const std::vector<Json>& storageClasses) {
                 "or: kubectl annotate storageclass NAME "
                 "storageclass.kubernetes.io/is-default-class=true"};
     }
+    const auto driver = base::textAt(*found, "/provisioner");
+    if (std::ranges::find(kDriversWithOwnOwners, driver) != kDriversWithOwnOwners.end()) {
+        return {Verdict::Warning,
+                "the default StorageClass " + base::textAt(*found, "/metadata/name") + " (" +
+                    driver + ") may not let a pod own its files",
+                "PostgreSQL would refuse its data: set `storage.storageClassName` to a class of "
+                "block volumes"};
+    }
     const bool grows = base::boolAt(*found, "/allowVolumeExpansion").value_or(false);
     return {Verdict::Good,
             "default StorageClass " + base::textAt(*found, "/metadata/name") +
                 (grows ? "" : ", whose volumes cannot grow"),
             ""};
+}
+
+std::vector<Check> propertyChecks(const ClusterProperties& cluster) {
+    std::vector<Check> out;
+    if (cluster.isOpenShift) {
+        out.push_back(
+            {Verdict::Warning, "OpenShift assigns user IDs",
+             "`helm install` detects that, and `helm template` needs --set openShift=true. "
+             "Your image has to run as any user (docs/platforms.md#openshift)"});
+    }
+    if (cluster.firstFamily == "IPv6") {
+        out.push_back({Verdict::Warning, "Services use IPv6",
+                       "your application has to listen on ::, not on 0.0.0.0"});
+    }
+    if (const auto policy = std::ranges::find_if(cluster.policies, restrictsEveryPod);
+        policy != cluster.policies.end()) {
+        out.push_back({Verdict::Warning,
+                       "the NetworkPolicy " + base::textAt(*policy, "/metadata/namespace") + "/" +
+                           base::textAt(*policy, "/metadata/name") +
+                           " restricts every pod of its namespace",
+                       "apply the policies of docs/platforms.md#default-deny"});
+    }
+    if (std::ranges::any_of(cluster.systemPods, hasProxyVariable)) {
+        out.push_back({Verdict::Warning, "pods use an HTTP proxy",
+                       "database backups cannot use it: allow a direct connection to their store, "
+                       "and add .svc to NO_PROXY for your application"});
+    }
+    if (const auto platforms = untaintedPlatforms(cluster.nodes); platforms.size() > 1) {
+        out.push_back({Verdict::Warning,
+                       "nodes run both " + *platforms.begin() + " and " + *platforms.rbegin(),
+                       "unless every image runs on both, set `nodeSelector` in the chart and in "
+                       "each tier's `overrides`"});
+    }
+    return out;
 }
 
 std::vector<Check> controllerChecks(const std::vector<Json>& classes) {

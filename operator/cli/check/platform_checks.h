@@ -6,14 +6,26 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <string>
 #include <vector>
 
-#include "base/json_fwd.h"
+#include "base/json.h"
 #include "cli/check/checks.h"
 
 namespace cli {
 
 Check storageCheck(const std::vector<base::Json>& storageClasses);
+
+struct ClusterProperties {
+    bool isOpenShift = false;
+    std::string firstFamily = {};           // of the Service `kubernetes`
+    std::vector<base::Json> policies = {};  // of the user's and the operator's namespace
+    std::vector<base::Json> systemPods = {};
+    std::vector<base::Json> nodes = {};
+};
+
+// One for each property that needs a step by the user.
+std::vector<Check> propertyChecks(const ClusterProperties& cluster);
 
 // One for each IngressClass or GatewayClass whose controller needs a setting.
 std::vector<Check> controllerChecks(const std::vector<base::Json>& classes);

@@ -246,6 +246,7 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         manifest.app = std::move(app).value();
         manifest.app.namespace_ = meta.key.namespace_;
         manifest.app.uid = meta.uid;
+        manifest.app.platform = api::platformOf(before);
         if (const auto* shards = base::at(before, "/status/sharding")) {
             manifest.app.remember({{"sharding", *shards}});
         }

@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterator
 
-from .. import certificates, paths
+from .. import certificates, network, paths
 
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 STANZA = "app"
@@ -36,7 +36,7 @@ def client_options(name: str, host: str, identity: str = certificates.OWN, autho
 
 
 def server_options() -> Options:
-    return {"tls-server-address": paths.LISTEN, "tls-server-ca-file": certificates.CA, "tls-server-cert-file": certificates.OWN,
+    return {"tls-server-address": network.listen_address(), "tls-server-ca-file": certificates.CA, "tls-server-cert-file": certificates.OWN,
             "tls-server-key-file": certificates.OWN, "tls-server-auth": certificates.COMMON_NAME + "=*"}
 
 

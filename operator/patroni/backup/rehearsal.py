@@ -8,7 +8,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, paths, programs
+from .. import contract, paths, programs, termination
 from . import pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
@@ -53,4 +53,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

@@ -10,7 +10,7 @@ import threading
 import time
 from typing import Any
 
-from .. import certificates, contract, http_api
+from .. import certificates, contract, http_api, ownership, termination
 from ..bucket.volume import used_percent
 from . import catalog, neighbors, pgbackrest, stores
 
@@ -290,6 +290,7 @@ class Repository:
 def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
     repository = Repository(contract.load(contract.BackupSettings, sys.argv[1]))
+    ownership.require_access(repository.settings.volume_path, "database.backup")
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     repository.own.refresh(time.time())
@@ -307,4 +308,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

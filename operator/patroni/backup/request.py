@@ -5,7 +5,7 @@ import sys
 import time
 from typing import Any
 
-from .. import http_api, network
+from .. import http_api, network, termination
 
 LONGEST_WAIT_FOR_START_SECONDS = 300
 
@@ -44,4 +44,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

@@ -14,7 +14,7 @@ import threading
 import time
 from typing import Any
 
-from .. import http_api, paths
+from .. import http_api, ownership, paths, termination
 from ..backup.files.volume import restore_is_unfinished
 from . import policy, relay
 from . import volume as volumes
@@ -35,6 +35,7 @@ def prepare(volume: str, name: str, key_id: str, report: dict[str, Any]) -> None
     document = policy.document(name, key_id, json.loads(os.environ.get("PUBLIC_PREFIXES", "[]")))
     while True:
         try:
+            ownership.require_access(os.path.join(volume, "files"), "bucket")
             volumes.prepare(volume, name, key_id)
             if not volumes.set_policy(volume, document):
                 threading.Thread(target=set_policy_later, args=(volume, document), daemon=True).start()
@@ -105,4 +106,5 @@ def main(volume: str, name: str, *command: str) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(*sys.argv[1:]))
+    with termination.reported():
+        sys.exit(main(*sys.argv[1:]))

@@ -8,7 +8,7 @@ import time
 
 import psycopg2
 
-from .. import certificates, clients, contract, http_api, login_check, logins, paths, waits
+from .. import certificates, clients, contract, http_api, login_check, logins, paths, termination, waits
 from ..shards import number_of
 from . import failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
 from .configuration import Configuration
@@ -27,7 +27,7 @@ def lacks_only_a_slot(write_host: str) -> bool:
 def await_first_login(ready: threading.Event, shards: routes.Routes, write_host: str) -> None:
     """A pod is not ready before a query has passed through it, unless the application's pods hold every slot of the database. They
     release them only by moving to a pooler that is ready."""
-    host = "127.0.0.1" if paths.LISTEN == "0.0.0.0" else paths.LISTEN
+    host = paths.LISTEN or "127.0.0.1"
 
     def serves() -> bool:
         login = pgbouncer.client_login()
@@ -99,4 +99,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

@@ -8,7 +8,7 @@ import urllib.parse
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from .. import contract, first_member, http_api
+from .. import api_server, contract, http_api
 from ..patching import Method, add_route, patch
 from . import pause
 
@@ -22,7 +22,7 @@ def is_ready(pod: dict[str, Any]) -> bool:
 def addresses(namespace: str, selector: str) -> dict[str, bool]:
     """Each with whether the pod is ready. From the API server, because DNS may lack a pod that has just started. Without
     terminating pods: the requests have a password, and such an address may already belong to another pod."""
-    pods = first_member.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
+    pods = api_server.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
     return {pod["status"]["podIP"]: is_ready(pod) for pod in pods
             if pod["status"].get("phase") == "Running" and "podIP" in pod["status"] and "deletionTimestamp" not in pod["metadata"]}
 

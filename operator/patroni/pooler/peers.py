@@ -7,17 +7,21 @@ import time
 import zlib
 from collections.abc import Callable
 
-from .. import paths
+from .. import network, paths
 
 HIGHEST_ID = 16383
 POLL_SECONDS = 5
+HOSTS_FILE = "/etc/hosts"
 
 
 @functools.cache
 def own_address() -> str:
-    if paths.LISTEN == "0.0.0.0":
-        with contextlib.suppress(OSError):  # the kubelet writes it into /etc/hosts
-            return socket.gethostbyname(socket.gethostname())
+    """The one that the headless Service has. A dual-stack pod has two, and the kubelet writes the first one first."""
+    if not paths.LISTEN:
+        with contextlib.suppress(OSError), open(HOSTS_FILE, encoding="utf-8") as hosts:
+            for words in map(str.split, hosts):
+                if socket.gethostname() in words[1:]:
+                    return words[0]
     return paths.LISTEN
 
 
@@ -30,7 +34,7 @@ def follow(host: str, on_answer: Callable[[list[str]], None]) -> None:
     """host: the headless Service."""
     while True:
         with contextlib.suppress(OSError, ValueError):  # the last answer stays in force
-            by_id = {id_of(address): address for address in sorted(socket.gethostbyname_ex(host)[2])}
+            by_id = {id_of(address): address for address in sorted(network.addresses_of(host))}
             by_id.pop(id_of(own_address()), None)
             on_answer(list(by_id.values()))
         time.sleep(POLL_SECONDS)

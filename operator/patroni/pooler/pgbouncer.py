@@ -87,7 +87,7 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
     users = {logins.OWNER: UNKNOWN_PASSWORD, logins.SECOND: UNKNOWN_PASSWORD, **owners, **logins.read(MOUNT).passwords}
     changed = paths.write_private("users.txt", "".join(" ".join(quoted(value, '"') for value in pair) + "\n" for pair in users.items()))
     target = " ".join(name + "=" + quoted(value, "'") for name, value in server.items())
-    options = {"listen_addr": paths.LISTEN, "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
+    options = {"listen_addr": paths.LISTEN or "*", "listen_port": PORT, "listen_backlog": 1024, "unix_socket_dir": paths.WORK,
                "auth_type": "hba", "auth_hba_file": os.path.join(paths.WORK, "hba.conf"),
                "auth_file": os.path.join(paths.WORK, "users.txt"), "peer_id": peers.id_of(peers.own_address()),
                "pool_mode": settings.mode.lower(), "max_client_conn": settings.max_client_connections,

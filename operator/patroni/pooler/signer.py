@@ -4,7 +4,7 @@ import os
 import sys
 import time
 
-from .. import certificates, paths
+from .. import certificates, paths, termination
 
 CHECK_EVERY_SECONDS = 10
 
@@ -17,4 +17,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

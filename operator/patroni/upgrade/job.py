@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
-from .. import contract, paths, programs
+from .. import contract, paths, programs, termination
 
 UNCHANGED = 3  # the exit code that tells the operator that the database is as it was, and that a retry is useless
 MEMBER_SETTINGS = os.environ.get("SCALABLEAPP_MEMBER_SETTINGS", "/etc/patroni/patroni.yml")
@@ -33,6 +33,7 @@ def run(*words: str, **options: Any) -> str:
     return str(done.stdout)
 
 
+@termination.reported()
 def main(program: Callable[[contract.UpgradeSettings, dict[str, Any]], None]) -> None:
     """`program` gets the operator's settings for the Job, and Patroni's of a member."""
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")

@@ -10,7 +10,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, data_directory, first_member
+from .. import api_server, contract, data_directory, first_member, ownership
 from ..regions import state
 from . import convert, job, kept, old_programs
 
@@ -29,7 +29,7 @@ def endpoints(member: dict[str, Any], suffix: str) -> str:
 
 
 def require_last_primary(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
-    leader = first_member.call(endpoints(member, "-sync"))["metadata"].get("annotations", {}).get("leader")
+    leader = api_server.call(endpoints(member, "-sync"))["metadata"].get("annotations", {}).get("leader")
     if leader not in (None, "", settings.member) or os.path.exists(os.path.join(data, "standby.signal")):
         raise job.Refusal(f"{settings.member} was not the primary when it stopped, so it may lack writes")
 
@@ -103,9 +103,9 @@ def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any
 def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
     """To Patroni this is another cluster, with positions and timelines of its own. Only the first member may lead it."""
     def annotate(suffix: str, annotations: dict[str, str | None]) -> None:
-        first_member.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
+        api_server.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
 
-    notes, identifier = first_member.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
+    notes, identifier = api_server.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
     former = data_directory.system_identifier(kept.path_of(data, settings.from_))
     replaced = sorted({*notes.get(kept.REPLACED, "").split(), former or notes.get(first_member.NOTE, "")} - {identifier, ""})
     # No write could be acknowledged until a standby has cloned everything. The operator turns it on again after that.
@@ -119,6 +119,7 @@ def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: 
 def switch(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
     job.require_image(settings.to, "`database.image`")
     data = member["postgresql"]["data_dir"]
+    ownership.restrict_mode(data)
     (set_aside_for_copy if settings.follows else switch_directories)(settings, member, data)
     introduce(settings, member, data)
 

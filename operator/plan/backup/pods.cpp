@@ -53,7 +53,7 @@ std::string fileServerImage(const Cluster& db, const Observed& observed) {
 Json fileServer(const Cluster& db, const Observed& observed) {
     Json command =
         Json::array({kBundlePython, "-I", "-m", "scalableapp.backup.files.server", "/data/files"});
-    for (const auto& name : tlsNamesOf(db.app, repositoryName(db))) {
+    for (const auto& name : internalTlsNamesOf(db.app, repositoryName(db))) {
         command.push_back(name);
     }
     Json mounts = dataMount();
@@ -101,12 +101,13 @@ base::Result<Json> repositoryPod(const Cluster& db, const std::string& image,
                                   .dataDirectory = kDataDirectory,
                                   .sockets = kSocketDirectory,
                                   .volumePath = "/data/repository",
-                                  .tlsNames = tlsNamesOf(db.app, repositoryName(db))}),
+                                  .tlsNames = internalTlsNamesOf(db.app, repositoryName(db))}),
                               .resources = proxyResources(backup.resources),
                               .secrets = std::move(secrets),
                               .containerFields = std::move(container),
                               .sidecars = std::move(sidecars),
-                              .overrides = overridesOf(db)});
+                              .overrides = overridesOf(db),
+                              .set = observeSet(backupSet(db), observed)});
 }
 
 base::Result<Json> schedulePod(const Cluster& db, const std::string& image) {

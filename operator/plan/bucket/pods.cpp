@@ -12,6 +12,7 @@
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/stateful/stateful_set.h"
 
 namespace plan {
@@ -65,7 +66,8 @@ Json gatewayContainer(const api::ScalableApp& app, const Observed& observed) {
             {"securityContext", lockedContainer()}};
 }
 
-base::Result<Json> gatewayPod(const api::ScalableApp& app, const Observed& observed) {
+base::Result<Json> gatewayPod(const api::ScalableApp& app, const SetView& view,
+                              const Observed& observed) {
     const Json labels = labelsFor(app, kBucketTier);
     // `tmp` is in memory, because the key is written there.
     Json out{
@@ -89,6 +91,7 @@ base::Result<Json> gatewayPod(const api::ScalableApp& app, const Observed& obser
     }
     mountSecrets({{.name = "bucket", .secret = bucketServiceName(app)}}, out);
     addFileBackup(app, observed, out);
+    adaptUserIds(app, out, view);
     return withOverrides(std::move(out), app.bucket->overrides, labels);
 }
 
@@ -106,7 +109,7 @@ MemberSet bucketSet(const api::ScalableApp& app) {
 
 base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView& view,
                                      const Observed& observed) {
-    auto pod = gatewayPod(app, observed);
+    auto pod = gatewayPod(app, view, observed);
     if (!pod) {
         return pod;
     }

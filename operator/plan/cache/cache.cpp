@@ -97,8 +97,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         }
         auto set = scaleStep(asked, observed);
         auto addresses = addressesOf(set, observed);
-        auto pod = cachePod(app, set, addresses, hasSeparateLogins(set, observed),
-                            newestBundleImage(observed));
+        auto pod = cachePod(app, set, addresses, observed);
         if (!pod) {
             refusePart(invalidPatch(pod.error().message), out);
             continue;

@@ -19,6 +19,21 @@ failover_seconds=${FAILOVER_SECONDS:-3}
 me=$(echo "$MEMBERS" | cut -d ' ' -f "$((place + 1))")
 
 say() { echo "$(date -u +%T) $(basename "$0" .sh): $*"; }
+refuse() {
+    echo "$1" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+    exit "${2:-1}"
+}
+# Files of another user would look damaged. NFS may show another owner and still allow writes, so access decides.
+enter_folder() {
+    for path in "$1" "$1"/* "$1"/appendonlydir/*; do
+        if [ -e "$path" ] && [ ! -S "$path" ] && ! { [ -r "$path" ] && [ -w "$path" ]; }; then
+            chmod u+rwX "$path" 2>/dev/null ||
+                refuse "$path belongs to user $(stat -c %u "$path"), and user $(id -u) cannot write it; the data is unchanged: \
+set runAsUser to its owner in cache.overrides.podTemplatePatch"
+        fi
+    done
+    { mkdir -p "$1" && cd "$1"; } || refuse "user $(id -u) cannot create $1: the volume is full, read-only, or ignores fsGroup"
+}
 # Few processes: all members start at once where a cluster does, and it has other things to do then.
 ask() {
     REDISCLI_AUTH=${ADMIN_PASSWORD:-$REDISCLI_AUTH} timeout 3 redis-cli --no-auth-warning ${ADMIN_PASSWORD:+--user admin} "$@" 2>/dev/null

@@ -11,6 +11,7 @@
 #include "plan/common/names.h"
 #include "plan/default_images.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -217,8 +218,8 @@ Json proxy(const ScalableApp& app, const CacheSet& set, const Json& env, bool se
 }  // namespace
 
 base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
-                            const std::vector<std::string>& addresses, bool separateLogins,
-                            const std::string& exporterImage) {
+                            const std::vector<std::string>& addresses, const Observed& observed) {
+    const bool separateLogins = hasSeparateLogins(set, observed);
     auto files = filesOf(set);
     auto env = environment(app, set, addresses);
     auto serverEnv = serverEnvironment(app, set, env, separateLogins);
@@ -237,16 +238,21 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
         {{"fsGroup", kUser}, {"fsGroupChangePolicy", "OnRootMismatch"}});
     if (set.members > 1) {
         out["spec"]["containers"].push_back(sentinel(app, serverEnv));
+        // Only then is the kernel known to have IPv6.
+        if (!addresses.empty() && addresses.front().find(':') != std::string::npos) {
+            env.push_back(variable("PROXY_ADDRESS", "::"));
+        }
         out["spec"]["containers"].push_back(proxy(app, set, env, separateLogins));
     }
     if (app.monitoring.exporters) {
         out["spec"]["containers"].push_back(exporterContainer(
-            "redis", exporterImage,
+            "redis", newestBundleImage(observed),
             {.env = infoLogin(set, separateLogins, "REDIS_USER", "REDIS_PASSWORD")}));
     }
     if (!set.persistent) {
         out["spec"]["volumes"].push_back({{"name", "data"}, {"emptyDir", Json::object()}});
     }
+    adaptUserIds(app, out, observeSet(memberSetOf(set), observed));
     auto done = withOverrides(std::move(out), app.cache->overrides, labels);
     if (done) {
         setRedisClientLimits(set, *done);

@@ -6,7 +6,7 @@
 #   PARAMETERS                          lines for redis.conf, from `cache.parameters`
 . "$(dirname "$0")/common.sh"
 umask 077
-mkdir -p "$folder/redis" && cd "$folder/redis" || exit 1
+enter_folder "$folder/redis"
 
 # Left by a replication or a rewrite. Without persistence Redis would load dump.rdb, which may be torn or days old.
 rm -f dump.rdb temp-*.rdb temp-*.aof
@@ -16,7 +16,7 @@ written=$(stat -c %Y appendonlydir/*.aof appendonlydir/*.rdb 2>/dev/null | sort 
 if [ -z "$written" ]; then
     rm -f changed
 elif [ -e in-step ]; then
-    write_rank "$written" || exit 1
+    write_rank "$written" || refuse "cannot write to $PWD: is the volume full?"
     rm -f damaged
 fi
 rm -f in-step logins-applied
@@ -61,7 +61,7 @@ client-output-buffer-limit replica $((MEMORY_MIB / 8 + 1))mb 0 0"
 # Fails if Redis exits before it has loaded its data.
 start() {
     rm -f socket
-    configuration >redis.conf || exit 1
+    configuration >redis.conf || refuse "cannot write to $PWD: is the volume full?"
     redis-server ./redis.conf &
     server=$!
     trap 'kill -TERM "$server"' TERM INT
@@ -76,7 +76,8 @@ until start; do
     wait "$server"
     code=$?
     # Redis opens its socket just before it loads the data. Any other failure says nothing about the files.
-    [ "$code" = 1 ] && [ -e socket ] && sh "$here/repair.sh" data || exit "$code"
+    [ "$code" = 1 ] && [ -e socket ] && sh "$here/repair.sh" data ||
+        refuse "Redis exited $([ -e socket ] && echo "while it loaded its data" || echo "at once: check cache.image and cache.parameters")" "$code"
 done
 if [ "$count" -gt 1 ]; then
     until sh "$here/join.sh"; do sleep 1; done &

@@ -4,7 +4,7 @@
 # with epoch 0: whatever another sentinel knows better replaces it.
 . "$(dirname "$0")/common.sh"
 umask 077
-mkdir -p "$folder/sentinel" && cd "$folder/sentinel" || exit 1
+enter_folder "$folder/sentinel"
 
 # The addresses may have changed since, the order of members has not.
 leader=''
@@ -48,7 +48,7 @@ sentinel failover-timeout $SET 10000"
         other=$((other + 1))
     done
     echo "$epochs"
-} >new.conf || exit 1
+} >new.conf || refuse "cannot write to $PWD: is the volume full?"
 mv new.conf sentinel.conf
 sh "$here/links.sh" &
 exec redis-server ./sentinel.conf --sentinel

@@ -12,6 +12,7 @@
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
+#include "plan/common/no_servers.h"
 #include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/common/served_bucket.h"
@@ -19,6 +20,7 @@
 #include "plan/diff.h"
 #include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
@@ -41,7 +43,7 @@ constexpr const char* kNginxConfigAnnotation = "scalableapp.dev/nginx.conf";
 constexpr int64_t kNginxUser = 101;  // "nginx" of the image
 
 std::string webHostOf(const ScalableApp& app) {
-    return originName(app) + "." + app.namespace_ + ".svc.cluster.local";
+    return qualifiedHostOf(app, originName(app));
 }
 
 NginxModel edgeModel(const ScalableApp& app) {
@@ -139,6 +141,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
     if (!zone.empty()) {
         out["spec"]["affinity"] = zoneAffinity({zone});
     }
+    adaptUserIds(app, out);
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = nginxConfig(model);
@@ -386,6 +389,7 @@ Tier cdnTier() {
               "1 while an edge of the ScalableApp is near one of its limits, else absent", "",
               edgeFullSeries}},
         .remedies = {
+            kNoServersRemedy,
             {"OriginDown", "bring an origin back: the web tier, or one of `cdn.origins`"},
             {"OriginFails", "see why the origin answers with errors: kubectl -n $NS logs -l $WEB"},
             {"PathShadowed",

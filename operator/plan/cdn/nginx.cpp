@@ -206,9 +206,12 @@ std::string askOrigin(const std::string& location, const std::string& target, co
 }
 
 std::string adminServer(const NginxModel& model) {
-    std::string out = "    server {\n" + listenOn(kEdgeAdminPort) +
-                      filled(withoutComments(kCdnAdminConf), {{"epochFolder", kEdgeEpochFolder}}) +
-                      nginx::usageLocations(model.limits);
+    std::string out =
+        "    server {\n" + listenOn(kEdgeAdminPort) +
+        filled(withoutComments(kCdnAdminConf), {{"epochFolder", kEdgeEpochFolder},
+                                                {"webHost", model.webHost},
+                                                {"healthPath", uriWord(model.healthPath)}}) +
+        nginx::usageLocations(model.limits);
     const auto& origins = model.cdn.origins;
     for (size_t i = 0; i < origins.size(); ++i) {
         auto asked = askedOf(model, origins[i]);

@@ -1,8 +1,11 @@
 #include "plan/cdn/reports.h"
 
+#include <algorithm>
+#include <iterator>
 #include <optional>
 
 #include "base/json.h"
+#include "plan/cdn/connection.h"
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
 #include "plan/common/polls.h"
@@ -68,6 +71,7 @@ std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& o
     for (size_t i = 0; i < app.cdn->origins.size(); ++i) {
         add({.id = originPoll(i), .path = "/origin/" + std::to_string(i), .digest = ignoreBody});
     }
+    std::ranges::move(edgeConnectionPolls(app, observed), std::back_inserter(out));
     return out;
 }
 

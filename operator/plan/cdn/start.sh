@@ -44,4 +44,8 @@ done &
 # nginx keeps this limit if it may not have the one that it asks for.
 # shellcheck disable=SC3045  # dash and BusyBox have these options
 ulimit -n "$(ulimit -Hn)" || true
+if ! problem=$(nginx -t -q -e stderr -c "{{config}}/nginx.conf" 2>&1); then
+    echo "$problem" | tee /dev/termination-log >&2
+    exit 1
+fi
 exec nginx -e stderr -c "{{config}}/nginx.conf" -g 'daemon off;'

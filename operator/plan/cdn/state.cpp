@@ -5,6 +5,7 @@
 
 #include "api/condition.h"
 #include "plan/cdn/cdn.h"
+#include "plan/cdn/connection.h"
 #include "plan/cdn/epoch.h"
 #include "plan/cdn/groups.h"
 #include "plan/cdn/nginx.h"
@@ -361,6 +362,7 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     warnOfFullProxies(
         observed,
         {.tier = kEdgeTier, .reason = kEdgeNearlyFull, .replicasField = "replicasPerZone"}, out);
+    reportEdgesWithoutServers(app, observed, out);
     sooner(out.requeueAfter, purge.changesAfter);
     sooner(out.requeueAfter, untilAPodIsOverdue(observed));
     return out;

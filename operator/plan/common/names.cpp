@@ -47,4 +47,8 @@ base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
     return {{"apiVersion", apiVersion}, {"kind", kind}, {"metadata", metadata}};
 }
 
+std::string qualifiedHostOf(const api::ScalableApp& app, const std::string& service) {
+    return service + "." + app.namespace_ + ".svc." + app.platform.domain;
+}
+
 }  // namespace plan

@@ -28,4 +28,7 @@ base::Json selectorFor(const api::ScalableApp& app, const std::string& tier);
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
                    const std::string& kind, const std::string& name, const std::string& tier);
 
+// For HAProxy and nginx, whose resolvers use no search list.
+std::string qualifiedHostOf(const api::ScalableApp& app, const std::string& service);
+
 }  // namespace plan

@@ -5,11 +5,13 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
+#include "plan/common/names.h"
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
 
@@ -99,9 +101,18 @@ std::vector<SecretMount> certificateMounts(const ScalableApp& app) {
     return out;
 }
 
-std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& service) {
+std::vector<std::string> internalTlsNamesOf(const ScalableApp& app, const std::string& service) {
     return {service, service + "." + app.namespace_, hostOf(app, service),
-            hostOf(app, service) + ".cluster.local"};
+            hostOf(app, service) + "." + api::kDefaultClusterDomain};
+}
+
+// Some clusters serve the default domain beside their own.
+std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& service) {
+    auto out = internalTlsNamesOf(app, service);
+    if (app.platform.domain != api::kDefaultClusterDomain) {
+        out.push_back(qualifiedHostOf(app, service));
+    }
+    return out;
 }
 
 std::string bundleImage(const Cluster& db, const Observed& observed) {
@@ -190,6 +201,7 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
     for (const auto& sidecar : pod.sidecars) {
         out["spec"]["containers"].push_back(sidecar);
     }
+    adaptUserIds(app, out, pod.set);
     return withOverrides(std::move(out), withPlacementOf(pod.overrides, app.database->overrides),
                          pod.labels);
 }

@@ -47,6 +47,9 @@ inline SecretMount regionsMount(const api::ScalableApp& app) {
 
 // The names by which clients may address this Service.
 std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
+// For a Service that only our programs use. They need no domain, and a new name would restart its pod.
+std::vector<std::string> internalTlsNamesOf(const api::ScalableApp& app,
+                                            const std::string& service);
 
 // The image that the members have, because both ends of pgBackRest must have the same version.
 std::string bundleImage(const Cluster& db, const Observed& observed);
@@ -83,6 +86,7 @@ struct BundlePod {
     base::Json podFields = base::Json::object();  // of its spec; `volumes` are added
     std::vector<base::Json> sidecars = {};
     api::Overrides overrides = {};
+    SetView set = {};  // whose member it is, if any
 };
 
 // Error: the patch of `overrides` cannot be applied.

@@ -52,6 +52,9 @@ Json roleOf(const Cluster& db) {
     out["rules"] = Json::array({rule("endpoints", {"create", "list", "watch"}),
                                 rule("endpoints", {"get", "patch"}, dcsEndpoints(db)),
                                 rule("pods", {"list", "watch"}), rule("pods", {"patch"}, pods)});
+    if (db.app.platform.openShift) {  // it requires this of Endpoints with a pod's address
+        out["rules"].push_back(rule("endpoints/restricted", {"create"}));
+    }
     return out;
 }
 

@@ -201,7 +201,7 @@ Json patroniFile(const Cluster& db) {
           {"leader_label_value", "primary"},
           {"follower_label_value", "replica"},
           {"ports", Json::array({{{"name", "postgresql"}, {"port", kPostgresPort}}})}}},
-        {"restapi", {{"listen", "0.0.0.0:" + std::to_string(kPatroniPort)}}},
+        {"restapi", {{"listen", "*:" + std::to_string(kPatroniPort)}}},
         {"bootstrap",
          {{"initdb", initdbOptions(db.spec.locale)},
           {"post_bootstrap", "/patroni/bin/python3 -I /patroni/lib/create_database.py"}}},

@@ -15,6 +15,7 @@
 #include "plan/database/patroni.h"
 #include "plan/database/settings.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -245,6 +246,21 @@ std::string passwdOf(const Json& pod, const Json& server) {
            std::to_string(id("runAsGroup").value_or(0)) + "::/var/lib/postgresql:/bin/sh\n";
 }
 
+// An ID that the cluster assigns is known only in the pod, where the init container writes the file.
+void usePasswdOfInstaller(Json& pod) {
+    for (auto& container : pod["spec"]["containers"]) {
+        if (base::viewAt(container, "/name") != kPostgresContainer ||
+            base::intAt(container, "/securityContext/runAsUser")) {
+            continue;
+        }
+        for (auto& mount : container["volumeMounts"]) {
+            if (base::viewAt(mount, "/name") == "settings" && mount.contains("subPath")) {
+                mount["name"] = "patroni";
+            }
+        }
+    }
+}
+
 // Empty if Patroni can work in the patched pod.
 std::string patchProblem(const Cluster& db, const Json& pod) {
     if (named(pod, "/spec/containers", kPostgresContainer) == nullptr ||
@@ -271,6 +287,9 @@ base::Result<Json> withUsersOverrides(const Cluster& db, const Json& plain) {
         plain["metadata"]["annotations"][kPatroniConfigAnnotation];
     annotations[kPasswdAnnotation] =
         passwdOf(*pod, *named(*pod, "/spec/containers", kPostgresContainer));
+    if (hasAssignedUserId(*pod)) {
+        usePasswdOfInstaller(*pod);
+    }
     return pod;
 }
 
@@ -417,6 +436,7 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
     mountSecrets(secretMounts(db), pod);
     signInInitContainer(pod);
     followServiceAccount(db.app, pod);
+    adaptUserIds(db.app, pod, observeSet(databaseSet(db), observed));
     return withUsersOverrides(db, pod);
 }
 

@@ -26,8 +26,6 @@ constexpr std::string_view kResponsesSeries =
 constexpr std::string_view kBucketSeries =
     R"(haproxy_backend_http_responses_total{proxy="bucket",code=")";
 constexpr int64_t kHighPercent = 5;
-// Room for the backends of 16 zones.
-constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
 constexpr int64_t kFewestErrors = 3;
 // The errors of a database failover stay in the counting window for up to 35 s.
 constexpr auto kSustained = 40s;

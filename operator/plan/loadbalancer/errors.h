@@ -16,6 +16,9 @@
 
 namespace plan {
 
+// Room for the backends of 16 zones.
+inline constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
+
 inline constexpr const char* kErrorRateCondition = "HighErrorRate";
 
 std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket = false);

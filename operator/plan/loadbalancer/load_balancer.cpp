@@ -11,6 +11,7 @@
 #include "plan/common/limits.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/names.h"
+#include "plan/common/no_servers.h"
 #include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/common/timeouts.h"
@@ -28,10 +29,12 @@
 #include "plan/loadbalancer/haproxy/retry.h"
 #include "plan/loadbalancer/haproxy/warm_up.h"
 #include "plan/loadbalancer/outliers.h"
+#include "plan/loadbalancer/servers.h"
 #include "plan/loadbalancer/slots.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/pod/web_health.h"
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
@@ -175,18 +178,19 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .hasDatabase = app.database.has_value(),
                        .hasExternalDatabase = app.externalDatabase.has_value(),
                        .memoryMiB = balancerLimits(app).memoryMiB,
-                       .warmUp = warmUpOf(app)};
+                       .warmUp = warmUpOf(app),
+                       .clusterDomain = app.platform.domain};
     if (hasOwnBucket(app)) {
-        model.bucket = HaproxyBucket{
-            .path = app.bucket->path,
-            .address = bucketHost(app) + ".cluster.local:" + std::to_string(kBucketPort)};
+        model.bucket = HaproxyBucket{.path = app.bucket->path,
+                                     .address = qualifiedHostOf(app, bucketServiceName(app)) + ":" +
+                                                std::to_string(kBucketPort)};
     }
     for (const auto& route : routes) {
         model.routes.push_back({.worker = route.worker,
                                 .host = route.host,
                                 .path = route.path,
-                                .address = workerName(app, route.worker) + "." + app.namespace_ +
-                                           ".svc.cluster.local:" + std::to_string(kPublicPort)});
+                                .address = qualifiedHostOf(app, workerName(app, route.worker)) +
+                                           ":" + std::to_string(kPublicPort)});
     }
     if (app.maintenance.enabled) {
         model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
@@ -268,6 +272,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
     if (!zones.empty()) {
         out["spec"]["affinity"] = zoneAffinity(zones);
     }
+    adaptUserIds(app, out);
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] = haproxyConfig(model);
@@ -401,6 +406,7 @@ std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& ob
                                       kBalancerTier, kBalancerAdminPort),
                       std::back_inserter(out));
     std::ranges::move(outlierPolls(app, observed), std::back_inserter(out));
+    std::ranges::move(balancerServerPolls(observed), std::back_inserter(out));
     return out;
 }
 
@@ -490,6 +496,7 @@ Tier loadBalancerTier() {
               "1 while a load balancer of the ScalableApp is near one of its limits, else absent",
               "", balancerFullSeries}},
         .remedies = {
+            kNoServersRemedy,
             {"PodsOverloaded",
              "add web pods (`web.replicas` or `web.autoscaling.maxReplicas`), and set "
              "`resilience.bulkhead` with `maxWaitMilliseconds`: kubectl scalableapp advise $APP -n "

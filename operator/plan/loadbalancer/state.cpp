@@ -9,6 +9,7 @@
 #include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
+#include "plan/loadbalancer/servers.h"
 #include "plan/routing.h"
 #include "plan/stateful/kept_template.h"
 
@@ -116,6 +117,7 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
         out.conditions.push_back(std::move(*state));
     }
     reportErrors(app, observed, out);
+    reportBalancersWithoutServers(app, observed, out);
     reportOutliers(app, observed, out);
     warnOfFullProxies(
         observed,

@@ -56,7 +56,9 @@ void awaitServers(const api::ScalableApp& app, Json& pod) {
                    {"image", image->name},
                    {"command", std::move(command)},
                    {"securityContext", lockedContainer()}};
-    container["securityContext"]["runAsUser"] = kNobody;
+    if (!app.platform.openShift) {
+        container["securityContext"]["runAsUser"] = kNobody;
+    }
     // With the task's own resources it adds nothing to the pod's, and passes the same quota.
     if (const auto* resources = base::at(pod, "/spec/containers/0/resources")) {
         container["resources"] = *resources;

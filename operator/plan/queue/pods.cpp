@@ -4,8 +4,10 @@
 #include <utility>
 #include <vector>
 
+#include "plan/common/children.h"
 #include "plan/common/names.h"
 #include "plan/pod/pod_template.h"
+#include "plan/pod/user_ids.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/embedded.h"
 #include "plan/queue/placement.h"
@@ -37,6 +39,7 @@ struct BrokerFile {
 
 std::vector<BrokerFile> filesOf(const ScalableApp& app) {
     return {{"settings.conf", "scalableapp.dev/settings.conf", brokerSettings(app)},
+            {"ipv6.inetrc", "scalableapp.dev/ipv6.inetrc", "{inet6,true}.\n"},
             {"start.sh", kStartAnnotation, std::string(kQueueStartSh)},
             {"stop.sh", kStopAnnotation, std::string(kQueueStopSh)},
             {"ask.sh", kAskAnnotation, std::string(kQueueAskSh)},
@@ -117,9 +120,22 @@ Json settingsVolume(const ScalableApp& app) {
                             {{"secret", {{"name", brokerName(app)}, {"items", secrets}}}}})}}}};
 }
 
+// Brokers reach each other through their Services, and Erlang listens on one family only.
+bool brokersUseIpv6(const ScalableApp& app, const Observed& observed) {
+    const auto* service = findChild(observed, "Service", brokerAt(app, 0));
+    const auto family = service == nullptr ? "" : base::textAt(*service, "/spec/ipFamilies/0");
+    return family.empty() ? app.platform.ipv6 : family == "IPv6";
+}
+
+// As variables of the container, because hooks and `kubectl exec` run Erlang too.
+void useIpv6InErlang(Json& container) {
+    container["env"].push_back({{"name", "ERL_AFLAGS"}, {"value", "-proto_dist inet6_tcp"}});
+    container["env"].push_back({{"name", "ERL_INETRC"}, {"value", "/etc/rabbitmq/ipv6.inetrc"}});
+}
+
 }  // namespace
 
-base::Result<Json> brokerPod(const ScalableApp& app) {
+base::Result<Json> brokerPod(const ScalableApp& app, const Observed& observed) {
     Json out{
         {"metadata", {{"labels", labelsFor(app, kQueueTier)}}},
         {"spec",
@@ -142,13 +158,20 @@ base::Result<Json> brokerPod(const ScalableApp& app) {
     for (const auto& file : filesOf(app)) {
         out["metadata"]["annotations"][file.annotation] = file.text;
     }
+    if (brokersUseIpv6(app, observed)) {
+        useIpv6InErlang(out["spec"]["containers"][0]);
+    }
+    adaptUserIds(app, out, observeSet(brokerSet(app), observed));
     return withOverrides(std::move(out), app.queue->overrides, labelsFor(app, kQueueTier));
 }
 
-Json brokerPodInputs(const ScalableApp& app) {
+Json brokerPodInputs(const ScalableApp& app, const Observed& observed) {
     const auto& queue = *app.queue;
     Json out = templateInputs(queue.image, queue.resources, queue.overrides);
     out["replicas"] = queue.replicas;
+    if (brokersUseIpv6(app, observed)) {
+        out["ipv6"] = true;
+    }
     for (const auto& zone : app.zones) {
         out["zones"].push_back(zone.name);
     }

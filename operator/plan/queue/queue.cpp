@@ -27,12 +27,13 @@ using api::ScalableApp;
 using base::Json;
 using base::textAt;
 
-Json brokersOf(const ScalableApp& app, const MemberSet& set, const SetView& view, Json pod) {
+Json brokersOf(const ScalableApp& app, const MemberSet& set, const SetView& view,
+               const Observed& observed, Json pod) {
     // A broker that is ready again takes part in every queue a little later.
     constexpr int64_t kBetweenRestarts = 10;
-    Json out =
-        statefulSet(app, set, view,
-                    {.replicas = set.size, .pod = std::move(pod), .inputs = brokerPodInputs(app)});
+    Json out = statefulSet(
+        app, set, view,
+        {.replicas = set.size, .pod = std::move(pod), .inputs = brokerPodInputs(app, observed)});
     out["spec"]["updateStrategy"] = {{"type", "RollingUpdate"}};
     out["spec"]["minReadySeconds"] = kBetweenRestarts;
     return out;
@@ -80,7 +81,7 @@ TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
         unchanged.queue->image = wait->subject;
         return queueIntents(unchanged, observed);
     }
-    auto pod = brokerPod(app);
+    auto pod = brokerPod(app, observed);
     if (!pod && !out.problem) {
         out.problem = invalidPatch(pod.error().message);
     }
@@ -103,7 +104,7 @@ TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
                                     .operator_ = {kBrokerManagementPort, kBrokerMetricsPort},
                                     .metrics = {kBrokerMetricsPort}},
                                    observed.environment));
-    out.objects.push_back(brokersOf(app, set, view, std::move(pod).value()));
+    out.objects.push_back(brokersOf(app, set, view, observed, std::move(pod).value()));
     out.replaced = stuckBrokers(view, observed);
     growVolumes(set, view, observed, out);
     append(relaxSpread(observed), out.patches);

@@ -18,10 +18,24 @@ export PATH=/usr/lib/rabbitmq/bin:$PATH
 # Process 1 ignores a signal that it has no handler for.
 trap 'exit 143' TERM
 
-if ! command -v rabbitmq-server >/dev/null; then
-    echo "the image has no rabbitmq-server" | tee /dev/termination-log >&2
-    exit 127
-fi
+refuse() {
+    echo "$1" | tee /dev/termination-log >&2
+    exit "${2:-1}"
+}
+# The command is reported before its variables are expanded, so it has no password.
+set -E
+trap 'code=$?; [ "$BASHPID" != $$ ] || refuse "start.sh failed at: $BASH_COMMAND" $code' ERR
+
+command -v rabbitmq-server >/dev/null || refuse "the image has no rabbitmq-server" 127
+
+# Data that this user cannot see would look like an empty disk. NFS may show another owner and still allow writes, so access decides.
+for path in "$home" "$home/mnesia" "$data"; do
+    if [ -e "$path" ] && ! [[ -r $path && -w $path && -x $path ]]; then
+        chmod u+rwx "$path" 2>/dev/null ||
+            refuse "$path belongs to user $(stat -c %u "$path"), and user $UID cannot write it; the data is unchanged: \
+set runAsUser to its owner in queue.overrides.podTemplatePatch"
+    fi
+done
 
 # Each connection is an open file. Runtimes give a limit of 1024, or of a billion, for which Erlang
 # would allocate tables.
@@ -108,6 +122,9 @@ may_found() { [ "$HOSTNAME" = "${PEERS%% *}" ] && [ -s "$settings/may-found" ]; 
 
 export RABBITMQ_CONFIG_FILE=/tmp/rabbitmq.conf
 cat "$settings/settings.conf" >"$RABBITMQ_CONFIG_FILE"
+if [ -e /proc/net/if_inet6 ]; then # unlike AMQP, these two listen only on IPv4 by default
+    printf '%s.tcp.ip = ::\n%s.tcp.port = %s\n' management management 15672 prometheus prometheus 15692 >>"$RABBITMQ_CONFIG_FILE"
+fi
 echo '[rabbitmq_management,rabbitmq_prometheus].' >/tmp/enabled_plugins
 export RABBITMQ_ENABLED_PLUGINS_FILE=/tmp/enabled_plugins
 

@@ -71,7 +71,7 @@ class Switch(unittest.TestCase):
             return {"metadata": {"annotations": notes}}
 
         self.begin()
-        with mock.patch.object(switch.first_member, "call", call):
+        with mock.patch.object(switch.api_server, "call", call):
             switch.introduce(contract.UpgradeSettings("15", "17", "pg-0", "pg-rw", "backup", 1, True),
                              {"scope": "pg", "kubernetes": {"namespace": "west"}}, self.data)
         self.assertEqual((stored["pg-config"]["initialize"], stored["pg-config"][kept.REPLACED]), (None, "7"))

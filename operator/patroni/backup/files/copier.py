@@ -12,7 +12,7 @@ import threading
 import time
 from typing import Any
 
-from ... import contract, http_api
+from ... import contract, http_api, termination
 from .. import pgbackrest, stores
 from ..pgbackrest import Problem
 from . import copies, restic, volume
@@ -189,4 +189,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    with termination.reported():
+        main()

@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from typing import IO
 
-from ... import contract, paths
+from ... import contract, network, paths
 from .. import pgbackrest, stores
 from ..pgbackrest import Problem
 
@@ -52,6 +52,13 @@ def skipped_only_deleted_files(errors: IO[bytes]) -> bool:
     return all(harmless.search(line.strip()) for line in errors)
 
 
+def inherited_environment(repository: str) -> dict[str, str]:
+    """Only a store outside the cluster may need the pod's proxy."""
+    host = re.search(r"://([\w.-]+)", repository)
+    is_direct = host is not None and network.is_in_cluster(host[1])
+    return {name: value for name, value in os.environ.items() if not (is_direct and name.lower() in ("http_proxy", "https_proxy"))}
+
+
 @dataclasses.dataclass(frozen=True)
 class Restic:
     environment: dict[str, str]
@@ -59,8 +66,8 @@ class Restic:
 
     def run(self, *arguments: str, timeout: float | None = 120, cwd: str | None = None) -> str:
         # Its memory grows with the number of threads, and with the garbage that Go keeps.
-        environment = {**os.environ, "GOMAXPROCS": "2", "GOGC": "25", "RESTIC_CACHE_DIR": os.path.join(tempfile.gettempdir(), "restic"),
-                       **self.environment}
+        environment = {**inherited_environment(self.environment.get("RESTIC_REPOSITORY", "")), "GOMAXPROCS": "2", "GOGC": "25",
+                       "RESTIC_CACHE_DIR": os.path.join(tempfile.gettempdir(), "restic"), **self.environment}
         command = [*command_of("restic"), "--quiet", *TEST_OPTIONS, *self.options, *arguments]
         with tempfile.TemporaryFile() as errors:
             try:

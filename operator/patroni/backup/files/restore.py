@@ -9,7 +9,7 @@ import stat
 import sys
 from typing import Any
 
-from ... import contract, network, paths
+from ... import contract, network, paths, termination
 from ...bucket.volume import OWNER_ATTRIBUTE, POLICY_ATTRIBUTE
 from .. import pgbackrest, stores
 from ..pgbackrest import Problem
@@ -137,4 +137,5 @@ def main(settings: str, path: str) -> None:
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    with termination.reported():
+        main(*sys.argv[1:])

@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 
-from ... import certificates, paths
+from ... import certificates, paths, termination
 from . import restic
 
 LOGINS = "logins"
@@ -19,8 +19,7 @@ def start(folder: str) -> "subprocess.Popen[bytes]":
     # The password is random, so a fast hash does not weaken it.
     digest = base64.b64encode(hashlib.sha1(os.environ["AGENT_PASSWORD"].encode()).digest()).decode()
     paths.write_private(LOGINS, f"{restic.USER}:{{SHA}}{digest}\n")
-    host = "" if paths.LISTEN == "0.0.0.0" else paths.LISTEN
-    return subprocess.Popen([*restic.command_of("rest-server"), "--path", folder, "--listen", f"{host}:{restic.SERVER_PORT}",
+    return subprocess.Popen([*restic.command_of("rest-server"), "--path", folder, "--listen", f"{paths.LISTEN}:{restic.SERVER_PORT}",
                              "--htpasswd-file", os.path.join(paths.WORK, LOGINS),
                              "--tls", "--tls-cert", certificates.OWN, "--tls-key", certificates.OWN])
 
@@ -47,4 +46,5 @@ def main(folder: str, *names: str) -> None:
 
 
 if __name__ == "__main__":
-    main(*sys.argv[1:])
+    with termination.reported():
+        main(*sys.argv[1:])

@@ -430,7 +430,8 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
                 {"limits", limits + warmUpServerOptions(model)}});
     for (const auto& pool : pools) {
         out += "    server-template " + pool.name + "- 1-" + number(pool.slots) + " _http._tcp." +
-               pool.service + ".svc.cluster.local\n" + newcomerServers(pool.name, pool.slots);
+               pool.service + ".svc." + model.clusterDomain + "\n" +
+               newcomerServers(pool.name, pool.slots);
     }
     return out + "\n";
 }

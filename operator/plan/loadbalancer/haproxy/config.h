@@ -25,6 +25,7 @@
 #include <string>
 #include <vector>
 
+#include "api/platform.h"
 #include "api/traffic.h"
 #include "plan/common/limits.h"
 #include "plan/common/proxy_limits.h"
@@ -102,6 +103,8 @@ struct HaproxyModel {
     std::vector<HaproxyRoute> routes = {};
     int64_t memoryMiB = kDefaultProxyMiB;
     std::optional<HaproxyWarmUp> warmUp = {};
+    std::string clusterDomain = api::kDefaultClusterDomain;
+    std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -1,6 +1,7 @@
 #include "plan/loadbalancer/haproxy/regions.h"
 
 #include "plan/common/filled.h"
+#include "plan/common/names.h"
 #include "plan/common/region.h"
 #include "plan/database/bundle.h"
 #include "plan/loadbalancer/haproxy/canary.h"
@@ -15,12 +16,12 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
          !app.remembered.region.writable.has_value())) {
         return std::nullopt;
     }
-    return Forwarding{.region = app.geo->region,
-                      .peer = peer->web,
-                      .members = hostOf(app, databaseName(app)) +
-                                 ".cluster.local:" + std::to_string(kPatroniPort),
-                      .all = app.geo->forwardsAll,
-                      .canary = app.web.canary.has_value()};
+    return Forwarding{
+        .region = app.geo->region,
+        .peer = peer->web,
+        .members = qualifiedHostOf(app, databaseName(app)) + ":" + std::to_string(kPatroniPort),
+        .all = app.geo->forwardsAll,
+        .canary = app.web.canary.has_value()};
 }
 
 std::string forwardingRules(const Forwarding& forwarding) {

@@ -21,4 +21,9 @@ done <"{{config}}"
 # shellcheck disable=SC3045  # dash and BusyBox have these options
 room=$((($(ulimit -Hn) - ${RESERVED_FILES:-0}) / ${FILES_PER_CLIENT:-1}))
 if [ "$room" -gt 0 ] && [ "$room" -lt "${MAX_CLIENTS:-0}" ]; then MAX_CLIENTS=$room; fi
+if ! problem=$(haproxy -c -f "{{config}}" 2>&1); then
+    echo "$problem" >&2
+    echo "$problem" | grep -v -e NOTICE -e WARNING | head -n 3 >/dev/termination-log
+    exit 1
+fi
 exec haproxy -db -f "{{config}}"

@@ -1,0 +1,48 @@
+"""Calls Kubernetes' API server as Patroni does: at the address that the kubelet gives each pod, and never through a proxy."""
+import json
+import os
+import ssl
+import urllib.error
+import urllib.request
+from typing import Any
+
+from . import network
+
+ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/"
+
+
+def address() -> tuple[str, int]:
+    return os.environ.get("KUBERNETES_SERVICE_HOST", ""), int(os.environ.get("KUBERNETES_SERVICE_PORT", 443))
+
+
+def authority() -> str:
+    host, port = address()
+    return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+
+
+def unreachable(cause: object) -> OSError:
+    return OSError(f"cannot reach the API server at {authority()} ({cause}): allow that in your NetworkPolicies")
+
+
+def require_connection() -> None:
+    """Patroni would retry in silence until its startup probe ends it."""
+    host, port = address()
+    if host and not network.await_server(host, port):
+        raise unreachable(f"no connection in {network.LONGEST_WAIT_SECONDS} s")
+
+
+def call(path: str, method: str = "GET", change: Any = None, timeout: float = 10) -> Any:
+    with open(ACCOUNT + "token", encoding="ascii") as file:
+        token = file.read()
+    request = urllib.request.Request(
+        f"https://{authority()}/api/v1/{path}", change and json.dumps(change).encode(),
+        {"Authorization": "Bearer " + token, "Content-Type": "application/merge-patch+json"}, method=method)
+    tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=ACCOUNT + "ca.crt"))
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({}), tls).open(request, timeout=timeout) as answer:
+            return json.load(answer)
+    except urllib.error.HTTPError as error:
+        error.msg += f", from the API server for {method} {path}"
+        raise
+    except OSError as error:
+        raise unreachable(getattr(error, "reason", error)) from error

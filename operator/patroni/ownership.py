@@ -1,0 +1,29 @@
+"""Checks a volume as the kubelet or a CSI driver hands it over, before anything is changed in it."""
+import contextlib
+import os
+import stat
+
+
+def other_owner(path: str, field: str) -> PermissionError:
+    return PermissionError(f"{path} belongs to user {os.stat(path).st_uid}, and this pod runs as {os.geteuid()}; the data is unchanged: "
+                           f"set `runAsUser` to its owner in `{field}.overrides.podTemplatePatch`, or restore a backup")
+
+
+def require_owner(path: str, field: str) -> None:
+    """PostgreSQL refuses the data of another user, and Patroni would then replace it."""
+    if os.path.exists(path) and os.stat(path).st_uid != os.geteuid():
+        raise other_owner(path, field)
+
+
+def require_access(path: str, field: str) -> None:
+    """For servers that need only to write. NFS may show another owner and still allow that."""
+    if os.path.exists(path) and not os.access(path, os.R_OK | os.W_OK | os.X_OK):
+        require_owner(path, field)
+        os.chmod(path, os.stat(path).st_mode | stat.S_IRWXU)
+
+
+def restrict_mode(data: str) -> None:
+    """With `fsGroup`, a mount can make the data directory writable for the group, and PostgreSQL refuses that."""
+    with contextlib.suppress(FileNotFoundError):
+        if os.stat(data).st_mode & 0o777 not in (0o700, 0o750):
+            os.chmod(data, 0o700)
