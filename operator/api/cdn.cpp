@@ -1,4 +1,5 @@
 #include "api/cdn.h"
+#include "api/pattern.h"
 
 #include <algorithm>
 #include <cctype>
@@ -57,6 +58,54 @@ void readKey(Fields& path, CacheKey& out) {
         });
 }
 
+void readLifetimes(Fields& item, CdnPath& out) {
+    std::optional<int64_t> ttl;
+    item.integer("ttlSeconds", ttl, 0, kYear,
+                 "How long an edge caches a response, in seconds, regardless of the "
+                 "origin's max-age. 0 disables caching and passes requests through "
+                 "unchanged, to exclude a path from a broader rule listed after it.");
+    out.ttlSeconds = ttl.value_or(0);
+    item.boolean("ttlFromOrigin", out.ttlFromOrigin,
+                 "Caches a response for as long as its own headers say, instead of `ttlSeconds`. "
+                 "Clients get the origin's `Cache-Control`. `negativeTTLSeconds` and "
+                 "`staleWhileRevalidateSeconds` do not apply.");
+    item.integer("clientTTLSeconds", out.clientTTLSeconds, 0, kYear,
+                 "How long a client may cache a response without revalidating it, in seconds. A "
+                 "purge does not clear client caches. With 0, clients revalidate every time.");
+    item.integer("negativeTTLSeconds", out.negativeTTLSeconds, 0, 3600,
+                 "How long an edge caches a 404 or 410 response, in seconds. 0 disables "
+                 "negative caching.");
+    item.rule(ttl.has_value() != out.ttlFromOrigin,
+              "a path must have either `ttlSeconds` or `ttlFromOrigin: true`: say for how long the "
+              "edges may cache a response",
+              {"has(self.ttlSeconds) != self.ttlFromOrigin"});
+    item.rule(
+        !out.ttlFromOrigin || out.clientTTLSeconds == 0,
+        "`clientTTLSeconds` may not be set with `ttlFromOrigin`: let the origin send `max-age`",
+        {"!self.ttlFromOrigin || self.clientTTLSeconds == 0"});
+}
+
+void readSharedPageOptions(Fields& item, CdnPath& out) {
+    item.texts("bypassCookies", out.bypassCookies, 8, 64,
+               "Cookies that mark a signed-in visitor, whose requests bypass the cache. All other "
+               "visitors share one copy, even with `Vary: Cookie`. A name may end with `*`.");
+    requirePatternOfItems(item, "bypassCookies", out.bypassCookies, "^[-._A-Za-z0-9]+[*]?$",
+                          "must be names of cookies, such as sessionid or wordpress_logged_in_*");
+    item.different("bypassCookies", out.bypassCookies);
+    item.boolean("compress", out.compress,
+                 "Compresses text responses with gzip before they are cached.");
+    // Compressing a secret beside a visitor's input can reveal it.
+    const bool isPersonal =
+        out.cacheKey.hasHeader("Cookie") || out.cacheKey.hasHeader("Authorization");
+    item.rule(
+        !isPersonal || (!out.compress && out.bypassCookies.empty()),
+        "`compress` and `bypassCookies` may only be set for responses that visitors share: "
+        "remove `Cookie` and `Authorization` from `cacheKey.headers`",
+        {"(!self.compress && (!has(self.bypassCookies) || size(self.bypassCookies) == 0)) || "
+         "!has(self.cacheKey) || !has(self.cacheKey.headers) || "
+         "!self.cacheKey.headers.exists(one, one.lowerAscii() in ['cookie', 'authorization'])"});
+}
+
 void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
     cdn.require("paths", "say what may be cached and for how long, for example `/static/*`");
     cdn.list(
@@ -72,19 +121,9 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
                       "`match` must begin with '/' and consist of letters, digits and /_.~+@:,=- ; "
                       "'*' stands for any characters",
                       {"self.matches('^/[A-Za-z0-9/_.~*+@:,=-]*$')", "match"});
-            item.require("ttlSeconds", "say for how long the edges may cache a response");
-            item.integer("ttlSeconds", path.ttlSeconds, 0, kYear,
-                         "How long an edge caches a response, in seconds, regardless of the "
-                         "origin's max-age. 0 disables caching and passes requests through "
-                         "unchanged, to exclude a path from a broader rule listed after it.");
-            item.integer(
-                "clientTTLSeconds", path.clientTTLSeconds, 0, kYear,
-                "How long a client may cache a response without revalidating it, in seconds. A "
-                "purge does not clear client caches. With 0, clients revalidate every time.");
-            item.integer("negativeTTLSeconds", path.negativeTTLSeconds, 0, 3600,
-                         "How long an edge caches a 404 or 410 response, in seconds. 0 disables "
-                         "negative caching.");
+            readLifetimes(item, path);
             readKey(item, path.cacheKey);
+            readSharedPageOptions(item, path);
             out.push_back(std::move(path));
         });
     cdn.rule(!out.empty(), "`paths` must have at least one item: nothing else is cached",
@@ -184,6 +223,17 @@ std::string CdnPath::pattern() const {
         }
     }
     return out + "$";
+}
+
+std::string CdnPath::bypassPattern() const {
+    std::string names;
+    for (const auto& name : bypassCookies) {
+        names += names.empty() ? "" : "|";
+        for (const char c : name) {
+            names += c == '*' ? "[^=;]*" : c == '.' ? "[.]" : std::string(1, c);
+        }
+    }
+    return "(^|[;, ])(" + names + ") *=";
 }
 
 // The other's "*" may be anything: only a "*" matches it.

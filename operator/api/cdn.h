@@ -37,10 +37,17 @@ struct CdnPath {
     int64_t clientTTLSeconds = 0;  // 0: a client asks each time whether what it has is still good
     CacheKey cacheKey;
     int64_t negativeTTLSeconds = 10;
+    bool ttlFromOrigin = false;  // in place of the three lifetimes above
+    std::vector<std::string> bypassCookies = {};
+    bool compress = false;
     bool operator==(const CdnPath&) const = default;
+
+    bool isCached() const { return ttlSeconds > 0 || ttlFromOrigin; }
 
     // `match` as a regular expression of PCRE: nginx and VCL take it.
     std::string pattern() const;
+    // Likewise for a Cookie header with one of `bypassCookies`.
+    std::string bypassPattern() const;
     // Whether it matches all that the other one does.
     bool covers(const CdnPath& other) const;
 };

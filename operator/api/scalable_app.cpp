@@ -267,6 +267,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
                "(self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && "
                "!has(self.loadBalancer.overrides)) || (has(self.resilience) && "
                "(has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || "
+               "(has(self.resilience.rateLimits) && size(self.resilience.rateLimits) > 0) || "
                "has(self.resilience.bulkhead) || has(self.resilience.retry) || "
                "(has(self.resilience.degradation) && "
                "has(self.resilience.degradation.staticResponse))))"});

@@ -63,7 +63,7 @@ void readExposure(Fields& from, LoadBalancer& out) {
               {"self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-"
                "9])?)*$')",
                "host"});
-    bool byName = out.exposure == Exposure::Ingress || out.exposure == Exposure::Gateway;
+    bool byName = out.behindController();
     from.rule(byName == !out.host.empty(),
               "`host` must be set when `exposure` is `Ingress` or `Gateway`, and may not be set "
               "otherwise",
@@ -96,7 +96,7 @@ void readForCloudBalancers(Fields& from, LoadBalancer& out) {
         readAnnotations(service, out.serviceAnnotations, "Its annotations.");
     });
     from.rule(
-        !out.nodePort || out.exposure == Exposure::Ingress || out.exposure == Exposure::Gateway,
+        !out.nodePort || out.behindController(),
         "`service.type` may only be `NodePort` when `exposure` is `Ingress` or `Gateway`",
         {"!has(self.service) || self.service.type != 'NodePort' || self.exposure in ['Ingress', "
          "'Gateway']"});
@@ -106,6 +106,10 @@ void readForCloudBalancers(Fields& from, LoadBalancer& out) {
               "for it do not reach the application.");
     requirePattern(from, "healthPath", out.healthPath, "^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$",
                    "must be a path of letters, digits, '-', '_' and '.', such as /lb-health");
+    from.integer("trustedProxies", out.trustedProxies, 0, 8,
+                 "Number of addresses that proxies in front of the application append to "
+                 "`X-Forwarded-For`. The first of them is the client's. Defaults to 1 behind an "
+                 "Ingress or Gateway, and otherwise to 0, which uses the connection's address.");
     from.integer("drainSeconds", out.drainSeconds, 1, 300,
                  "How long an HAProxy pod or an edge keeps serving after it was told to stop, in "
                  "seconds. A cloud load balancer has to drop the pod in that time.");
@@ -157,6 +161,20 @@ void readRetry(Fields& from, Retry& out) {
               "`baseMilliseconds` must not be greater than `maxMilliseconds` (1000 when not "
               "given): the first wait would be above the longest",
               {"self.baseMilliseconds <= self.maxMilliseconds"});
+}
+
+void readRateLimit(Fields& from, RateLimit& out) {
+    from.requiredText("path", out.path, {1, 256}, "name the beginning of the paths, such as /login",
+                      "Prefix of the paths that count, in any letter case.");
+    requirePattern(from, "path", out.path, "^/[-/._~+@:,=A-Za-z0-9]*$",
+                   "must be the beginning of a path without a wildcard, such as /login");
+    from.words("methods", out.methods, {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"},
+               "Methods that count. Defaults to all.");
+    from.require("requests", "say how many requests a client may send");
+    from.integer("requests", out.requests, 1, 1000000,
+                 "Number of requests that one HAProxy pod admits from a client in `perSeconds`.");
+    from.integer("perSeconds", out.perSeconds, 1, 86400,
+                 "Length of the sliding window, in seconds.");
 }
 
 void readAnswer(Fields& from, StaticResponse& out) {
@@ -265,6 +283,11 @@ void readResilience(Fields& spec, const LoadBalancer& loadBalancer, Resilience& 
                 "DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that "
                 "does not accept the connection is skipped immediately, for every method.",
                 [&](Fields& retry) { readRetry(retry, out.retry.emplace()); });
+            from.list("rateLimits", {.most = 8},
+                      "Limits for each client address, beyond which requests get status 429. The "
+                      "first that matches a request applies. With `exposure: LoadBalancer`, they "
+                      "set `externalTrafficPolicy: Local`.",
+                      [&](Fields& item) { readRateLimit(item, out.rateLimits.emplace_back()); });
             from.object(
                 "degradation", "Fallback for when the web tier is unavailable.",
                 [&](Fields& degradation) {

@@ -57,8 +57,12 @@ struct LoadBalancer {
     int64_t drainSeconds = kDefaultProxyDrainSeconds;  // of HAProxy pods and edges
     bool externalTLS = false;
     bool outlierDetection = true;
+    std::optional<int64_t> trustedProxies;
     bool operator==(const LoadBalancer&) const = default;
 
+    bool behindController() const {
+        return exposure == Exposure::Ingress || exposure == Exposure::Gateway;
+    }
     bool servesHttps() const { return !host.empty() && (externalTLS || !tlsSecretName.empty()); }
     // Scheme and host as visitors see them. Empty without `host`.
     std::string publicUrl() const {
@@ -98,16 +102,26 @@ struct StaticResponse {
     bool operator==(const StaticResponse&) const = default;
 };
 
+struct RateLimit {
+    std::string path;                  // a prefix
+    std::vector<std::string> methods;  // empty: all
+    int64_t requests = 0;
+    int64_t perSeconds = 60;
+    bool operator==(const RateLimit&) const = default;
+};
+
 struct Resilience {
     std::optional<int64_t> timeoutSeconds;
     std::optional<CircuitBreaker> circuitBreaker;
     std::optional<Bulkhead> bulkhead;
     std::optional<Retry> retry;
     std::optional<StaticResponse> staticResponse;
+    std::vector<RateLimit> rateLimits;
     bool operator==(const Resilience&) const = default;
 
     bool any() const {
-        return timeoutSeconds || circuitBreaker || bulkhead || retry || staticResponse;
+        return timeoutSeconds || circuitBreaker || bulkhead || retry || staticResponse ||
+               !rateLimits.empty();
     }
 };
 

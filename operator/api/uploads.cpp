@@ -42,8 +42,8 @@ void readOwnBucket(Fields& from, Uploads& out) {
 
 // A broader rule such as `/*` is no mistake: edges exempt the bucket from it.
 bool cachesBelow(const CdnPath& rule, const std::string& path) {
-    return rule.ttlSeconds > 0 && (rule.match == path || rule.match.starts_with(path + "/") ||
-                                   rule.match.starts_with(path + "*"));
+    return rule.isCached() && (rule.match == path || rule.match.starts_with(path + "/") ||
+                               rule.match.starts_with(path + "*"));
 }
 
 }  // namespace
@@ -75,18 +75,18 @@ void checkUploads(Fields& spec, const ScalableApp& app) {
               "not copied to the other region",
               {"!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || "
                "!has(self.geo.regions) || size(self.geo.regions) < 2"});
-    spec.rule(
-        !own || !app.cdn || !app.bucket->publicPrefixes.empty() ||
-            std::ranges::none_of(
-                app.cdn->paths,
-                [&](const CdnPath& rule) { return cachesBelow(rule, app.bucket->path); }),
-        "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that "
-        "rule, or set `bucket.publicPrefixes`",
-        {"!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || "
-         "(has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || "
-         "!self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || "
-         "one.match.startsWith(self.bucket.path + '/') || "
-         "one.match.startsWith(self.bucket.path + '*')))"});
+    spec.rule(!own || !app.cdn || !app.bucket->publicPrefixes.empty() ||
+                  std::ranges::none_of(
+                      app.cdn->paths,
+                      [&](const CdnPath& rule) { return cachesBelow(rule, app.bucket->path); }),
+              "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that "
+              "rule, or set `bucket.publicPrefixes`",
+              {"!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || "
+               "(has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || "
+               "!self.cdn.paths.exists(one, (!has(one.ttlSeconds) || one.ttlSeconds > 0) && "
+               "(one.match == self.bucket.path || "
+               "one.match.startsWith(self.bucket.path + '/') || "
+               "one.match.startsWith(self.bucket.path + '*')))"});
     spec.rule(!own || !(app.loadBalancer.healthPath + "/").starts_with(app.bucket->path + "/"),
               "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them",
               {"!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || "

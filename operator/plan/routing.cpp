@@ -64,8 +64,7 @@ Json serviceTo(const ScalableApp& app, const std::string& name, const char* tier
         // every version from the oldest that is supported on: an older one drops it in silence.
         out["spec"]["trafficDistribution"] = "PreferClose";
     }
-    // Each balancer finds the pods in its own order: a client keeps its pod as long as it keeps its
-    // balancer.
+    // Before HAProxy 3.0 each balancer has its own ring, so a client has to keep its balancer.
     if (goesByAddress(app, entry)) {
         out["spec"]["sessionAffinity"] = "ClientIP";
     }
@@ -116,7 +115,7 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
         out["spec"]["type"] = "LoadBalancer";
         // Else a node hands requests on to others in its own name, and all its clients are one.
         const bool ranksByAddress = app.resilience.bulkhead && app.resilience.bulkhead->fair;
-        if (ranksByAddress || goesByAddress(app, entry)) {
+        if (ranksByAddress || !app.resilience.rateLimits.empty() || goesByAddress(app, entry)) {
             out["spec"]["externalTrafficPolicy"] = "Local";
         }
     }

@@ -28,6 +28,10 @@ std::string expressionOf(const api::Cdn& cdn, const api::CdnPath& path, const st
         }
         out += " and not " + pathIs(before);
     }
+    for (const auto& name : path.bypassCookies) {
+        out += " and not http.cookie contains \"" +
+               (name.ends_with('*') ? name.substr(0, name.size() - 1) : name + "=") + "\"";
+    }
     if (!path.cacheKey.hasHeader("Authorization")) {
         out += " and not any(http.request.headers[\"authorization\"][*] ne \"\")";
     }
@@ -120,7 +124,7 @@ Json cloudflareAnswerRules(const api::ScalableApp& app, const ExportNames& names
     const auto& cdn = *app.cdn;
     auto rules = Json::array();
     for (const auto& path : cdn.paths) {
-        if (!keptForAll(path)) {
+        if (!keptForAll(path) || path.ttlFromOrigin) {
             continue;
         }
         Json found = lifetime(path.ttlSeconds);
@@ -153,6 +157,8 @@ std::vector<std::string> cloudflareNotes(const api::Cdn& cdn) {
                      return !path.cacheKey.headers.empty() || (query && !query->empty());
                  }),
          "cacheKey: headers and single parameters need an Enterprise plan"},
+        {anyKept(cdn, &api::CdnPath::compress),
+         "compress: Cloudflare compresses text on every path by default"},
         {anyKeyHas(cdn, "Cookie"), kNoKeyOfCookies},
         {anyKept(cdn, [](const api::CdnPath& path) { return path.clientTTLSeconds == 0; }),
          "clientTTLSeconds 0: the origin's own Cache-Control counts"},

@@ -64,10 +64,11 @@ Json passed(const std::string& target) {
 Json behaviour(const api::CdnPath& path, const std::string& target) {
     Json out{{"PathPattern", path.match}};
     out.update(passed(target));
-    if (keptForAll(path)) {
+    if (keptWithoutCookieRules(path)) {
         out["Compress"] = true;
         out["DefaultTTL"] = path.ttlSeconds;
-        out["MaxTTL"] = path.ttlSeconds;
+        constexpr int64_t kLongestTtl = 31536000;
+        out["MaxTTL"] = path.ttlFromOrigin ? kLongestTtl : path.ttlSeconds;
         out["ForwardedValues"] = forwardedFor(path);
     }
     return out;
@@ -116,7 +117,7 @@ Json cloudFrontConfig(const api::ScalableApp& app, const ExportNames& names) {
 }
 
 std::vector<std::string> cloudFrontNotes(const api::Cdn& cdn) {
-    bool kept = std::any_of(cdn.paths.begin(), cdn.paths.end(), keptForAll);
+    bool kept = std::any_of(cdn.paths.begin(), cdn.paths.end(), keptWithoutCookieRules);
     bool several = cdn.origins.size() > 1;
     return applying({
         {true,
@@ -132,6 +133,9 @@ std::vector<std::string> cloudFrontNotes(const api::Cdn& cdn) {
         {kept,
          "Authorization: responses are cached for clients that send the same one, unless they say "
          "private or no-store"},
+        {anyKept(cdn, hasBypassCookies), kNoBypassByCookie},
+        {anyKept(cdn, &api::CdnPath::ttlFromOrigin),
+         "ttlFromOrigin: CDN-Cache-Control and Surrogate-Control are not read"},
         {anyKeyHas(cdn, "Cookie"), kNoKeyOfCookies},
         {anyKept(cdn,
                  [](const api::CdnPath& path) {

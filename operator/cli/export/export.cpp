@@ -55,7 +55,7 @@ std::vector<std::string> applying(std::initializer_list<std::pair<bool, const ch
 
 bool anyKept(const api::Cdn& cdn, const std::function<bool(const api::CdnPath&)>& test) {
     return std::any_of(cdn.paths.begin(), cdn.paths.end(),
-                       [&](const api::CdnPath& path) { return path.ttlSeconds > 0 && test(path); });
+                       [&](const api::CdnPath& path) { return path.isCached() && test(path); });
 }
 
 bool anyKeyHas(const api::Cdn& cdn, const std::string& header) {
@@ -75,7 +75,15 @@ Json headersBut(const api::CacheKey& key, std::initializer_list<const char*> oth
 }
 
 bool keptForAll(const api::CdnPath& path) {
-    return path.ttlSeconds > 0 && !path.cacheKey.hasHeader("Cookie");
+    return path.isCached() && !path.cacheKey.hasHeader("Cookie");
+}
+
+bool hasBypassCookies(const api::CdnPath& path) {
+    return !path.bypassCookies.empty();
+}
+
+bool keptWithoutCookieRules(const api::CdnPath& path) {
+    return keptForAll(path) && !hasBypassCookies(path);
 }
 
 Export exportCdn(const api::ScalableApp& given, const api::CdnProvider& provider,

@@ -67,8 +67,13 @@ base::Json headersBut(const api::CacheKey& key, std::initializer_list<const char
 // Kept by a provider that cannot keep answers apart by cookie, which is all but Fastly: Cloudflare
 // and Google Cloud know cookies by name, and CloudFront gives those that an answer sets to others.
 bool keptForAll(const api::CdnPath& path);
+bool hasBypassCookies(const api::CdnPath& path);
+// For providers that cannot bypass their cache by a cookie.
+bool keptWithoutCookieRules(const api::CdnPath& path);
 
 // What several of them lack.
+inline constexpr const char* kNoBypassByCookie =
+    "bypassCookies: no rule can depend on a cookie, so such a path bypasses the cache for all";
 inline constexpr const char* kNoKeyOfCookies =
     "cacheKey Cookie: responses cannot be cached by it, so such a path bypasses the cache";
 inline constexpr const char* kNoKeyOfAuthorization =

@@ -52,9 +52,13 @@ std::string recvOf(const api::Cdn& cdn) {
                       "  if (req.http.Authorization) {\n    return(pass);\n  }\n";
     for (const auto& path : cdn.paths) {
         out += "  if (req.url.path ~ \"" + path.pattern() + "\") {\n";
-        if (path.ttlSeconds == 0) {
+        if (!path.isCached()) {
             out += "    return(pass);\n  }\n";
             continue;
+        }
+        if (hasBypassCookies(path)) {
+            out += "    if (req.http.Cookie ~ \"" + path.bypassPattern() +
+                   "\") {\n      return(pass);\n    }\n";
         }
         if (path.cacheKey.query && path.cacheKey.query->empty()) {
             out += "    set req.url = req.url.path;\n";
@@ -121,6 +125,15 @@ std::string fetchOf(const api::Cdn& cdn) {
         ";\n  set beresp.stale_while_revalidate = " + seconds(cdn.staleWhileRevalidateSeconds) +
         ";\n";
     for (const auto& path : cdn.paths) {
+        // Fastly reads these headers itself, and would give other responses its default TTL.
+        if (path.ttlFromOrigin) {
+            out += "  if (req.url.path ~ \"" + path.pattern() +
+                   "\") {\n    if (beresp.http.Expires || beresp.http.Surrogate-Control ~ "
+                   "\"max-age\" || "
+                   "beresp.http.Cache-Control ~ \"max-?age\") {\n      return(deliver);\n    }\n"
+                   "    return(pass);\n  }\n";
+            continue;
+        }
         std::string client = path.clientTTLSeconds == 0
                                  ? "no-cache"
                                  : "public, max-age=" + std::to_string(path.clientTTLSeconds);
@@ -150,6 +163,11 @@ std::vector<std::string> fastlyNotes(const api::Cdn& cdn) {
     return applying({
         {true, "share_key: replace SERVICE_ID with the ID of your service"},
         {anyKept(cdn, keptForAll), kOriginSeesNoCookie},
+        {anyKept(cdn, &api::CdnPath::ttlFromOrigin),
+         "ttlFromOrigin: CDN-Cache-Control is not read, and the times for stale responses are "
+         "those of the spec"},
+        {anyKept(cdn, &api::CdnPath::compress),
+         "compress: enable compression in the service's settings"},
         {anyKeyHas(cdn, "Authorization"), kNoKeyOfAuthorization},
     });
 }

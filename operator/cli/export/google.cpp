@@ -24,7 +24,7 @@ bool hasRule(const api::CdnPath& path) {
 api::CacheKey keyOfRule(const std::vector<api::CdnPath>& paths, size_t index) {
     api::CacheKey out = paths[index].cacheKey;
     for (size_t i = 0; i < index; ++i) {
-        if (hasRule(paths[i]) || !keptForAll(paths[i])) {
+        if (hasRule(paths[i]) || !keptWithoutCookieRules(paths[i])) {
             continue;
         }
         const auto& other = paths[i].cacheKey;
@@ -61,7 +61,7 @@ Json backend(const std::string& name) {
 Json keptBackend(const std::string& name, const api::Cdn& cdn, size_t index) {
     Json out = backend(name);
     const auto& path = cdn.paths[index];
-    int64_t negative = std::min(path.negativeTTLSeconds, kLongestNegative);
+    int64_t negative = path.ttlFromOrigin ? 0 : std::min(path.negativeTTLSeconds, kLongestNegative);
     Json policy{{"cacheMode", "CACHE_ALL_STATIC"},
                 {"defaultTtl", path.ttlSeconds},
                 {"maxTtl", path.ttlSeconds},
@@ -74,6 +74,15 @@ Json keptBackend(const std::string& name, const api::Cdn& cdn, size_t index) {
     if (negative > 0) {
         policy["negativeCachingPolicy"] =
             Json::array({{{"code", 404}, {"ttl", negative}}, {{"code", 410}, {"ttl", negative}}});
+    }
+    if (path.ttlFromOrigin) {
+        policy["cacheMode"] = "USE_ORIGIN_HEADERS";
+        for (const char* refusedInThatMode : {"defaultTtl", "maxTtl", "clientTtl"}) {
+            policy.erase(refusedInThatMode);
+        }
+    }
+    if (path.compress) {
+        out["compressionMode"] = "AUTOMATIC";
     }
     out["enableCDN"] = true;
     out["cdnPolicy"] = policy;
@@ -89,7 +98,7 @@ std::vector<Json> googleCloudConfig(const api::ScalableApp& app, const ExportNam
     auto routes = Json::array();
     for (size_t i = 0; i < app.cdn->paths.size(); ++i) {
         const auto& path = app.cdn->paths[i];
-        bool kept = keptForAll(path);
+        bool kept = keptWithoutCookieRules(path);
         if (!hasRule(path) && kept) {
             continue;
         }
@@ -123,7 +132,7 @@ std::vector<std::string> googleCloudNotes(const api::Cdn& cdn) {
         if (!hasRule(path)) {
             std::string prefix = path.match.substr(0, path.match.find('*'));
             out.push_back("paths: `*` can stand at the end only, so " +
-                          (keptForAll(path)
+                          (keptWithoutCookieRules(path)
                                ? "there is no rule for " + path.match +
                                      ": a later path that matches counts, else it goes through"
                                : "for " + path.match + " all below " + prefix + " goes through"));
@@ -140,12 +149,15 @@ std::vector<std::string> googleCloudNotes(const api::Cdn& cdn) {
                           return path.negativeTTLSeconds > kLongestNegative;
                       }),
               "negativeTTLSeconds: 1800 at most"},
-             {anyKept(cdn, keptForAll),
+             {anyKept(cdn, keptWithoutCookieRules),
               "Cookie: the origin sees it on every path; an answer that depends on it has to say "
               "private"},
              {anyKept(cdn,
                       [](const api::CdnPath& path) { return path.cacheKey.query.has_value(); }),
               kOriginSeesWholeQuery},
+             {anyKept(cdn, hasBypassCookies), kNoBypassByCookie},
+             {anyKept(cdn, &api::CdnPath::ttlFromOrigin),
+              "ttlFromOrigin: Surrogate-Control is not read"},
              {anyKeyHas(cdn, "Cookie"), kNoKeyOfCookies},
              {anyKeyHas(cdn, "Authorization"), kNoKeyOfAuthorization},
              {cdn.origins.size() > 1,

@@ -50,15 +50,13 @@ NginxModel edgeModel(const ScalableApp& app) {
     auto check = healthCheckOf(app);
     // What is asked at a port of its own cannot be asked by way of the Service.
     bool reachable = check.port == 0;
-    const auto exposure = app.loadBalancer.exposure;
     return {.app = app.name,
             .webHost = webHostOf(app),
             .healthPath = reachable ? check.path : "",
             .healthHeaders = check.headers,
             .originSeconds = originSeconds(app),
             .idleSeconds = idleSeconds(app),
-            .behindController =
-                exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
+            .behindController = app.loadBalancer.behindController(),
             .requestLogs = app.monitoring.requestLogs,
             .ownHealthPath = app.loadBalancer.healthPath,
             .marksSharedRequests = app.web.canary.has_value(),
@@ -66,7 +64,8 @@ NginxModel edgeModel(const ScalableApp& app) {
             .bucketPath = servedBucketPath(app),
             .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
             .cdn = *app.cdn,
-            .limits = edgeLimits(*app.cdn)};
+            .limits = edgeLimits(*app.cdn),
+            .trustedProxies = app.loadBalancer.trustedProxies};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {

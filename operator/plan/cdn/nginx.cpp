@@ -37,7 +37,7 @@ std::string headOf(const NginxModel& model) {
 int64_t longestStay(const api::Cdn& cdn) {
     int64_t ttl = 0;
     for (const auto& path : cdn.paths) {
-        ttl = std::max(ttl, path.ttlSeconds);
+        ttl = std::max(ttl, path.ttlFromOrigin ? kYear : path.ttlSeconds);
     }
     return std::min(ttl + std::max(cdn.staleIfErrorSeconds, cdn.staleWhileRevalidateSeconds),
                     kYear);
@@ -52,14 +52,14 @@ std::string commonPart(const NginxModel& model) {
                    {"inactiveSeconds", number(longestStay(model.cdn))}});
 }
 
-// The visitor's address and the host that it asked for. Without a controller in front, the visitor
-// could claim anything in these headers. Not every controller sets X-Real-IP, but each appends its
-// client to X-Forwarded-For.
-std::string visitorMaps(bool behindController) {
-    if (!behindController) {
-        return withoutComments(kCdnVisitorDirectConf);
-    }
-    return withoutComments(kCdnVisitorForwardedConf);
+// The visitor's address and the host that it asked for. Only X-Forwarded-For counts for the address:
+// every proxy appends its client there, but many pass on the visitor's own X-Real-IP.
+std::string visitorMaps(const NginxModel& model) {
+    const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
+    return filled(withoutComments(kCdnVisitorConf),
+                  {{"trustedHops", proxies == 0 ? "" : "$http_x_forwarded_for"},
+                   {"laterHops", "{" + number(std::max<int64_t>(0, proxies - 1)) + "}"},
+                   {"trustedHost", model.behindController ? "$http_x_forwarded_host" : ""}});
 }
 
 // By IPv6 as well, where the node has it. `reuseport` gives both workers as many connections.
@@ -250,6 +250,13 @@ base::Json nginxInputs(const NginxModel& model) {
         out["paths"].push_back(Json::array({path.match, path.ttlSeconds, path.clientTTLSeconds,
                                             path.negativeTTLSeconds, key.headers,
                                             key.query ? Json(*key.query) : Json()}));
+        if (path.ttlFromOrigin || path.compress || !path.bypassCookies.empty()) {
+            out["paths"].back().push_back(
+                Json::array({path.ttlFromOrigin, path.compress, path.bypassCookies}));
+        }
+    }
+    if (model.trustedProxies) {
+        out["trustedProxies"] = *model.trustedProxies;
     }
     for (const auto& origin : cdn.origins) {
         out["origins"].push_back(Json::array({origin.name, origin.host, origin.port}));
@@ -266,17 +273,18 @@ std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = headOf(model) + "http {\n" + commonPart(model) +
                       withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
-                      visitorMaps(model.behindController) + nginx::keptMaps(cdn) +
-                      nginx::priorityMaps(model) + nginx::admissionMaps(model.limits);
+                      visitorMaps(model) + nginx::keptMaps(cdn) + nginx::priorityMaps(model) +
+                      nginx::admissionMaps(model.limits);
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
-        if (cdn.paths[i].ttlSeconds == 0) {
+        if (!cdn.paths[i].isCached()) {
             continue;
         }
         std::string index = number(static_cast<int64_t>(i));
-        out += nginx::pathMaps(cdn, cdn.paths[i], index) + nginx::pathServer(model, index);
+        out += nginx::pathMaps(cdn, cdn.paths[i], index) +
+               nginx::pathServer(model, cdn.paths[i], index);
     }
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);

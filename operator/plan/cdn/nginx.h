@@ -9,7 +9,7 @@
 //   one keeps answers; one for each path writes TTL and grace into the answer, which is the only
 //   way to give stale-while-revalidate and stale-if-error an end; one for each step of the order of
 //   origins; one for each origin, with a host name, TLS and DNS look-ups of its own. A hit sees
-//   only the first, and so does an uncached request if the web tier is the only origin.
+//   only the first, and so does an uncached request that needs no other origin than the web tier.
 // - The epoch is a file of a downward API volume, and the key of the cache holds the folder that the
 //   volume's `..data` link leads to ($realpath_root): the kubelet swaps link and file at once, so
 //   that what an edge reports and what it gives out cannot differ, and no epoch that comes back
@@ -18,13 +18,16 @@
 //   cuts nobody off.
 // - A miss is fetched once, however slow the origin: the others wait as long as it may take. nginx
 //   lets them wait in vain, one after the other, where nothing is kept in the end; a rule that
-//   lately had such an answer leaves a file, and its visitors wait for five seconds at most.
+//   lately had such an answer leaves a file, and its visitors wait for five seconds at most. A second
+//   file marks the URL, for which nobody waits.
+// - A stream or a large file is stored as the status 461 for a minute, which passes the request on.
 // - Counters are files that grow by a byte for each request; their sizes are the listing of a
 //   folder. No parser of logs, no module.
 // Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "api/cdn.h"
@@ -61,6 +64,7 @@ struct NginxModel {
     std::vector<std::string> publicPrefixes = {};  // below `bucketPath`
     api::Cdn cdn = {};
     ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
+    std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
 };
 
 std::string nginxConfig(const NginxModel& model);

@@ -32,10 +32,10 @@ std::string uriMap(const api::CdnPath& path, const std::string& index) {
 }
 
 // What an outer hop says of its own way in. Answers have it in their links, and it is the same for
-// all who come that way: it makes another answer.
-constexpr const char* kWayIn[] = {"X-Forwarded-Proto",  "X-Forwarded-Scheme", "X-Forwarded-Port",
-                                  "X-Forwarded-Prefix", "X-Forwarded-Ssl",    "X-Scheme",
-                                  "Front-End-Https"};
+// all who come that way: it makes another answer. Stores send CORS headers only if there is an Origin.
+constexpr const char* kWayIn[] = {
+    "X-Forwarded-Proto", "X-Forwarded-Scheme", "X-Forwarded-Port", "X-Forwarded-Prefix",
+    "X-Forwarded-Ssl",   "X-Scheme",           "Front-End-Https",  "Origin"};
 // What would make an answer another one, and is another one for each visitor or asked for by nobody
 // who means well: it does not reach the origin.
 constexpr const char* kLeftOut[] = {
@@ -55,7 +55,7 @@ std::string keyOf(const api::CdnPath& path, const std::string& index) {
     for (const auto& header : path.cacheKey.headers) {
         out += "\\n" + variableOf(header);
     }
-    return out + "\"";
+    return out + (path.compress ? "\\n$edge_gzip" : "") + "\"";
 }
 
 // A part of what is free for answers on their way, so that several at once fit: the disk is full
@@ -68,7 +68,7 @@ int64_t mostKeptBytes(const api::Cdn& cdn) {
 std::string moreThan(int64_t bytes) {
     std::string digits = number(bytes);
     std::string rest = number(std::ssize(digits) - 1);
-    return std::string("^([") + digits[0] + "-9][0-9]{" + rest + "}|[0-9]{" +
+    return std::string("([") + digits[0] + "-9][0-9]{" + rest + "}|[0-9]{" +
            number(std::ssize(digits) + 1) + ",})$";
 }
 
@@ -76,28 +76,38 @@ std::string clientRule(int64_t seconds) {
     return seconds == 0 ? "no-cache" : "\"public, max-age=" + number(seconds) + "\"";
 }
 
-// That something was fetched, and that it is not kept.
-std::string noted(const std::string& index) {
-    return tally("fetched", "") +
-           // A file of a name that varies is opened for each line, and only where this is there.
-           "            root /tmp;\n"
-           "            access_log /tmp/unkept/$edge_unkept_" +
-           index + " tally if=$edge_unkept_" + index + ";\n";
+// The standard modules have no other hash. Three letters bound the number of files that mark a URL.
+std::string urlHashMaps() {
+    std::string letters;
+    for (char letter = 'a'; letter < 'y'; ++letter) {
+        letters.append(" 4% ").append(1, letter).append(";");
+    }
+    std::string out;
+    for (const char* part : {"0", "1", "2"}) {
+        out += filled(
+            "    split_clients {{part}}$edge_host$edge_url $edge_url_{{part}} { {{letters}} * y; "
+            "}\n",
+            {{"part", part}, {"letters", letters}});
+    }
+    return out;
 }
 
-std::string pathRules(const NginxModel& model, const std::string& index) {
-    return sharedRequestMark(model) +
-           filled(withoutComments(kCdnCacheFetchConf),
-                  {{"originSeconds", number(model.originSeconds)}, {"index", index}}) +
-           tally("failed", "edge_failed") + tally("refused", "edge_refused") + noted(index) +
-           "            proxy_pass http://origins-0$edge_lane;\n";
+bool anyPathCompresses(const api::Cdn& cdn) {
+    return std::ranges::any_of(cdn.paths, &api::CdnPath::compress);
 }
 
-// One visitor's: the public server is to ask for it anew, with all that the visitor sent.
-std::string againLocation(const std::string& index) {
-    return "        location @again {\n"
-           "            add_header Cache-Control no-store always;\n" +
-           noted(index) + "            return 461;\n        }\n";
+std::string responseMaps(const api::Cdn& cdn) {
+    auto out =
+        filled(withoutComments(kCdnRefusalsConf),
+               {{"refusal", R"(~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b))"},
+                {"tooLarge", moreThan(mostKeptBytes(cdn))}});
+    if (std::ranges::any_of(cdn.paths, &api::CdnPath::ttlFromOrigin)) {
+        out += filled(withoutComments(kCdnLifetimesConf),
+                      {{"directive", R"(~*^(?:(?:[^",]|"[^"]*")*+,)*? *)"},
+                       {"seconds", R"("?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$))"},
+                       {"staleIfError", number(cdn.staleIfErrorSeconds)}});
+    }
+    return out;
 }
 
 }  // namespace
@@ -109,8 +119,9 @@ std::string keptMaps(const api::Cdn& cdn) {
     for (const char* header : kWayIn) {
         way += "\\n" + variableOf(header);
     }
-    std::string out = filled(withoutComments(kCdnCacheMapsConf),
-                             {{"wayIn", way}, {"tooLarge", moreThan(mostKeptBytes(cdn))}});
+    std::string out = filled(withoutComments(kCdnCacheMapsConf), {{"wayIn", way}}) + urlHashMaps() +
+                      responseMaps(cdn) +
+                      (anyPathCompresses(cdn) ? withoutComments(kCdnVariantsConf) : "");
     std::map<std::string, std::string> numbers;
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         const auto& query = cdn.paths[i].cacheKey.query;
@@ -144,12 +155,17 @@ std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::s
     int64_t stale = std::min(path.clientTTLSeconds, kStaleClientSeconds);
     std::string out = uriMap(path, index) + "    map \"\" $edge_key_" + index +
                       " {\n        default " + keyOf(path, index) + ";\n    }\n" +
-                      "    map $edge_private/$status $edge_keep_" + index +
-                      " {\n"
-                      "        ~^/(200|203|300|301|304|308)$ \"max-age=" +
-                      number(path.ttlSeconds) +
-                      ", stale-while-revalidate=" + number(cdn.staleWhileRevalidateSeconds) +
-                      ", stale-if-error=" + number(cdn.staleIfErrorSeconds) + "\";\n";
+                      filled(withoutComments(kCdnCacheMarksConf), {{"index", index}});
+    if (path.ttlFromOrigin) {
+        return out + "    map \"\" $edge_keep_" + index +
+               " {\n        default $edge_origin_keep;\n    }\n";
+    }
+    out += "    map $edge_private/$status $edge_keep_" + index +
+           " {\n"
+           "        ~^/(200|203|300|301|304|308)$ \"max-age=" +
+           number(path.ttlSeconds) +
+           ", stale-while-revalidate=" + number(cdn.staleWhileRevalidateSeconds) +
+           ", stale-if-error=" + number(cdn.staleIfErrorSeconds) + "\";\n";
     if (path.negativeTTLSeconds > 0) {
         out += "        ~^/(404|410)$ \"max-age=" + number(path.negativeTTLSeconds) + "\";\n";
     }
@@ -202,6 +218,9 @@ std::string asked(const NginxModel& model, const api::CacheKey& key,
         set("Cookie", "\"\"");
     }
     set("X-Edge-Withheld", cookie ? "\"\"" : "$edge_withheld");
+    if (anyPathCompresses(model.cdn)) {
+        set("Accept-Encoding", "$edge_encoding");
+    }
     const std::string setAbove = lower(out);
     for (const auto& header : ambiguous) {
         if (setAbove.find("proxy_set_header " + header + " ") == std::string::npos) {
@@ -234,8 +253,14 @@ std::string keptRules(const NginxModel& model, const api::CdnPath& path, const s
         // In place of those of all rules.
         out += asked(model, path.cacheKey, ambiguousHeaders({path}));
     }
-    return out + requestIdHeader(model) + "            add_header Cache-Control $edge_client_" +
-           index +
+    for (const auto& header : headersHandledByEdge(path)) {
+        out += "            add_header Vary " + header + " always;\n";
+    }
+    if (path.ttlFromOrigin) {  // nginx sends no Age, so clients compute it from the stored Date
+        out += "            proxy_pass_header Date;\n";
+    }
+    return out + requestIdHeader(model) + "            add_header Cache-Control " +
+           (path.ttlFromOrigin ? "$upstream_http_x_edge_cache_control" : "$edge_client_" + index) +
            " always;\n"
            "            add_header X-Cache $edge_cache always;\n"
            "            proxy_pass http://path-" +
@@ -250,8 +275,7 @@ std::string handOver(const std::string& condition) {
 
 std::string keptCommon(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    return filled(withoutComments(kCdnCacheConf),
-                  {{"epochFolder", kEdgeEpochFolder}, {"mostBytes", number(mostKeptBytes(cdn))}}) +
+    return filled(withoutComments(kCdnCacheConf), {{"epochFolder", kEdgeEpochFolder}}) +
            asked(model, {}, ambiguousHeaders(cdn.paths)) + requestLog(model) +
            tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss") +
            admitCached(model.limits);
@@ -265,7 +289,7 @@ std::string keptCommon(const NginxModel& model) {
 std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index) {
     std::string begin = "        location ~ " + path.pattern() + " {\n";
-    if (path.ttlSeconds == 0) {
+    if (!path.isCached()) {
         return begin + kPassWhole + "        }\n";
     }
     return begin + "            error_page 418 = @unkept-" + index +
@@ -274,7 +298,12 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
            "            error_page 462 = @own-" +
            index + ";\n" + handOver("$edge_whole") +
            (path.cacheKey.hasHeader("Authorization") ? "" : handOver("$http_authorization")) +
-           filled(withoutComments(kCdnCacheLockConf), {{"index", index}}) +
+           (path.bypassCookies.empty()
+                ? ""
+                : handOver("$http_cookie ~ \"" + path.bypassPattern() + "\"")) +
+           (path.compress ? "            set $edge_encoding $edge_gzip;\n" : "") +
+           filled(withoutComments(kCdnCacheLockConf),
+                  {{"index", index}, {"url", uriOf(path, index)}}) +
            keptRules(model, path, index, model.originSeconds) +
            "        }\n"
            "        location @unkept-" +
@@ -282,39 +311,6 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
            "        }\n"
            "        location @own-" +
            index + " {\n" + keptRules(model, path, index, 0) + "        }\n";
-}
-
-// The grace of an answer ends for connections that break only, not for errors that are answered:
-// where there is an old copy, an error is made a broken connection.
-std::string pathServer(const NginxModel& model, const std::string& index) {
-    std::string out = upstream("path-" + index, member("path-" + index)) +
-                      serverOn("path-" + index) +
-                      // "X_Original_URL" must not get past kLeftOut into an answer for everybody.
-                      "        underscores_in_headers off;\n"
-                      "        ignore_invalid_headers on;\n";
-    if (model.cdn.staleIfErrorSeconds == 0) {
-        return out + "        location / {\n" + pathRules(model, index) + "        }\n" +
-               againLocation(index) + "    }\n";
-    }
-    return out + againLocation(index) +
-           "        recursive_error_pages on;\n"
-           "        location / {\n"
-           "            error_page 418 = @expired;\n"
-           "            if ($http_x_edge_cache = EXPIRED) {\n"
-           "                return 418;\n"
-           "            }\n" +
-           pathRules(model, index) +
-           "        }\n"
-           "        location @expired {\n"
-           "            proxy_intercept_errors on;\n"
-           "            error_page 500 501 502 503 504 = @broken;\n" +
-           pathRules(model, index) +
-           "        }\n"
-           "        location @broken {\n" +
-           tally("fetched", "") + tally("failed", "") +
-           "            return 444;\n"
-           "        }\n"
-           "    }\n";
 }
 
 }  // namespace plan::nginx

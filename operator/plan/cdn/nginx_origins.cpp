@@ -10,10 +10,15 @@ constexpr int64_t kConnectAttempts = 5;
 
 // The web origin is a Service, which routes each new connection to one of its pods, including those
 // on a lost node. A request is sent again only if no connection was made, so any method is safe.
-std::string attemptLocation(int64_t attempt, const std::string& pass) {
+std::string attemptLocation(int64_t attempt, const std::string& pass, bool hasNextOrigin) {
     std::string out = "        location @attempt-" + number(attempt) + " {\n";
     if (attempt > 1) {
-        out += withoutComments(kCdnNextAttemptConf);
+        out += filled(withoutComments(kCdnNextAttemptConf),
+                      {{"giveUp", hasNextOrigin ? "503" : "502"}});
+    }
+    if (hasNextOrigin) {
+        out += std::string("            error_page 503") +
+               (attempt < kConnectAttempts ? "" : " 502 504") + " = @next-origin;\n";
     }
     if (attempt < kConnectAttempts) {
         out +=
@@ -27,10 +32,10 @@ std::string attemptLocation(int64_t attempt, const std::string& pass) {
     return out + "            proxy_request_buffering on;\n" + pass + "        }\n";
 }
 
-std::string attemptLocations(const std::string& pass) {
+std::string attemptLocations(const std::string& pass, bool hasNextOrigin = false) {
     std::string out;
     for (int64_t attempt = 1; attempt <= kConnectAttempts; ++attempt) {
-        out += attemptLocation(attempt, pass);
+        out += attemptLocation(attempt, pass, hasNextOrigin);
     }
     return out;
 }
@@ -44,16 +49,21 @@ std::string webServer(const std::string& name, const std::string& settings,
 }  // namespace
 
 std::string wholeLocations(const NginxModel& model) {
-    if (!hasOnlyWebOrigin(model.cdn)) {
+    if (!model.cdn.origins.front().isWeb()) {
         return "        location @whole {\n" + passed(model) + "        }\n";
     }
-    // With no other origin to try, the origin's own server would only double the cost.
-    const std::string pass = passRules(model) + withoutComments(kCdnOriginHeadersConf) +
-                             "            include /tmp/edge-key.conf;\n"
-                             "            proxy_set_header X-Edge-Withheld \"\";\n"
-                             "            proxy_pass http://$edge_origin:80$request_uri;\n";
-    return filled(kCdnDirectConf, {{"host", model.webHost}}) + pass + "        }\n" +
-           attemptLocations(pass);
+    // The origin's own server would double the cost of a request.
+    const bool hasNext = !hasOnlyWebOrigin(model.cdn);
+    const std::string direct = passRules(model, hasNext) + withoutComments(kCdnOriginHeadersConf) +
+                               "            include /tmp/edge-key.conf;\n"
+                               "            proxy_set_header X-Edge-Withheld \"\";\n"
+                               "            proxy_pass http://$edge_origin:80$request_uri;\n";
+    return filled(kCdnDirectConf, {{"host", model.webHost},
+                                   {"when", hasNext ? "$edge_plain_read" : "$edge_repeatable"}}) +
+           (hasNext ? passed(model) : direct) + "        }\n" + attemptLocations(direct, hasNext) +
+           (hasNext ? filled(withoutComments(kCdnDirectNextConf),
+                             {{"pass", passed(model, "origins-1")}})
+                    : "");
 }
 
 // The origins from this one on: each step asks its own and then the next step.

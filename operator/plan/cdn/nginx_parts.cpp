@@ -97,10 +97,11 @@ std::string forwarded(const NginxModel& model) {
     return requestId + withoutComments(kCdnForwardedConf);
 }
 
-std::string passRules(const NginxModel& model) {
+std::string passRules(const NginxModel& model, bool interceptsErrors) {
     return forwarded(model) + priorityMark(model, "\"\"") + requestLog(model) +
-           requestIdHeader(model) + withoutComments(kCdnPassConf) + tally("pass", "") +
-           admitPassed(model.limits);
+           requestIdHeader(model) +
+           filled(kCdnPassConf, {{"intercept", interceptsErrors ? "on" : "off"}}) +
+           tally("pass", "") + admitPassed(model.limits);
 }
 
 std::string passed(const NginxModel& model, const std::string& upstream) {

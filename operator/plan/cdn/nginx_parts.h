@@ -32,7 +32,7 @@ std::string forwarded(const NginxModel& model);
 // Hands a request and its answer on as they are, and keeps nothing.
 std::string passed(const NginxModel& model, const std::string& upstream = "origins-0");
 // The part of those rules that does not depend on the next hop.
-std::string passRules(const NginxModel& model);
+std::string passRules(const NginxModel& model, bool interceptsErrors = false);
 // The public server's location @whole passes a request on uncached, and this rule leads there.
 inline constexpr const char* kPassWhole = "            return 461;\n";
 std::string wholeLocations(const NginxModel& model);
@@ -50,8 +50,10 @@ std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::s
 std::string keptCommon(const NginxModel& model);
 std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index);
+// The request headers by which the edge itself chooses a response, and which it names in Vary.
+std::vector<std::string> headersHandledByEdge(const api::CdnPath& path);
 // The server that fetches for a rule.
-std::string pathServer(const NginxModel& model, const std::string& index);
+std::string pathServer(const NginxModel& model, const api::CdnPath& path, const std::string& index);
 
 // The way to the origins, from the one of this index on, and to one of them.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);

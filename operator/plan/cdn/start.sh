@@ -39,7 +39,7 @@ fi
 # Counters start anew before they need room, and what was not kept is forgotten.
 while sleep 60; do
     find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
-    find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
+    find /tmp/unkept -type f '(' -mmin +10 -o -name 'url-*' -mmin +1 -o -size +32768k ')' -exec rm {} +
 done &
 # nginx keeps this limit if it may not have the one that it asks for.
 # shellcheck disable=SC3045  # dash and BusyBox have these options

@@ -336,10 +336,12 @@ std::optional<Cause> missingSecret(const ScalableApp& app, const Environment& en
 std::vector<std::string> unenforced(const ScalableApp& app, const Environment& environment) {
     std::vector<std::string> out;
     std::string target = nameOf(app.loadBalancer.exposure);
-    if (app.loadBalancer.algorithm == api::Algorithm::SourceIPHash) {
-        out.push_back("`loadBalancer.algorithm: SourceIPHash`: behind a " + target +
-                      " every request comes from its controller's address, not from the client's; "
-                      "configure sticky sessions there, or set `exposure` to LoadBalancer");
+    if (app.loadBalancer.algorithm == api::Algorithm::SourceIPHash &&
+        app.loadBalancer.trustedProxies == 0) {
+        out.push_back(
+            "`loadBalancer.algorithm: SourceIPHash`: with `trustedProxies: 0`, every request "
+            "comes from the controller of the " +
+            target + "; remove that field");
     }
     const bool hasRoute = app.loadBalancer.exposure == Exposure::Gateway;
     if (app.resilience.timeoutSeconds && !(hasRoute && environment.gateway.routeTimeouts)) {

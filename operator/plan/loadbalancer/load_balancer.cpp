@@ -157,7 +157,6 @@ HaproxyCanary canaryPoolOf(const ScalableApp& app) {
 HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                            const std::vector<WorkerRoute>& routes, const Observed& observed) {
     auto check = healthCheckOf(app);
-    const auto exposure = app.loadBalancer.exposure;
     HaproxyModel model{.app = app.name,
                        .pools = {},
                        .healthPath = check.path,
@@ -171,15 +170,15 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .forwarding = forwardingOf(app),
                        .requestLogs = app.monitoring.requestLogs,
                        .ownHealthPath = app.loadBalancer.healthPath,
-                       .behindController =
-                           exposure == api::Exposure::Ingress || exposure == api::Exposure::Gateway,
+                       .behindController = app.loadBalancer.behindController(),
                        .reportsLoad = app.scalesByRequests(),
                        .outlierDetection = app.loadBalancer.outlierDetection,
                        .hasDatabase = app.database.has_value(),
                        .hasExternalDatabase = app.externalDatabase.has_value(),
                        .memoryMiB = balancerLimits(app).memoryMiB,
                        .warmUp = warmUpOf(app),
-                       .clusterDomain = app.platform.domain};
+                       .clusterDomain = app.platform.domain,
+                       .trustedProxies = app.loadBalancer.trustedProxies};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{.path = app.bucket->path,
                                      .address = qualifiedHostOf(app, bucketServiceName(app)) + ":" +

@@ -107,7 +107,7 @@ class Proxy(contextlib.ExitStack):
                 (r"abns@", f"abns@{self.port}-"), (r"    server-template (\S+) .*\n", servers), (r" init-addr none resolvers cluster", ""),
                 (r"shop-origin\.ns\.svc\.cluster\.local", "127.0.0.1"), (r"getent hosts", "echo 127.0.0.2"),
                 (r"(edge_origin|127\.0\.0\.1):80\b", rf"\1:{self.web_ports[0]}"), (r"worker_rlimit_nofile \d+;", ""),
-                (r"exec haproxy", f"exec {HAPROXY}"), (r"exec nginx", f"exec {NGINX}")):
+                (r"\bhaproxy(?= -)", HAPROXY), (r"\bnginx(?= -)", NGINX), (r"/dev/termination-log", f"{self.folder}/termination-log")):
             text = re.sub(pattern, replacement, text)
         return text
 

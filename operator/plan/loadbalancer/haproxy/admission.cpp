@@ -17,14 +17,23 @@ ProxyLimits admissionLimits(const HaproxyModel& model) {
     return balancerLimits(model.memoryMiB, waitsToRetry(model.resilience));
 }
 
-int freeStickyCounter(const HaproxyModel& model) {
-    if (!ordersFairly(model.resilience)) {
-        return 2;
+std::vector<int> freeStickyCounters(const HaproxyModel& model) {
+    std::vector<int> out;
+    for (const auto& [counter, isUsed] : {std::pair{2, ordersFairly(model.resilience)},
+                                          {1, model.canary.has_value()},
+                                          {0, model.reportsLoad},
+                                          {kExtraStickyCounter, false},
+                                          {kExtraStickyCounter + 1, false}}) {
+        if (!isUsed) {
+            out.push_back(counter);
+        }
     }
-    if (!model.canary) {
-        return 1;
-    }
-    return model.reportsLoad ? kExtraStickyCounter : 0;
+    return out;
+}
+
+// Rate limits come first, because the user has asked for them.
+int admissionCounter(const HaproxyModel& model) {
+    return freeStickyCounters(model).at(model.resilience.rateLimits.empty() ? 0 : 1);
 }
 
 std::string withExtraStickyCounter(const std::string& lines) {
@@ -54,20 +63,25 @@ std::string admissionGlobals(const HaproxyModel& model) {
                    {"connections", std::to_string(connections)},
                    {"filesPerClient", std::to_string(perClient)},
                    {"reservedFiles", std::to_string(reserved)}}) +
-           (freeStickyCounter(model) == kExtraStickyCounter
-                ? withExtraStickyCounter("    tune.stick-counters 4\n")
+           (admissionCounter(model) >= kExtraStickyCounter
+                ? withExtraStickyCounter("    tune.stick-counters " +
+                                         std::to_string(admissionCounter(model) + 1) + "\n")
                 : "");
 }
 
 std::string admissionRules(const HaproxyModel& model) {
-    const int counter = freeStickyCounter(model);
+    const int counter = admissionCounter(model);
     // Not the static response: its status may be 200, and the request may be an upload.
     const auto rules = filled(withoutComments(kLoadbalancerHaproxyAdmissionCfg),
                               {{"counter", std::to_string(counter)},
                                {"requests", std::to_string(admissionLimits(model).requests)},
                                {"refuse", degradedAnswer(std::nullopt, 1)}});
     return "    maxconn \"$MAX_CLIENTS\"\n" +
-           (counter == kExtraStickyCounter ? withExtraStickyCounter(rules) : rules);
+           (counter >= kExtraStickyCounter ? withExtraStickyCounter(rules) : rules);
+}
+
+int rateLimitCounter(const HaproxyModel& model) {
+    return freeStickyCounters(model).front();
 }
 
 std::string admissionTable() {

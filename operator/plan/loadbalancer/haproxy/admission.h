@@ -16,4 +16,7 @@ std::string admissionRules(const HaproxyModel& model);  // for the public fronte
 std::string admissionTable();
 std::string usageReportRules(const HaproxyModel& model);  // for the admin frontend
 
+// The sticky counter that admission leaves to the rate limits.
+int rateLimitCounter(const HaproxyModel& model);
+
 }  // namespace plan

@@ -6,13 +6,13 @@
 #include <cstdio>
 #include <numeric>
 
-#include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
 #include "plan/loadbalancer/haproxy/admission.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
 #include "plan/loadbalancer/haproxy/bucket.h"
 #include "plan/loadbalancer/haproxy/canary.h"
+#include "plan/loadbalancer/haproxy/client.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 #include "plan/loadbalancer/haproxy/fair.h"
 #include "plan/loadbalancer/haproxy/load.h"
@@ -32,6 +32,9 @@ constexpr const char* kStrictHeaderNames =
     ".if !version_atleast(3.4)\n"
     "    http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }\n"
     ".endif\n";
+
+// Minutes and not hours, because a response that hangs keeps its place in the bulkhead.
+constexpr int64_t kStreamPauseSeconds = 300;
 
 std::string number(int64_t value) {
     return std::to_string(value);
@@ -69,6 +72,8 @@ std::string globalSection(const HaproxyModel& model) {
         filled(withoutComments(kLoadbalancerHaproxyGlobalCfg),
                {{"headerBytes", number(kHeaderRoom)},
                 {"shutdownSeconds", number(shutdownSeconds(answerSeconds(model.resilience)))},
+                {"pauseSeconds",
+                 number(std::max(kStreamPauseSeconds, answerSeconds(model.resilience)))},
                 {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
         admissionGlobals(model) + outlierMode(model) + warmUpGlobals(model) +
         ".if feature(LUA)\n"
@@ -223,23 +228,6 @@ std::string bindOf(int64_t port) {
            " v6only\n.endif\n";
 }
 
-// The pods are told the same address in both headers, whatever somebody inside the cluster sends.
-std::string addressRules(AddressFrom from) {
-    const std::string told = "    http-request set-src req.hdr(x-real-ip)";
-    switch (from) {
-        case AddressFrom::Connection:
-            return "";
-        case AddressFrom::AnyHeader:
-            return told + "\n    http-request del-header x-edge-key\n";
-        case AddressFrom::HeaderOfEdges:
-            break;
-    }
-    return told + " if { req.hdr(x-edge-key) -m str \"${" + kEdgeKeyVariable +
-           "}\" }\n"
-           "    http-request set-header x-real-ip %[src]\n"
-           "    http-request del-header x-edge-key\n";
-}
-
 // Ready once a pod has passed a check, and then for good: when all pods fail, HAProxy has to send
 // the error or the static response.
 std::string readinessRules(const HaproxyModel& model, const std::string& path) {
@@ -271,11 +259,12 @@ std::string entryRules(const HaproxyModel& model) {
         kStrictHeaderNames,
         // It reads the edges' key, which the address rules delete.
         fair ? fairEdgeRules(model.addressFrom) : "",
-        addressRules(model.addressFrom),
+        clientAddressRules(model),
         // The page covers every destination below.
         model.maintenanceRetryAfter
             ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
             : "",
+        rateLimitRules(model),
         admissionRules(model),
         withoutComments(kLoadbalancerHaproxyOverloadCfg),
         // Requests that are not for this region's web pods leave here.
@@ -337,7 +326,7 @@ std::string balanceOf(api::Algorithm algorithm) {
         case api::Algorithm::LeastConnections:
             return "    balance leastconn\n";
         case api::Algorithm::SourceIPHash:
-            return "    balance source\n    hash-type consistent\n";
+            return withoutComments(kLoadbalancerHaproxySourceHashCfg);
         case api::Algorithm::RoundRobin:
         case api::Algorithm::WeightedRoundRobin:
             break;
@@ -497,7 +486,7 @@ std::string haproxyConfig(const HaproxyModel& model) {
     if (model.reportsLoad) {
         out += loadTable();
     }
-    return out + admissionTable() + adminSection(model);
+    return out + rateLimitTables(model.resilience) + admissionTable() + adminSection(model);
 }
 
 }  // namespace plan

@@ -32,11 +32,7 @@ std::string fairEdgeRules(AddressFrom from) {
 }
 
 std::string fairRankRules(const HaproxyModel& model) {
-    std::string out = "    http-request set-var(txn.client) src\n";
-    // A controller appends its client's address. Whatever stands before that is the client's claim.
-    if (model.behindController && model.addressFrom == AddressFrom::Connection) {
-        out += "    http-request set-var(txn.client) req.hdr_ip(x-forwarded-for,-1)\n";
-    }
+    std::string out;
     // An outer load balancer would take a 429 for a failed health check.
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl known path " + asArgument(path) + "\n";

@@ -31,6 +31,10 @@ Json resilienceAsInput(const api::Resilience& resilience) {
         out["retry"] = Json::array({retry->attempts, retry->baseMilliseconds,
                                     retry->maxMilliseconds, retry->budgetPercent});
     }
+    for (const auto& limit : resilience.rateLimits) {
+        out["rateLimits"].push_back(
+            Json::array({limit.path, limit.methods, limit.requests, limit.perSeconds}));
+    }
     if (const auto& response = resilience.staticResponse) {
         out["staticResponse"] =
             Json::array({response->statusCode, response->body, response->retryAfterSeconds});
@@ -85,6 +89,9 @@ Json haproxyInputs(const HaproxyModel& model) {
     }
     if (const auto& warmUp = model.warmUp) {
         out["warmUp"] = Json::array({warmUp->seconds, 100 * warmUp->podRoom / model.balancers});
+    }
+    if (model.trustedProxies && model.addressFrom == AddressFrom::Connection) {
+        out["trustedProxies"] = *model.trustedProxies;
     }
     if (model.outlierDetection) {
         out["outliers"] = Json::array({model.hasDatabase, model.hasExternalDatabase});

@@ -1,0 +1,80 @@
+#include "plan/loadbalancer/haproxy/client.h"
+
+#include "base/lower_case.h"
+#include "plan/common/edge_key.h"
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/haproxy/admission.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/dot_segments.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
+
+namespace plan {
+namespace {
+
+std::string clientSourceRules(const HaproxyModel& model) {
+    if (model.addressFrom == AddressFrom::Connection) {
+        // Whatever stands before the entries of the trusted proxies is the client's claim.
+        const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
+        return proxies == 0 ? ""
+                            : "    http-request set-src req.hdr_ip(x-forwarded-for,-" +
+                                  std::to_string(proxies) + ")\n";
+    }
+    const auto withKey =
+        std::string(" if { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
+    return "    http-request set-src req.hdr(x-real-ip)" +
+           (model.addressFrom == AddressFrom::HeaderOfEdges ? withKey : "") +
+           "\n    http-request del-header x-edge-key\n";
+}
+
+std::string methodCondition(const api::RateLimit& limit) {
+    std::string methods;
+    for (const auto& method : limit.methods) {
+        methods += " " + method;
+    }
+    return methods.empty() ? "" : " { method -i -m str" + methods + " }";
+}
+
+}  // namespace
+
+std::string clientAddressRules(const HaproxyModel& model) {
+    return clientSourceRules(model) + withoutComments(kLoadbalancerHaproxyClientCfg);
+}
+
+std::string rateLimitRules(const HaproxyModel& model) {
+    const auto& limits = model.resilience.rateLimits;
+    if (limits.empty()) {
+        return "";
+    }
+    auto out = filled(withoutComments(kLoadbalancerHaproxyRateLimitsCfg),
+                      {{"dotSegment", dotSegmentPattern("|;")}});
+    // An edge or an outer load balancer would take a 429 for a failed health check.
+    if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
+        out += "    acl limit_chosen path " + asArgument(path) + "\n";
+    }
+    for (size_t i = 0; i < limits.size(); ++i) {
+        out += filled(withoutComments(kLoadbalancerHaproxyRateLimitCfg),
+                      {{"index", std::to_string(i)},
+                       {"path", base::lowerCase(limits[i].path)},
+                       {"methods", methodCondition(limits[i])},
+                       {"requests", std::to_string(limits[i].requests)},
+                       {"seconds", std::to_string(limits[i].perSeconds)},
+                       {"counter", std::to_string(rateLimitCounter(model))}});
+    }
+    return out;
+}
+
+// A full table forgets the clients that it has not seen for longest.
+std::string rateLimitTables(const api::Resilience& resilience) {
+    std::string out;
+    for (size_t i = 0; i < resilience.rateLimits.size(); ++i) {
+        out += filled(
+            "backend limit.{{index}}\n"
+            "    stick-table type ipv6 size 64k expire {{seconds}}s store "
+            "http_req_rate({{seconds}}s)\n\n",
+            {{"index", std::to_string(i)},
+             {"seconds", std::to_string(resilience.rateLimits[i].perSeconds)}});
+    }
+    return out;
+}
+
+}  // namespace plan
