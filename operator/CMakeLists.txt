@@ -66,7 +66,7 @@ pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
          EXCLUDE main.cpp static/transport.cpp PRECOMPILED sa_precompiled_reconcile
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
-                "/(advice|chaos|load|page|status)/" "/(database|pods|queue|regions|release|servers)/")
+                "/(advice|chaos|load|page|status)/" "/everyday/" "/(database|pods|queue|regions|release|servers)/")
 sa_embed(cli)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
   # It warns of any function that takes a temporary, such as a JSON pointer, and returns a reference.

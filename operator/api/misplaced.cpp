@@ -34,6 +34,8 @@ const std::map<std::string, std::string>& others() {
         {"spec.web.volumeMounts", "each of `web.volumes` has its `mountPath`"},
         {"spec.web.containers", "further ones are `web.sidecars`"},
         {"spec.web.runAsUser", "it is `spec.runAsUser`, for every process"},
+        {"spec.web.fsGroup", "it is `spec.fsGroup`, for every process"},
+        {"spec.web.allowRoot", "it is `spec.allowRoot`, for every process"},
         {"spec.web.health.httpHeaders", "it is `headers`"},
         {"spec.web.host", "it is `loadBalancer.host`"},
         {"spec.web.singleton", "web pods always roll out beside the old ones"},

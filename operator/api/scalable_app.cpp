@@ -212,6 +212,16 @@ void readSpec(Fields& spec, ScalableApp& out) {
     spec.integer("runAsUser", out.runAsUser, 1, 2147483647,
                  "Numeric user ID of every process: web, workers, migration and jobs. Required if "
                  "the image's USER is root or a name, such as `node`.");
+    spec.integer(
+        "fsGroup", out.fsGroup, 1, 2147483647,
+        "Group that owns the volumes of every process, so that each can write to a shared PVC.");
+    spec.boolean(
+        "allowRoot", out.allowRoot,
+        "Lets every process run as root, with the container runtime's default capabilities. "
+        "Its pods then meet only the `baseline` Pod Security Standard.");
+    spec.boolean("libpqTimeouts", out.libpqTimeouts,
+                 "Gives every process the advised timeouts for PostgreSQL, through `PGSERVICE`. "
+                 "Only for drivers that are built on libpq: Go's drivers fail with it.");
     spec.require("web", "describe the web tier, at least its `image`");
     spec.object("web", "The stateless web tier. Any pod can serve any request.",
                 [&](Fields& web) { readWeb(web, out.web); });

@@ -47,6 +47,13 @@ void teach(CLI::App& verb, const std::string& name) {
 
 const std::vector<Example>& examples() {
     static const std::vector<Example> kExamples{
+        {"init shop --image shop:1 --with database,cache > shop.yaml", "a first manifest"},
+        {"deploy -f shop.yaml --image shop:2", "applies it, and waits until the release serves",
+         true},
+        {"deploy shop --image shop:2", "only follows what Helm or a GitOps tool applies"},
+        {"env shop --process worker/orders", "its variables, and where each comes from"},
+        {"secret set shop API_KEY", "asks for the value, and restarts what reads it"},
+        {"secret set shop --from-file .env", "several keys at once"},
         {"status shop", "its health, and the root cause of a problem", true},
         {"status shop -w", "the same, kept up to date", true},
         {"status shop -o json", "the same for a program"},
@@ -80,6 +87,7 @@ const std::vector<Example>& examples() {
         {"run shop -- python manage.py shell", "a command in a new pod of the application", true},
         {"run shop -- bin/import < data.csv", "with standard input, and its exit code"},
         {"logs shop -f", "the logs of web, workers, migration and jobs", true},
+        {"logs shop --since 10m --grep ERROR", "the matching lines of the last ten minutes"},
         {"logs shop --request 5f0c2a9e", "what each tier logged about one request"},
         {"logs shop --tier database --tail 20", "the last lines of each database member"},
         {"psql shop", "psql on the primary, as the superuser", true},

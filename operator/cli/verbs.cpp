@@ -16,6 +16,7 @@
 #include "cli/completion.h"
 #include "cli/copy/verbs.h"
 #include "cli/database/verbs.h"
+#include "cli/everyday/verbs.h"
 #include "cli/export/verbs.h"
 #include "cli/page/verbs.h"
 #include "cli/plan/verbs.h"
@@ -87,11 +88,13 @@ void declareUnderHeading(CLI::App& app, CommandLine& line, const std::string& he
 
 // In the order in which --help lists them.
 void declareVerbs(CLI::App& app, CommandLine& line) {
-    declareUnderHeading(app, line, "Getting started", {declareCheck, declareAdopt, declarePlan});
-    declareUnderHeading(app, line, "Inspecting and troubleshooting",
-                        {declareStatus, declareOpen, declareAdvise, declareTree, declareLogs});
+    declareUnderHeading(app, line, "Getting started",
+                        {declareCheck, declareInit, declareAdopt, declarePlan, declareDeploy});
+    declareUnderHeading(
+        app, line, "Inspecting and troubleshooting",
+        {declareStatus, declareOpen, declareAdvise, declareTree, declareLogs, declareEnv});
     declareUnderHeading(app, line, "Releases and maintenance",
-                        {declareReleases, declarePause, declareRotate, declareCopy});
+                        {declareReleases, declareSecret, declarePause, declareRotate, declareCopy});
     declareUnderHeading(app, line, "Running commands and connecting",
                         {declareRun, declareClients, declareForward});
     declareUnderHeading(app, line, "Databases and queues",

@@ -395,14 +395,14 @@ class WiringCheck {
         const auto setsGroup = [](const std::string& text) {
             return text.find("\"fsGroup\"") != std::string::npos;
         };
-        if (!setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {
+        if (app_.fsGroup || !setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {
             return;
         }
         for (const auto& volume : app_.web.parts.volumes) {
             if (!volume.claim.empty() && !volume.mount.readOnly) {
                 warn(field, "mounts the PVC " + volume.claim +
                                 " without the `fsGroup` of the web pods, so it may not be able to "
-                                "write there: repeat it in `" +
+                                "write there: set `spec.fsGroup`, or repeat it in `" +
                                 field + ".overrides.podTemplatePatch`");
             }
         }

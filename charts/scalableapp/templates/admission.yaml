@@ -92,6 +92,8 @@ spec:
     {{- if not $admission.podTemplatePatch }}
     - expression: "!variables.overrides.exists(each, has(each.podTemplatePatch))"
       message: "`podTemplatePatch` is not allowed on this cluster (chart value admission.podTemplatePatch)"
+    - expression: "!object.spec.?allowRoot.orValue(false)"
+      message: "`allowRoot` is not allowed on this cluster (chart value admission.podTemplatePatch)"
     {{- end }}
     {{- with $admission.annotations }}
     - expression: >-

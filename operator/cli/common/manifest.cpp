@@ -119,6 +119,7 @@ void addOne(Manifests& manifests, const std::string& name, const YamlDocument& d
         return;
     }
     if (!isOfKind(document.value, manifests.kind)) {
+        manifests.others.push_back(document.value);
         manifests.skipped.push_back(
             origin(document.line) + ": " +
             (kindOf(document.value).empty() ? "no kind" : kindOf(document.value)));
@@ -166,8 +167,8 @@ void addManifests(Manifests& manifests, const std::string& name, const std::stri
     }
 }
 
-Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
-                        const std::string& kind) {
+Manifests readEveryDocument(const std::vector<std::string>& files, const std::string& namespace_,
+                            const std::string& kind) {
     Manifests manifests;
     manifests.kind = kind;
     for (const auto& given : files) {
@@ -185,8 +186,14 @@ Manifests readManifests(const std::vector<std::string>& files, const std::string
             addManifests(manifests, text->name, text->content, namespace_);
         }
     }
+    return manifests;
+}
+
+Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
+                        const std::string& kind) {
+    auto manifests = readEveryDocument(files, namespace_, kind);
     // The caller's error says that nothing was read, in one line.
-    if (manifests.apps.empty() && manifests.objects.empty()) {
+    if (manifests.unreadable || (manifests.apps.empty() && manifests.objects.empty())) {
         return manifests;
     }
     for (const auto& skipped : manifests.skipped) {

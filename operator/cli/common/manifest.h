@@ -30,12 +30,17 @@ struct Manifests {
     std::vector<base::Json> objects;   // of that kind, unless it is ScalableApp
     std::vector<std::string> errors;   // one line each
     std::optional<std::string> unreadable;
+    std::vector<base::Json> others;  // the documents of `skipped`
 };
 
 // `namespace_` is given to apps that name none; it may be empty. Documents of other kinds are named
 // on standard error.
 Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
                         const std::string& kind = api::kKind);
+
+// The same for a command that uses the other kinds too.
+Manifests readEveryDocument(const std::vector<std::string>& files, const std::string& namespace_,
+                            const std::string& kind = api::kKind);
 
 // The same from text. `name` is the file's, for the errors.
 void addManifests(Manifests& manifests, const std::string& name, const std::string& text,

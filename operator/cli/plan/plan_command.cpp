@@ -281,7 +281,7 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
     return changes;
 }
 
-int printDifferences(const Globals& globals, const std::vector<Manifest>& apps) {
+int printDifferences(const Globals& globals, const std::vector<Manifest>& apps, bool isPreview) {
     auto session = connect(globals);
     auto dryRun = connectToTry(globals);
     if (!session || !dryRun) {
@@ -294,6 +294,9 @@ int printDifferences(const Globals& globals, const std::vector<Manifest>& apps) 
             manifest.app.namespace_ = session->namespace_;
         }
         auto changes = compareAll(*session->client, *dryRun->client, manifest);
+        if (!changes && isPreview && changes.error().is(kube::ErrorKind::Forbidden)) {
+            return complain("the changes cannot be shown: " + changes.error().str(), kOk);
+        }
         if (!changes) {
             return complain(changes.error().str(), kFailed);
         }
@@ -376,8 +379,7 @@ void warnOfCeilings(const std::vector<Manifest>& apps) {
 
 }  // namespace
 
-int planCommand(const Globals& globals, const PlanFlags& flags) {
-    auto manifests = readManifests(flags.files, globals.namespace_);
+int checkManifests(const Manifests& manifests) {
     if (manifests.unreadable) {
         return complain(*manifests.unreadable);
     }
@@ -397,8 +399,20 @@ int planCommand(const Globals& globals, const PlanFlags& flags) {
     tellOfTinyMemory(manifests.apps);
     warnOfWiring(manifests.apps);
     warnOfCeilings(manifests.apps);
+    return kOk;
+}
+
+int previewChanges(const Globals& globals, const Manifest& manifest) {
+    return printDifferences(globals, {manifest}, true);
+}
+
+int planCommand(const Globals& globals, const PlanFlags& flags) {
+    const auto manifests = readManifests(flags.files, globals.namespace_);
+    if (const int code = checkManifests(manifests); code != kOk) {
+        return code;
+    }
     if (flags.diff) {
-        return printDifferences(globals, manifests.apps);
+        return printDifferences(globals, manifests.apps, false);
     }
     return printObjects(manifests.apps, globals.output);
 }

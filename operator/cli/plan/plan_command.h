@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/common/command.h"
+#include "cli/common/manifest.h"
 
 namespace cli {
 
@@ -12,6 +13,12 @@ struct PlanFlags {
     std::vector<std::string> files;  // "-" is standard input
     bool diff = false;
 };
+
+// Prints their errors and warnings, and returns the exit code.
+int checkManifests(const Manifests& manifests);
+
+// As `plan --diff`, but an account that may not read the application's objects only gets a warning.
+int previewChanges(const Globals& globals, const Manifest& manifest);
 
 // Answers the exit code: 1 for an app that breaks a rule, 2 for a file that cannot be read.
 int planCommand(const Globals& globals, const PlanFlags& flags);

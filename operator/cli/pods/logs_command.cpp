@@ -12,6 +12,7 @@
 #include "api/labels.h"
 #include "api/pod.h"
 #include "base/clock.h"
+#include "base/redact.h"
 #include "cli/common/lookup.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/target.h"
@@ -91,8 +92,13 @@ kube::ApiResult<std::vector<LogSource>> sourcesOf(const NamedApp& app, const Log
     return out;
 }
 
-std::string tailQuery(int lines) {
-    return lines < 0 ? "" : "&tailLines=" + std::to_string(lines);
+std::string tailQuery(int lines, int64_t sinceSeconds) {
+    return (lines < 0 ? "" : "&tailLines=" + std::to_string(lines)) +
+           (sinceSeconds == 0 ? "" : "&sinceSeconds=" + std::to_string(sinceSeconds));
+}
+
+std::string sinceTimeQuery(base::WallTime time) {
+    return "&sinceTime=" + kube::percentEncode(base::formatTime(time));
 }
 
 // Empty for a line without a time stamp: the kubelet's own remark that a log is gone.
@@ -110,6 +116,9 @@ std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view li
 
 // As a whole word, so that an ID does not find the longer ones that contain it.
 bool isWanted(const LogLine& line, const LogsFlags& flags) {
+    if (!flags.grep.matches(line.text)) {
+        return false;
+    }
     const auto& id = flags.request;
     const auto isWordAt = [&](size_t at) {
         return at < line.text.size() &&
@@ -143,8 +152,9 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
     int outcome = kOk;
     std::vector<LogLine> lines;
     for (const auto& source : sources) {
-        auto log = app.client.getRaw(
-            source.url + tailQuery(flags.tail) + (flags.previous ? "&previous=true" : ""), {});
+        auto log = app.client.getRaw(source.url + tailQuery(flags.tail, flags.sinceSeconds) +
+                                         (flags.previous ? "&previous=true" : ""),
+                                     {});
         if (!log && !log.error().is(kube::ErrorKind::NotFound)) {
             outcome = complain(source.label + ": " + log.error().str(), kFailed);
         }
@@ -199,8 +209,7 @@ class LogFollower {
 
   private:
     std::string resumeQuery() const {
-        return last_ ? "&sinceTime=" + kube::percentEncode(base::formatTime(*last_))
-                     : tailQuery(tail_);
+        return last_ ? sinceTimeQuery(*last_) : tailQuery(tail_, flags_.sinceSeconds);
     }
 
     // sinceTime counts whole seconds, so a resumed stream repeats lines up to `printed`.
@@ -289,6 +298,31 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 }
 
 }  // namespace
+
+void printNewLogLines(const NamedApp& app, const std::string& selector,
+                      std::map<std::string, base::WallTime>& printed) {
+    std::vector<LogSource> sources;
+    for (const auto& pod : podsOf(app.client, app.key, selector).valueOr({})) {
+        addSources(pod, {}, sources);
+    }
+    for (const auto& source : sources) {
+        const bool isFirst = !printed.contains(source.key);
+        auto& last = printed[source.key];
+        const auto before = last;
+        const auto log = app.client.getRaw(source.url + sinceTimeQuery(before), {});
+        if (!log && isFirst) {
+            complain(source.label + ": " + log.error().str());
+        }
+        std::istringstream text(log.valueOr(""));
+        for (std::string raw; std::getline(text, raw);) {
+            if (auto line = parseLogLine(source, raw); line && line->time > before) {
+                last = std::max(last, line->time);
+                line->text = base::withoutPasswords(line->text);  // a pipeline keeps this output
+                printLogLine({}, *line);
+            }
+        }
+    }
+}
 
 int logsCommand(const Globals& globals, const LogsFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {

@@ -2,10 +2,15 @@
 // follows pods and containers that start later, as in a rollout.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
+#include "base/clock.h"
 #include "cli/common/command.h"
+#include "cli/common/lookup.h"
+#include "cli/pods/log_filter.h"
 
 namespace cli {
 
@@ -17,7 +22,13 @@ struct LogsFlags {
     int tail = 100;                  // lines of each container; -1: all
     bool follow = false;
     bool previous = false;
+    int64_t sinceSeconds = 0;  // 0: from the beginning
+    LinePattern grep = {};
 };
+
+// For a command that polls. `printed` has the time of the last line of each container.
+void printNewLogLines(const NamedApp& app, const std::string& selector,
+                      std::map<std::string, base::WallTime>& printed);
 
 // Returns the exit code.
 int logsCommand(const Globals& globals, const LogsFlags& flags);

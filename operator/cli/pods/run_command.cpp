@@ -241,10 +241,19 @@ int runCommand(const Globals& globals, const RunFlags& flags) {
     if (flags.words.empty()) {
         return complain("name the command after --, as in: run " + flags.name + " -- sh");
     }
+    const auto variables = variablesOfRun(flags.env);
+    if (!variables) {
+        return complain(variables.error().message);
+    }
     return withTarget(globals, flags.name, [&](const Target& target) {
         auto chosen = target;
         if (!flags.candidate) {
             chosen.app = releaseServingInstead(target.client, target.app).value_or(target.app);
+        }
+        for (const auto& variable : *variables) {
+            auto& env = chosen.app.web.env;
+            const auto same = std::ranges::find(env, variable.name, &api::EnvVar::name);
+            (same == env.end() ? env.emplace_back() : *same) = variable;
         }
         return runInPod(withImagesOfServers(std::move(chosen)), flags);
     });

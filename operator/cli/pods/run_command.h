@@ -15,6 +15,7 @@ struct RunFlags {
     int startTimeoutSeconds = 300;
     bool direct = false;
     bool candidate = false;
+    Words env = {};
 };
 
 // Returns the command's exit code.

@@ -57,6 +57,19 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
 
 }  // namespace
 
+base::Result<std::vector<api::EnvVar>> variablesOfRun(const std::vector<std::string>& assignments) {
+    std::vector<api::EnvVar> out;
+    for (const auto& assignment : assignments) {
+        const auto equals = assignment.find('=');
+        if (equals == 0 || equals == std::string::npos) {
+            return base::fail("--env takes NAME=VALUE, as in --env DEBUG=1");
+        }
+        out.emplace_back().name = assignment.substr(0, equals);
+        out.back().value = unexpanded(assignment.substr(equals + 1));
+    }
+    return out;
+}
+
 base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds, bool direct) {
     return podRunning(app, timeoutSeconds, {kIdleShell, "-c", kIdleScript}, direct);
 }

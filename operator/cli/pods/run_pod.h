@@ -21,6 +21,9 @@ namespace cli {
 inline constexpr const char* kRunTier = "run";
 inline constexpr const char* kIdleShell = "/bin/sh";
 
+// Of the values of --env.
+base::Result<std::vector<api::EnvVar>> variablesOfRun(const std::vector<std::string>& assignments);
+
 // Its container only waits. An exec loses no early output and keeps stdout and stderr apart, which
 // neither attach nor logs can do. `direct`: it bypasses the pooler.
 base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds,

@@ -21,6 +21,39 @@ std::string enumerated(const std::vector<std::string>& words) {
     return out;
 }
 
+// Both search the whole logs, unless --tail is given too.
+void addLineFilters(CLI::App& command, LogsFlags& flags, const CLI::Option* tail) {
+    command
+        .add_option_function<std::string>(
+            "--since",
+            [&flags, tail](const std::string& text) {
+                const auto seconds = durationSeconds(text);
+                if (!seconds) {
+                    throw CLI::ValidationError(
+                        "--since", "\"" + text + "\" is no duration, such as 10m or 1h30m");
+                }
+                flags.sinceSeconds = *seconds;
+                flags.tail = tail->empty() ? -1 : flags.tail;
+            },
+            "all lines of this last period, such as 10m")
+        ->type_name("DURATION");
+    command
+        .add_option_function<std::string>(
+            "--grep",
+            [&flags, tail](const std::string& text) {
+                const auto pattern = LinePattern::compile(text);
+                if (!pattern) {
+                    throw CLI::ValidationError(
+                        "--grep",
+                        "\"" + text + "\" is no regular expression: " + pattern.error().message);
+                }
+                flags.grep = *pattern;
+                flags.tail = tail->empty() ? -1 : flags.tail;
+            },
+            "only lines that match, as with grep -E, from the whole logs")
+        ->type_name("PATTERN");
+}
+
 }  // namespace
 
 void declareRun(CLI::App& app, CommandLine& line) {
@@ -28,6 +61,11 @@ void declareRun(CLI::App& app, CommandLine& line) {
         app, line, "run", "a command in a new pod, with the application's environment", runCommand);
     addName(*command, flags->name);
     addWords(*command, line, flags->words, "the command and its arguments");
+    command
+        ->add_option("-e,--env", flags->env,
+                     "sets a variable, which is visible in the pod's spec; may be repeated")
+        ->allow_extra_args(false)
+        ->type_name("NAME=VALUE");
     command->add_flag("--direct", flags->direct,
                       "bypass the pooler, as migration tools need for their locks");
     command->add_flag("--candidate", flags->candidate,
@@ -67,6 +105,7 @@ void declareLogs(CLI::App& app, CommandLine& line) {
             return std::string(id.empty() ? "give the value of the header X-Request-Id" : "");
         })
         ->type_name("ID");
+    addLineFilters(*command, *flags, tail);
     addOutput(*command, line.globals);
 }
 

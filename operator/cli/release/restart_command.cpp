@@ -35,15 +35,6 @@ std::string selectorOf(const std::string& app, const std::string& tier) {
            selectorOfTiers(tier.empty() ? programTiers() : std::vector{tier});
 }
 
-// The operator restarts servers and proxies: it knows the safe order and the current template.
-Json restartPatch(const std::string& tier) {
-    const auto now = base::formatTime(base::systemClock().wall());
-    if (keepsItsTemplate(tier)) {
-        return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
-    }
-    return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
-}
-
 // A restart does not change the application's generation, so `kubectl wait` would accept the Ready
 // condition from before it.
 void awaitRestartInStatus(const NamedApp& app) {
@@ -59,6 +50,15 @@ void awaitRestartInStatus(const NamedApp& app) {
 }
 
 }  // namespace
+
+// The operator restarts servers and proxies: it knows the safe order and the current template.
+Json restartPatch(const std::string& tier) {
+    const auto now = base::formatTime(base::systemClock().wall());
+    if (keepsItsTemplate(tier)) {
+        return {{"metadata", {{"annotations", {{plan::kRestartRequested, now}}}}}};
+    }
+    return {{"spec", {{"template", {{"metadata", {{"annotations", {{kRestarted, now}}}}}}}}}};
+}
 
 base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
                                                         const kube::ObjectKey& app,

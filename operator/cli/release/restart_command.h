@@ -15,6 +15,9 @@ struct RestartFlags {
     std::string tier;  // empty: web and workers
 };
 
+// A merge patch for a workload of that tier.
+base::Json restartPatch(const std::string& tier);
+
 // Returns the names of the Deployments or StatefulSets.
 base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
                                                         const kube::ObjectKey& app,

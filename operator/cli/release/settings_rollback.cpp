@@ -87,7 +87,8 @@ void restorePrograms(Json& spec, const std::string& list, const std::vector<std:
 
 Json restoredSpec(Json spec, const Json& now, const Json& then) {
     const auto paths = plan::differingSettings(now, then);
-    for (const char* field : {"env", "envFrom", "runAsUser"}) {
+    for (const char* field :
+         {"env", "envFrom", "runAsUser", "fsGroup", "allowRoot", "libpqTimeouts"}) {
         if (std::ranges::count(paths, field) > 0) {
             restoreField(spec, "", field, then);
         }

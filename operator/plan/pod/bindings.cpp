@@ -69,14 +69,17 @@ void add(const Binding& binding, bool direct, Json& podTemplate) {
     }
 }
 
+bool namesSecret(const std::string& path) {
+    return path.ends_with("/secretKeyRef/name") || path.ends_with("/secretRef/name") ||
+           path.ends_with("/secret/name") || path.ends_with("/secret/secretName");
+}
+
 std::vector<Json::json_pointer> referencesToSecret(const Json& pod, const std::string& secret) {
     std::vector<Json::json_pointer> out;
     const Json leaves = pod.flatten();
     for (const auto& leaf : leaves.items()) {
         const auto& path = leaf.key();
-        if (leaf.value() == secret &&
-            (path.ends_with("/secretKeyRef/name") || path.ends_with("/secretRef/name") ||
-             path.ends_with("/secret/name") || path.ends_with("/secret/secretName"))) {
+        if (leaf.value() == secret && namesSecret(path)) {
             out.emplace_back(path);
         }
     }
@@ -91,6 +94,17 @@ bool takesAddressFrom(const Json& pod, const std::string& secret) {
 }
 
 }  // namespace
+
+std::set<std::string> secretsOf(const Json& podTemplate) {
+    std::set<std::string> out;
+    const Json leaves = podTemplate.flatten();
+    for (const auto& leaf : leaves.items()) {
+        if (namesSecret(leaf.key())) {
+            out.insert(base::textAt(leaf.value(), ""));
+        }
+    }
+    return out;
+}
 
 void replaceSecret(Json& podTemplate, const std::string& from, const std::string& to) {
     for (const auto& reference : referencesToSecret(podTemplate, from)) {

@@ -7,6 +7,7 @@
 // changes the template, so that the pods get its binding by a rollout. Thread safety: pure.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "api/scalable_app.h"
@@ -22,5 +23,8 @@ void bypassPoolers(const api::ScalableApp& app, base::Json& podTemplate);
 
 // In the variables and volumes of all containers.
 void replaceSecret(base::Json& podTemplate, const std::string& from, const std::string& to);
+
+// The Secrets that it reads as variables or files.
+std::set<std::string> secretsOf(const base::Json& podTemplate);
 
 }  // namespace plan

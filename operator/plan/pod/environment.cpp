@@ -2,9 +2,33 @@
 
 #include <algorithm>
 
+#include "plan/pod/embedded.h"
+#include "plan/pod/pod_template.h"
+
 namespace plan {
 
 using base::Json;
+
+namespace {
+
+// libpq has no variables for keepalives, and options in the URL would break other drivers.
+void addLibpqService(Json& pod) {
+    constexpr const char* kName = "libpq-service";
+    constexpr const char* kAnnotation = "scalableapp.dev/pg-service.conf";
+    pod["metadata"]["annotations"][kAnnotation] = kPodPgServiceConf;
+    const auto items = Json::array({annotationFile("pg_service.conf", kAnnotation)});
+    pod["spec"]["volumes"].push_back({{"name", kName}, {"downwardAPI", {{"items", items}}}});
+    auto& container = pod["spec"]["containers"][0];
+    container["volumeMounts"].push_back(
+        {{"name", kName}, {"mountPath", "/etc/scalableapp/libpq"}, {"readOnly", true}});
+    container["env"] = mergedEnvironment(
+        Json::array(
+            {{{"name", "PGSERVICE"}, {"value", "scalableapp"}},
+             {{"name", "PGSERVICEFILE"}, {"value", "/etc/scalableapp/libpq/pg_service.conf"}}}),
+        container.value("env", Json::array()));
+}
+
+}  // namespace
 
 Json environmentOf(const std::vector<api::EnvVar>& variables) {
     auto out = Json::array();
@@ -75,12 +99,25 @@ void addSharedSettings(const api::ScalableApp& app, Json& podTemplate) {
     if (!app.envFrom.empty()) {
         container["envFrom"] = environmentSourcesOf(app.envFrom);
     }
+    if (app.libpqTimeouts) {
+        addLibpqService(podTemplate);
+    }
     setUser(app, podTemplate);
 }
 
 void setUser(const api::ScalableApp& app, Json& podTemplate) {
     if (app.runAsUser) {
         podTemplate["spec"]["securityContext"]["runAsUser"] = *app.runAsUser;
+    }
+    if (app.fsGroup) {
+        // By default each new pod would first walk through all files of a shared volume.
+        podTemplate["spec"]["securityContext"].update(
+            {{"fsGroup", *app.fsGroup}, {"fsGroupChangePolicy", "OnRootMismatch"}});
+    }
+    if (app.allowRoot) {
+        podTemplate["spec"]["securityContext"]["runAsNonRoot"] = false;
+        podTemplate["spec"]["containers"][0]["securityContext"] = {
+            {"allowPrivilegeEscalation", true}};
     }
 }
 

@@ -18,11 +18,11 @@ base::Json environmentSourcesOf(const std::vector<api::EnvSource>& sources);
 // Both lists with each name once, where `own` wins. Values of `own` can refer to `shared` by $(NAME).
 base::Json mergedEnvironment(base::Json shared, const base::Json& own);
 
-// `spec.env`, `spec.envFrom` and `spec.runAsUser`, for a template whose first container is the
+// The fields that apply to every process, for a template whose first container is the
 // application's. Call it before bind() and addParts().
 void addSharedSettings(const api::ScalableApp& app, base::Json& podTemplate);
 
-// Only `spec.runAsUser` of those.
+// Only `runAsUser`, `fsGroup` and `allowRoot`.
 void setUser(const api::ScalableApp& app, base::Json& podTemplate);
 
 }  // namespace plan

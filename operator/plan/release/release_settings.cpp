@@ -222,6 +222,9 @@ Json releaseSettings(const api::ScalableApp& app) {
     auto out = withoutUnsetFields({{"env", variablesAsInSpec(app.env)},
                                    {"envFrom", environmentSourcesOf(app.envFrom)},
                                    {"runAsUser", numberIfSet(app.runAsUser)},
+                                   {"fsGroup", numberIfSet(app.fsGroup)},
+                                   {"allowRoot", app.allowRoot},
+                                   {"libpqTimeouts", app.libpqTimeouts},
                                    {release_fact::kTiers, dataTiersInSpec(app)}});
     const auto put = [&](const std::string& prefix, const Json& program) {
         const auto fields = withoutUnsetFields(program);

@@ -31,6 +31,9 @@ void useServingPrograms(const ScalableApp& recorded, ScalableApp& out) {
     out.env = recorded.env;
     out.envFrom = recorded.envFrom;
     out.runAsUser = recorded.runAsUser;
+    out.fsGroup = recorded.fsGroup;
+    out.allowRoot = recorded.allowRoot;
+    out.libpqTimeouts = recorded.libpqTimeouts;
     out.jobs = recorded.jobs;
     const auto web = std::exchange(out.web, recorded.web);
     out.web.replicas = web.replicas;

@@ -1,0 +1,20 @@
+// `kubectl scalableapp deploy`: shows the changes of a manifest, applies it, and follows the rollout.
+#pragma once
+
+#include <string>
+
+#include "cli/common/command.h"
+#include "cli/everyday/rollout.h"
+
+namespace cli {
+
+struct DeployFlags {
+    std::string name;  // instead of `file`: another tool applies the manifest
+    std::string file;
+    std::string image;
+    int timeoutSeconds = kDefaultRolloutSeconds;
+};
+
+int deployCommand(const Globals& globals, const DeployFlags& flags);
+
+}  // namespace cli

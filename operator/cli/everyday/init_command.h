@@ -1,0 +1,23 @@
+// `kubectl scalableapp init`: prints a first manifest. It needs no cluster.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/common/command.h"
+
+namespace cli {
+
+struct InitFlags {
+    std::string name;
+    std::string image;
+    std::vector<std::string> with = {};
+    std::string secret = {};
+};
+
+// A pure function. Error: the name or the image is not valid.
+base::Result<std::string> firstManifest(const InitFlags& flags);
+
+int initCommand(const Globals& globals, const InitFlags& flags);
+
+}  // namespace cli

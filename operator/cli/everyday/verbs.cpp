@@ -1,0 +1,71 @@
+#include "cli/everyday/verbs.h"
+
+#include "cli/common/declare.h"
+#include "cli/common/options.h"
+#include "cli/everyday/deploy_command.h"
+#include "cli/everyday/env_command.h"
+#include "cli/everyday/init_command.h"
+#include "cli/everyday/secret_command.h"
+
+namespace cli {
+
+void declareInit(CLI::App& app, CommandLine& line) {
+    auto [command, flags] =
+        declareVerb<InitFlags>(app, line, "init", "a first manifest for your image", initCommand);
+    addName(*command, flags->name);
+    command->add_option("--image", flags->image, "the application's image")
+        ->required()
+        ->type_name("IMAGE");
+    addChoice(*command, "--with", flags->with,
+              {"database", "cache", "sessions", "queue", "bucket", "cdn"},
+              "tiers, separated by commas")
+        ->allow_extra_args(false)
+        ->delimiter(',');
+    command->add_option("--secret", flags->secret, "a Secret whose keys become variables")
+        ->type_name("NAME");
+}
+
+void declareDeploy(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<DeployFlags>(
+        app, line, "deploy", "applies a manifest, and follows the release until it serves",
+        deployCommand);
+    command
+        ->add_option("name", flags->name,
+                     "instead of -f: only follow this ScalableApp, once it has the image")
+        ->type_name("NAME");
+    command->add_option("-f,--filename", flags->file, "the manifest; - is standard input")
+        ->type_name("FILE");
+    command->add_option("--image", flags->image, "replaces web.image of the manifest")
+        ->type_name("IMAGE");
+    addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds to wait for the release");
+}
+
+void declareEnv(CLI::App& app, CommandLine& line) {
+    auto [command, flags] = declareVerb<EnvFlags>(
+        app, line, "env", "the variables of a process, with their sources", envCommand);
+    addName(*command, flags->name);
+    command->add_option("--process", flags->process, "web, migration, worker/NAME or job/NAME")
+        ->type_name("PROCESS")
+        ->capture_default_str();
+    addOutput(*command, line.globals);
+}
+
+void declareSecret(CLI::App& app, CommandLine& line) {
+    auto* secret = app.add_subcommand("secret", "changes the application's own Secrets");
+    secret->require_subcommand(1);
+    auto [command, flags] = declareVerb<SecretFlags>(
+        *secret, line, "set", "sets keys, and restarts the processes that read them",
+        secretSetCommand);
+    addName(*command, flags->name);
+    command
+        ->add_option("key", flags->key,
+                     "whose value is the input; without it, the input has lines of KEY=VALUE")
+        ->type_name("KEY");
+    command->add_option("--from-file", flags->file, "the input; default: standard input")
+        ->type_name("FILE");
+    command->add_option("--secret", flags->secret, "which one, if the application reads several")
+        ->type_name("NAME");
+    addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds to wait for the new pods");
+}
+
+}  // namespace cli

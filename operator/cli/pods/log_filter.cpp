@@ -1,0 +1,45 @@
+#include "cli/pods/log_filter.h"
+
+#include <array>
+#include <charconv>
+
+namespace cli {
+
+std::optional<int64_t> durationSeconds(std::string_view text) {
+    constexpr std::string_view kUnits = "smhd";
+    constexpr std::array<int64_t, 4> kSecondsOfUnit{1, 60, 3600, 86400};
+    int64_t out = 0;
+    while (!text.empty()) {
+        uint32_t count = 0;
+        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+        text.remove_prefix(static_cast<size_t>(end - text.data()));
+        const auto unit = text.empty() ? std::string_view::npos : kUnits.find(text.front());
+        if (error != std::errc() || unit == std::string_view::npos) {
+            return std::nullopt;
+        }
+        out += count * kSecondsOfUnit.at(unit);
+        text.remove_prefix(1);
+    }
+    return out > 0 && out <= INT32_MAX ? std::optional(out) : std::nullopt;
+}
+
+base::Result<LinePattern> LinePattern::compile(const std::string& expression) {
+    auto compiled = std::make_unique<regex_t>();
+    if (const int error = regcomp(compiled.get(), expression.c_str(), REG_EXTENDED | REG_NOSUB)) {
+        std::array<char, 128> why{};
+        regerror(error, compiled.get(), why.data(), why.size());
+        return base::fail(why.data());
+    }
+    LinePattern out;
+    out.compiled_.reset(compiled.release(), [](regex_t* one) {
+        regfree(one);
+        delete one;
+    });
+    return out;
+}
+
+bool LinePattern::matches(const std::string& line) const {
+    return !compiled_ || regexec(compiled_.get(), line.c_str(), 0, nullptr, 0) == 0;
+}
+
+}  // namespace cli
