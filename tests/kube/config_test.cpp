@@ -10,6 +10,7 @@
 
 #include "kube/encoding.h"
 #include "kube/kubeconfig.h"
+#include "kube/server_url.h"
 
 namespace {
 
@@ -354,6 +355,17 @@ TEST_F(ConfigInAPod, KubectlTakesTheClusterOfTheKubeconfig) {
     EXPECT_EQ(
         find({.kubeconfigPath = put("flag", kubeconfig("server: 'https://flag'", ""))})->server,
         "https://flag");
+}
+
+TEST_F(ConfigInAPod, OnlyThePluginUsesAProxyForThePodsApiServer) {
+    const std::map<std::string, std::string> variables{{"HTTPS_PROXY", "http://p:3128"}};
+    const auto proxyOfOperator = [&](const std::string& server) {
+        const auto file = put("flag", kubeconfig("server: '" + server + "'", ""));
+        return kube::proxyFor(*kube::loadConfig({.kubeconfigPath = file}), variables);
+    };
+    EXPECT_EQ(proxyOfOperator("https://10.96.0.1:443"), "");
+    EXPECT_EQ(proxyOfOperator("https://other.example"), "http://p:3128");
+    EXPECT_EQ(kube::proxyFor(*find(), variables), "http://p:3128");
 }
 
 TEST_F(ConfigInAPod, KubectlTakesThePodsClusterWhereNoKubeconfigNamesOne) {

@@ -36,6 +36,15 @@ TEST_P(TransportSend, AnswersWithStatusBodyAndHeaders) {
     EXPECT_EQ(server.requests().at(0).target, "/api?x=%2F") << "the target is sent as it is";
 }
 
+TEST_P(TransportSend, ReachesAnIPv6Address) {
+    const HttpStub server(answer);
+    kube::ClusterConfig config;
+    config.server = "http://[::ffff:7f00:1]:" + std::to_string(server.port());
+    const auto got = make(config)->send(get("/api"), {});
+    ASSERT_TRUE(got.ok()) << got.error().str();
+    EXPECT_EQ(got->status, 200);
+}
+
 TEST_P(TransportSend, SendsMethodBodyTypeAndWhoWeAre) {
     HttpStub server(answer);
     auto config = configFor(server);
