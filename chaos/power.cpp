@@ -12,6 +12,7 @@
 #include <sstream>
 #include <thread>
 
+#include "base/descriptors.h"
 #include "base/log.h"
 
 extern char** environ;
@@ -49,7 +50,7 @@ struct Child {
 
 base::Result<Child> start(const std::vector<std::string>& words) {
     std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) {
+    if (base::openPipe(ends.data(), true) != 0) {
         return base::fail(std::string("no pipe: ") + std::strerror(errno));
     }
     std::vector<char*> arguments;

@@ -31,6 +31,21 @@ jobs:
           name: release-files-${{ matrix.architecture }}
           path: build/release-files
           if-no-files-found: error
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 90
+    continue-on-error: true
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: >-
+          VCPKG_ROOT="$VCPKG_INSTALLATION_ROOT" charts/release.d/macos/plugin
+          "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME" build/release-files
+      - uses: actions/upload-artifact@v5
+        with:
+          name: release-files-macos
+          path: build/release-files
   images:
     needs: [test, files]
     strategy:
@@ -48,7 +63,8 @@ jobs:
         env:
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
   publish:
-    needs: images
+    needs: [images, macos]
+    if: ${{ !cancelled() && needs.images.result == 'success' }}  # also if the job for macOS has failed
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

@@ -6,7 +6,6 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <poll.h>
-#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -16,6 +15,7 @@
 #include <cstring>
 #include <utility>
 
+#include "base/descriptors.h"
 #include "kube/answer.h"
 #include "kube/keep_alive.h"
 #include "kube/resolver.h"
@@ -41,16 +41,18 @@ std::string opensslReason() {
 
 }  // namespace
 
-StopSignal::Event::Event() : fd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {}
+StopSignal::Event::Event() {
+    base::openPipe(ends.data(), true);
+}
 
 StopSignal::Event::~Event() {
-    ::close(fd);
+    std::ranges::for_each(ends, ::close);
 }
 
 StopSignal::StopSignal(std::stop_token stop)
     : stop_(std::move(stop)), callback_(stop_, [this] {
           const uint64_t one = 1;
-          static_cast<void>(!::write(event_.fd, &one, sizeof one));
+          static_cast<void>(!::write(event_.ends[1], &one, sizeof one));
       }) {}
 
 // A BIO of our own instead of OpenSSL's for sockets: that one raises SIGPIPE.
@@ -171,8 +173,7 @@ ApiResult<std::unique_ptr<Connection>> Connection::open(const std::string& host,
     ApiError last;
     for (size_t i = 0; i < addresses->size(); ++i) {
         const Address& address = (*addresses)[i];
-        const int fd =
-            ::socket(address.family(), SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
+        const int fd = base::openTcpSocket(address.family());
         if (fd < 0) {
             last = noAnswer(ErrorKind::Unreachable, std::strerror(errno));
             continue;

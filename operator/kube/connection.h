@@ -12,6 +12,7 @@
 // Blocking: open, secure, read and write, within their limits.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -35,7 +36,7 @@ class StopSignal {
     StopSignal& operator=(const StopSignal&) = delete;
 
     // Readable once stopped; negative when the process has no descriptor left.
-    int fd() const { return event_.fd; }
+    int fd() const { return event_.ends[0]; }
     const std::stop_token& token() const { return stop_; }
 
   private:
@@ -44,7 +45,7 @@ class StopSignal {
         ~Event();
         Event(const Event&) = delete;
         Event& operator=(const Event&) = delete;
-        int fd;
+        std::array<int, 2> ends{-1, -1};  // of a pipe
     };
 
     Event event_;  // outlives the callback, which writes to it

@@ -8,6 +8,10 @@
 #include <optional>
 #include <string_view>
 
+#ifdef __APPLE__
+extern char** environ;
+#endif
+
 namespace kube {
 namespace {
 

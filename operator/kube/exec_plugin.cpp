@@ -11,6 +11,7 @@
 #include <cstring>
 #include <vector>
 
+#include "base/descriptors.h"
 #include "base/json.h"
 #include "kube/encoding.h"
 #include "kube/environment.h"
@@ -159,7 +160,7 @@ base::Result<std::string> runForOutput(const ExecPlugin& plugin, const ClusterCo
                                        const std::stop_token& stop,
                                        std::chrono::milliseconds timeout) {
     int ends[2];
-    if (::pipe2(ends, O_CLOEXEC) != 0) {
+    if (base::openPipe(ends) != 0) {
         return base::fail(std::strerror(errno));
     }
     pid_t child = 0;

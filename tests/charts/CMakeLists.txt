@@ -1,8 +1,11 @@
 # tests/lint/CMakeLists.txt has charts.check, which runs with the linters.
 add_test(NAME charts.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/packages $<TARGET_FILE:scalableapp-probe>)
 set_tests_properties(charts.packages PROPERTIES LABELS "unit" TIMEOUT 60)
+add_test(NAME charts.join COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/join)
+set_tests_properties(charts.join PROPERTIES LABELS "unit" TIMEOUT 60)
+add_test(NAME charts.macos COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/macos ${PROJECT_BINARY_DIR}/macos)
 add_test(NAME charts.release COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/release)
-set_tests_properties(charts.release PROPERTIES LABELS "unit" TIMEOUT 3600 PROCESSORS 2)
+set_tests_properties(charts.macos charts.release PROPERTIES LABELS "unit" TIMEOUT 3600 PROCESSORS 2)
 
 # The oldest Kubernetes that the chart promises, and in the long tests every later one that conda-forge has.
 file(STRINGS ${PROJECT_SOURCE_DIR}/charts/scalableapp/Chart.yaml promised REGEX "^kubeVersion:")
@@ -18,3 +21,6 @@ install_test(OnTheOldestKubernetesWithKubectl ${oldest} kubectl)
 foreach(version 1.32 1.33 1.34)
   install_test(OnKubernetes-${version} ${version} helm)
 endforeach()
+add_test(NAME component.Install.KindScript COMMAND ${PROJECT_SOURCE_DIR}/tests/cluster/api-server ${oldest}
+                                                   python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/kind_script.py)
+set_tests_properties(component.Install.KindScript PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)

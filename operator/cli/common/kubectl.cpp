@@ -1,9 +1,11 @@
 #include "cli/common/kubectl.h"
 
 #include <fcntl.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 #include <array>
 #include <csignal>
@@ -13,6 +15,7 @@
 #include <sstream>
 #include <thread>
 
+#include "base/descriptors.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "kube/environment.h"
@@ -93,11 +96,13 @@ Child::Child(const std::string& program, const Words& arguments, Streams streams
     const auto argv = pointersTo(words);
     const auto envp = pointersTo(variables);
     std::array<int, 2> ends{-1, -1};
-    const bool piped = streams != Streams::Captured || pipe2(ends.data(), O_CLOEXEC) == 0;
+    const bool piped = streams != Streams::Captured || base::openPipe(ends.data()) == 0;
     std::cout << std::flush;
     pid_ = piped ? fork() : -1;
     if (pid_ == 0) {
+#ifdef __linux__  // elsewhere the child outlives a plugin that is killed
         prctl(PR_SET_PDEATHSIG, SIGTERM);
+#endif
         std::signal(SIGPIPE, SIG_DFL);
         redirectStreams(streams, ends[1], redirection);
         execve(argv[0], argv.data(), envp.data());

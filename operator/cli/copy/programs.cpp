@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include "base/descriptors.h"
 #include "base/text.h"
 #include "cli/common/interrupt.h"
 #include "plan/database/bundle.h"
@@ -20,7 +21,7 @@ constexpr std::chrono::seconds kAnswerWithin{60};
 
 Pipe::Pipe() {
     // Without a pipe the reader gets no input, and reports that.
-    if (pipe2(ends_.data(), O_CLOEXEC) != 0) {
+    if (base::openPipe(ends_.data()) != 0) {
         ends_ = {-1, -1};
     }
 }
