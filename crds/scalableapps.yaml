@@ -92,7 +92,7 @@ spec:
               message: "`web.autoscaling.targetConcurrentRequests` must not be greater than `resilience.bulkhead.maxConcurrentRequests`, or requests would queue before pods are added: set it to about 70 % of a pod's threads"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.geo) || !has(self.geo.regions) || size(self.geo.regions) < 2"
               message: "a second entry in `geo.regions` needs `bucket.external`: the operator's bucket is not copied to the other region"
-            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || (has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || !self.cdn.paths.exists(one, one.ttlSeconds > 0 && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
+            - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.cdn) || (has(self.bucket.publicPrefixes) && size(self.bucket.publicPrefixes) > 0) || !self.cdn.paths.exists(one, (!has(one.ttlSeconds) || one.ttlSeconds > 0) && (one.match == self.bucket.path || one.match.startsWith(self.bucket.path + '/') || one.match.startsWith(self.bucket.path + '*')))"
               message: "`cdn.paths` may not cache `bucket.path`, because its files are private: remove that rule, or set `bucket.publicPrefixes`"
             - rule: "!has(self.bucket) || has(self.bucket.external) || !has(self.loadBalancer) || !has(self.loadBalancer.healthPath) || !(self.loadBalancer.healthPath + '/').startsWith(self.bucket.path + '/')"
               message: "`loadBalancer.healthPath` may not be under `bucket.path`: change one of them"
@@ -112,7 +112,7 @@ spec:
               message: "`copy.streamed` may not be set together with `database.restore`: remove one of them"
             - rule: "!has(self.migration) || !has(self.migration.guard) || (has(self.database) && !has(self.database.external))"
               message: "`migration.guard` needs a `database` that the operator runs, because it works inside the database's pods: remove `migration.guard`"
-            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests)) || (has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || has(w.http.host)))) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
+            - rule: "!has(self.loadBalancer) || has(self.loadBalancer.algorithm) || has(self.web.canary) || (has(self.web.autoscaling) && has(self.web.autoscaling.targetConcurrentRequests)) || (has(self.workers) && self.workers.exists(w, has(w.http) && (has(w.http.path) || has(w.http.host)))) || (self.loadBalancer.replicas == 2 && !has(self.loadBalancer.resources) && !has(self.loadBalancer.overrides)) || (has(self.resilience) && (has(self.resilience.timeoutSeconds) || has(self.resilience.circuitBreaker) || (has(self.resilience.rateLimits) && size(self.resilience.rateLimits) > 0) || has(self.resilience.bulkhead) || has(self.resilience.retry) || (has(self.resilience.degradation) && has(self.resilience.degradation.staticResponse))))"
               message: "`replicas`, `resources` and `overrides` of `loadBalancer` are about HAProxy pods, and there are none: set `loadBalancer.algorithm` too, or remove them"
             - rule: "!has(self.loadBalancer) || !has(self.loadBalancer.algorithm) || self.loadBalancer.algorithm != 'WeightedRoundRobin' || (has(self.zones) && size(self.zones) > 0)"
               message: "`loadBalancer.algorithm: WeightedRoundRobin` needs `zones`: it uses their weights"
@@ -276,6 +276,19 @@ spec:
                 type: integer
                 minimum: 1
                 maximum: 2147483647
+              fsGroup:
+                description: Group that owns the volumes of every process, so that each can write to a shared PVC.
+                type: integer
+                minimum: 1
+                maximum: 2147483647
+              allowRoot:
+                description: "Lets every process run as root, with the container runtime's default capabilities."
+                type: boolean
+                default: false
+              libpqTimeouts:
+                description: "Gives every process the advised timeouts for PostgreSQL, through `PGSERVICE`."
+                type: boolean
+                default: false
               web:
                 description: The stateless web tier.
                 type: object
@@ -1597,6 +1610,11 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.matches('^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$')"
                       message: "`healthPath` must be a path of letters, digits, '-', '_' and '.', such as /lb-health"
+                  trustedProxies:
+                    description: "Number of addresses that proxies in front of the application append to `X-Forwarded-For`. Defaults to 1 behind an Ingress or Gateway, and otherwise to 0, which uses the connection's address."
+                    type: integer
+                    minimum: 0
+                    maximum: 8
                   drainSeconds:
                     description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds.
                     type: integer
@@ -1711,6 +1729,49 @@ spec:
                         minimum: 1
                         maximum: 100
                         default: 20
+                  rateLimits:
+                    description: Limits for each client address, beyond which requests get status 429.
+                    type: array
+                    maxItems: 8
+                    items:
+                      type: object
+                      required:
+                      - path
+                      - requests
+                      properties:
+                        path:
+                          description: Prefix of the paths that count, in any letter case.
+                          type: string
+                          minLength: 1
+                          maxLength: 256
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^/[-/._~+@:,=A-Za-z0-9]*$')"
+                            message: "`path` must be the beginning of a path without a wildcard, such as /login"
+                        methods:
+                          description: Methods that count. Defaults to all.
+                          type: array
+                          maxItems: 7
+                          x-kubernetes-list-type: set
+                          items:
+                            type: string
+                            enum:
+                            - GET
+                            - HEAD
+                            - POST
+                            - PUT
+                            - PATCH
+                            - DELETE
+                            - OPTIONS
+                        requests:
+                          description: "Number of requests that one HAProxy pod admits from a client in `perSeconds`."
+                          type: integer
+                          minimum: 1
+                          maximum: 1000000
+                        perSeconds:
+                          description: "Length of the sliding window, in seconds. Default: 60."
+                          type: integer
+                          minimum: 1
+                          maximum: 86400
                   degradation:
                     description: Fallback for when the web tier is unavailable.
                     type: object
@@ -1901,7 +1962,13 @@ spec:
                       type: object
                       required:
                       - match
-                      - ttlSeconds
+                      x-kubernetes-validations:
+                      - rule: "has(self.ttlSeconds) != (has(self.ttlFromOrigin) && self.ttlFromOrigin)"
+                        message: "a path must have either `ttlSeconds` or `ttlFromOrigin: true`: say for how long the edges may cache a response"
+                      - rule: "!(has(self.ttlFromOrigin) && self.ttlFromOrigin) || !has(self.clientTTLSeconds) || self.clientTTLSeconds == 0"
+                        message: "`clientTTLSeconds` may not be set with `ttlFromOrigin`: let the origin send `max-age`"
+                      - rule: "(!(has(self.compress) && self.compress) && (!has(self.bypassCookies) || size(self.bypassCookies) == 0)) || !has(self.cacheKey) || !has(self.cacheKey.headers) || !self.cacheKey.headers.exists(one, one.lowerAscii() in ['cookie', 'authorization'])"
+                        message: "`compress` and `bypassCookies` may only be set for responses that visitors share: remove `Cookie` and `Authorization` from `cacheKey.headers`"
                       properties:
                         match:
                           description: Path to match, without the query string.
@@ -1916,6 +1983,9 @@ spec:
                           type: integer
                           minimum: 0
                           maximum: 31536000
+                        ttlFromOrigin:
+                          description: "Caches a response for as long as its own headers say, instead of `ttlSeconds`. Default: false."
+                          type: boolean
                         clientTTLSeconds:
                           description: "How long a client may cache a response without revalidating it, in seconds. Default: 0."
                           type: integer
@@ -1952,6 +2022,20 @@ spec:
                                 x-kubernetes-validations:
                                 - rule: "self.matches('^[A-Za-z0-9_]+$')"
                                   message: "`query` must be names of letters, digits and '_'; leave it out to let the whole query count"
+                        bypassCookies:
+                          description: Cookies that mark a signed-in visitor, whose requests bypass the cache.
+                          type: array
+                          maxItems: 8
+                          x-kubernetes-list-type: set
+                          items:
+                            type: string
+                            maxLength: 64
+                            x-kubernetes-validations:
+                            - rule: "self.matches('^[-._A-Za-z0-9]+[*]?$')"
+                              message: "`bypassCookies` must be names of cookies, such as sessionid or wordpress_logged_in_*"
+                        compress:
+                          description: "Compresses text responses with gzip before they are cached. Default: false."
+                          type: boolean
                     x-kubernetes-list-map-keys:
                     - match
                   staleIfErrorSeconds:
@@ -7549,6 +7633,16 @@ spec:
                     why:
                       type: string
                       maxLength: 512
+              platform:
+                type: object
+                properties:
+                  clusterDomain:
+                    type: string
+                    maxLength: 253
+                  ipv6:
+                    type: boolean
+                  openShift:
+                    type: boolean
               effective:
                 type: object
                 properties:

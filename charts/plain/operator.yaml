@@ -502,6 +502,7 @@ spec:
           image: scalableapp-operator:0.6.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-chaos]
+          terminationMessagePolicy: FallbackToLogsOnError
           args:
             - --probe-image=scalableapp-operator:0.6.0
             - --log-format=json
@@ -598,6 +599,7 @@ spec:
           image: scalableapp-operator:0.6.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-operator]
+          terminationMessagePolicy: FallbackToLogsOnError
           args:
             - --workers=4
             - --replicas=2

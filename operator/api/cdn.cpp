@@ -78,11 +78,12 @@ void readLifetimes(Fields& item, CdnPath& out) {
     item.rule(ttl.has_value() != out.ttlFromOrigin,
               "a path must have either `ttlSeconds` or `ttlFromOrigin: true`: say for how long the "
               "edges may cache a response",
-              {"has(self.ttlSeconds) != self.ttlFromOrigin"});
+              {"has(self.ttlSeconds) != (has(self.ttlFromOrigin) && self.ttlFromOrigin)"});
     item.rule(
         !out.ttlFromOrigin || out.clientTTLSeconds == 0,
         "`clientTTLSeconds` may not be set with `ttlFromOrigin`: let the origin send `max-age`",
-        {"!self.ttlFromOrigin || self.clientTTLSeconds == 0"});
+        {"!(has(self.ttlFromOrigin) && self.ttlFromOrigin) || !has(self.clientTTLSeconds) || "
+         "self.clientTTLSeconds == 0"});
 }
 
 void readSharedPageOptions(Fields& item, CdnPath& out) {
@@ -101,7 +102,8 @@ void readSharedPageOptions(Fields& item, CdnPath& out) {
         !isPersonal || (!out.compress && out.bypassCookies.empty()),
         "`compress` and `bypassCookies` may only be set for responses that visitors share: "
         "remove `Cookie` and `Authorization` from `cacheKey.headers`",
-        {"(!self.compress && (!has(self.bypassCookies) || size(self.bypassCookies) == 0)) || "
+        {"(!(has(self.compress) && self.compress) && (!has(self.bypassCookies) || "
+         "size(self.bypassCookies) == 0)) || "
          "!has(self.cacheKey) || !has(self.cacheKey.headers) || "
          "!self.cacheKey.headers.exists(one, one.lowerAscii() in ['cookie', 'authorization'])"});
 }

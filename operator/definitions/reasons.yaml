@@ -298,7 +298,7 @@ sections:
     remedies: false
     reasons:
       NoResourceRequests: "Web pods or workers request neither CPU nor memory, so they start slowly on a busy node and are evicted first."
-      InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](application.md#warnings)."
+      InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](../operator/plan/README.md#wiring-warnings)."
       CertificateExpiring: "The certificate of `database.tls.secretName` expires within 14 days."
       CertificateNotValid: "The certificate of `database.tls.secretName` has expired, or is not valid yet."
       RemovalPending: "A data tier or a worker is no longer in the spec, but [still runs](releases.md#dropped-tiers-and-workers)."

@@ -42,7 +42,7 @@ def call(path: str, method: str = "GET", change: Any = None, timeout: float = 10
         with urllib.request.build_opener(urllib.request.ProxyHandler({}), tls).open(request, timeout=timeout) as answer:
             return json.load(answer)
     except urllib.error.HTTPError as error:
-        error.msg += f", from the API server for {method} {path}"
-        raise
+        reason = f"{error.reason}, from the API server for {method} {path}"
+        raise urllib.error.HTTPError(request.full_url, error.code, reason, error.headers, None) from error
     except OSError as error:
         raise unreachable(getattr(error, "reason", error)) from error

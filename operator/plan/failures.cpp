@@ -40,7 +40,7 @@ std::vector<Failure> refused() {
         {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
          "comply with that policy, or ask its owner", "", true},
         {Creation, "", "any security context constraint", "SecurityContextConstraintViolation", "",
-         "remove a user ID or `fsGroup` that the spec sets; for the operator's own IDs, follow "
+         "remove a user ID or `fsGroup` that the spec sets, or else follow "
          "docs/platforms.md#openshift",
          "", true},
         {Creation, "", "failed quota", "QuotaExceeded", "", "set what it names in $QUOTA", kQuota,
@@ -334,8 +334,7 @@ std::vector<Failure> unanswered() {
          kLogs},
         {Probe, "", "connection refused", kReason, "nothing listens there",
          "correct `web.port`, or let the program listen on all addresses (0.0.0.0, or :: with "
-         "IPv6), or for a slow "
-         "start raise `web.health.startupSeconds`",
+         "IPv6), or for a slow start raise `web.health.startupSeconds`",
          kLogs},
         {Probe, "", "deadline exceeded", kReason, "no answer comes in time", kCorrectProbe, kLogs},
         {Probe, "", "timeout", kReason, "no answer comes in time", kCorrectProbe, kLogs},

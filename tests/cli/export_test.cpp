@@ -127,6 +127,28 @@ void expectGolden(const std::string& name, const std::string& text) {
     EXPECT_EQ(text, slurp(path)) << "UPDATE_GOLDEN=1 writes it anew";
 }
 
+TEST(ExportFeatures, AreExpressedOrNamed) {
+    auto shop = app();
+    auto& paths = shop.cdn->paths;
+    paths[0].ttlSeconds = paths[0].clientTTLSeconds = 0;
+    paths[0].ttlFromOrigin = paths[0].compress = true;
+    paths[2].bypassCookies = {"session"};
+    const std::vector<std::vector<std::string>> expected{
+        {"\"MaxTTL\": 31536000", "\"Compress\": true", "bypassCookies: "},
+        {"bypass_by_default", "compress: ", R"(not http.cookie contains \"session=\")"},
+        {"beresp.http.Expires", "compress: ", "req.http.Cookie ~ \"(^|[;, ])(session) *=\""},
+        {"USE_ORIGIN_HEADERS", "compressionMode", "bypassCookies: "}};
+    for (size_t i = 0; i < expected.size(); ++i) {
+        const auto exported = cli::exportCdn(shop, shop.cdn->providers[i], kNames);
+        for (const auto& part : expected[i]) {
+            EXPECT_THAT(exported.text + Json(exported.notes).dump(), HasSubstr(part));
+        }
+    }
+    EXPECT_EQ(base::intAt(cli::cloudFrontConfig(shop, kNames), "/CacheBehaviors/Items/2/MaxTTL"),
+              0);
+    EXPECT_THAT(Json(cli::googleCloudConfig(shop, kNames)).dump(), Not(HasSubstr("shop-path-2")));
+}
+
 TEST(Export, IsAsTheGoldenFilesHaveIt) {
     auto shop = app();
     for (const auto& provider : shop.cdn->providers) {

@@ -227,6 +227,11 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
     const std::set<std::string> elsewhere{"run",
                                           "copy",  // copy_command_test.cpp
 
+                                          "init",
+                                          "deploy",
+                                          "env",
+                                          "secret set",  // everyday_test.cpp
+
                                           "maintenance on",
                                           "maintenance off",
                                           "release list",

@@ -20,6 +20,29 @@ std::vector<Json> itemsOf(const char* json) {
     return base::parseJson(json)->get<std::vector<Json>>();
 }
 
+TEST(PlatformChecks, FindWhatTheUserHasToAdapt) {
+    cli::ClusterProperties cluster{
+        .firstFamily = "IPv4",
+        .policies = itemsOf(R"([{"spec": {"podSelector": {"matchLabels": {"a": "b"}}}}])"),
+        .nodes = itemsOf(R"([{"status": {"nodeInfo": {"operatingSystem": "linux"}}},
+            {"spec": {"taints": [{}]}, "status": {"nodeInfo": {"operatingSystem": "windows"}}}])")};
+    EXPECT_EQ(cli::text(cli::propertyChecks(cluster)), "");
+    cluster.isOpenShift = true;
+    cluster.firstFamily = "IPv6";
+    cluster.policies[0]["spec"]["podSelector"].clear();
+    cluster.nodes[1].erase("spec");
+    cluster.systemPods =
+        itemsOf(R"([{"spec": {"containers": [{"env": [{"name": "HTTPS_PROXY"}]}]}}])");
+    EXPECT_THAT(cli::text(cli::propertyChecks(cluster)),
+                AllOf(HasSubstr("openShift=true"), HasSubstr("listen on ::"),
+                      HasSubstr("#default-deny"), HasSubstr("windows"), HasSubstr("NO_PROXY")));
+    EXPECT_THAT(cli::storageCheck(
+                    itemsOf(R"([{"provisioner": "file.csi.azure.com", "metadata": {"annotations":
+        {"storageclass.kubernetes.io/is-default-class": "true"}}}])"))
+                    .remedy,
+                HasSubstr("block volumes"));
+}
+
 TEST(PlatformChecks, FindAMissingDefaultStorageClass) {
     EXPECT_THAT(cli::text({cli::storageCheck(itemsOf(R"([{"metadata": {"name": "gp2"}}])"))}),
                 HasSubstr("! no default StorageClass"));
@@ -60,13 +83,14 @@ TEST(PlatformExamples, PassPlan) {
     const std::string text = page.str();
     const StubCluster cluster;
     size_t count = 0;
-    for (size_t at = 0; (at = text.find("apiVersion:", at)) != std::string::npos; ++at, ++count) {
+    for (size_t at = 0; (at = text.find("apiVersion: scalableapp", at)) != std::string::npos;
+         ++at, ++count) {
         const auto manifest = text.substr(at, text.find("```", at) - at);
         const auto planned = cluster.run({"plan", "-f", "-"}, manifest);
         EXPECT_EQ(planned.exitCode, 0) << manifest << planned.err;
         EXPECT_THAT(planned.out, HasSubstr("kind: StatefulSet"));
     }
-    EXPECT_EQ(count, 5U);
+    EXPECT_EQ(count, 4U);
 }
 
 e2e::RunResult checked(const char* spec, const std::vector<const char*>& trueConditions) {

@@ -322,6 +322,25 @@ TEST_F(RemoteVerbs, LogsOfARequestAreFoundInWholeLogsFromTheEdgeOn) {
     EXPECT_EQ(run({"logs", "shop", "--request", ""}).exitCode, 2);
 }
 
+TEST_F(RemoteVerbs, LogsAreFilteredByAgeAndPattern) {
+    cluster_.answer(kPods, {podList({podNamed("a")})});
+    cluster_.answer(kPods + "/a/log", {{200, "2026-01-01T10:00:01Z ERROR 1\n2026-01-01T10:00:02Z " +
+                                                 std::string(200000, 'x')}});
+    EXPECT_EQ(run({"logs", "shop", "--since", "1h30m", "--grep", "^(x.*y|ERROR)"}).out,
+              "[a] ERROR 1\n");
+    EXPECT_THAT(targets(), AllOf(HasSubstr("sinceSeconds=5400"), Not(HasSubstr("tailLines"))));
+    for (const char* bad : {"--since=10", "--since=-1m", "--since=99999999d", "--grep=("}) {
+        EXPECT_EQ(run({"logs", "shop", bad}).exitCode, 2) << bad;
+    }
+}
+
+TEST_F(RemoteVerbs, RunSetsVariablesAsText) {
+    cluster_.answer(kPods, {{403}});
+    run({"run", "shop", "--env", "A=$(B)=c", "--", "true"});
+    EXPECT_THAT(cluster_.requests().back().body, HasSubstr(R"({"name":"A","value":"$$(B)=c"})"));
+    EXPECT_EQ(run({"run", "shop", "--env", "A", "--", "true"}).exitCode, 2);
+}
+
 TEST_F(RemoteVerbs, LogsFollowNewPodsAndRepeatNoLineAfterABreak) {
     const std::string first = "2026-01-01T10:00:01.1Z one\n";
     cluster_.answer(kPods, {podList({podNamed("a")}), podList({podNamed("a"), podNamed("b")})});

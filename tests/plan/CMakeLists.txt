@@ -32,3 +32,20 @@ foreach(class Full FullTable ShortWait Abandoned Surge)
   add_test(NAME unit.Proxies.${class} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies ${proxies} ${class})
   set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
+
+foreach(test cache.Sharing cache.Lifetimes cache.Passing client.Addresses client.RateLimits client.Connections)
+  string(REGEX MATCH "(.*)[.](.*)" _ ${test})
+  add_test(NAME unit.Http.${CMAKE_MATCH_2}
+           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
+  set_tests_properties(unit.Http.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 300)
+endforeach()
+foreach(file cache client)
+  add_test(NAME unit.Proxies.Http.${file} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies
+                                                  python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
+  set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)
+endforeach()
+
+add_test(NAME unit.ServerStart.OnAnyCluster COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyCluster)
+add_test(NAME unit.ServerStart.OnAnyVolume COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyVolume)
+set_tests_properties(unit.ServerStart.OnAnyCluster unit.ServerStart.OnAnyVolume
+                     PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)

@@ -201,6 +201,8 @@ Balancer::Balancer(const plan::HaproxyModel& model, const DnsStub& dns) {
         replaced(plan::haproxyStart(), "/etc/resolv.conf", folder_ + "/resolv.conf");
     script = replaced(script, "/etc/scalableapp", folder_);
     script = replaced(script, ":53", ":" + std::to_string(dns.port()));
+    script = replaced(script, "haproxy -c", haproxyBinary() + " -c");
+    script = replaced(script, "/dev/termination-log", folder_ + "/termination-log");
     script = replaced(script, "exec haproxy", "exec " + haproxyBinary());
     process_ = std::make_unique<e2e::Background>(std::vector<std::string>{"/bin/sh", "-c", script},
                                                  folder_ + "/log");

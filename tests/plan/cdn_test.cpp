@@ -458,7 +458,8 @@ TEST(Cdn, TakesTheVisitorsAddressFromAnIngressControllerOnly) {
         auto config =
             base::textAt(*cluster.find("Deployment", "shop-edge"),
                          "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
-        EXPECT_EQ(config.find("$http_x_real_ip $edge_visitor") != std::string::npos, believes)
+        EXPECT_EQ(config.find("$http_x_forwarded_for\" $edge_visitor") != std::string::npos,
+                  believes)
             << exposure;
     }
 }

@@ -46,7 +46,7 @@ void writeConfig(const std::string& folder, const plan::NginxModel& model, int p
     put(plan::kEdgeCacheFolder, folder + "/cache");
     put("listen 8080", "listen 127.0.0.1:" + std::to_string(port));
     put("listen 8405", "listen 127.0.0.1:" + std::to_string(adminPort));
-    put("edge_origin:80(?=[;$])", "edge_origin:" + std::to_string(webPort));
+    put("edge_origin:80(?=[;$/])", "edge_origin:" + std::to_string(webPort));
     put("worker_rlimit_nofile [0-9]+;\n", "");
     if (connections == EdgeProcess::Connections::Few) {
         put("worker_connections [0-9]+;", "worker_connections 400;");

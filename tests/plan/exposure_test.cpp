@@ -291,7 +291,7 @@ TEST(Exposure, ACertificateThatMayNotBeLookedForIsToldAsUnknown) {
 TEST(Exposure, ClausesThatItCannotKeepAreNamed) {
     Simulation cluster(
         app(kExposedWeb, R"({"loadBalancer":{"exposure":"Ingress","host":"shop.example",
-        "algorithm":"SourceIPHash"},"resilience":{"timeoutSeconds":3}})"));
+        "algorithm":"SourceIPHash","trustedProxies":0},"resilience":{"timeoutSeconds":3}})"));
     cluster.settle();
     const auto* partly = condition(cluster.last, "PartiallyEnforced");
     ASSERT_NE(partly, nullptr);

@@ -165,8 +165,8 @@ TEST_F(Edge, BelievesOnlyAControllerAboutTheVisitor) {
     model.behindController = true;
     EdgeProcess edge(model, origin.port());
     for (const char* path : {"/", "/static/a"}) {
-        edge.get(path, told);
-        EXPECT_EQ(origin.lastHeader("X-Real-IP"), "203.0.113.7") << path;
+        edge.get(path, told + "X-Forwarded-For: 203.0.113.8\r\n");
+        EXPECT_EQ(origin.lastHeader("X-Real-IP"), "203.0.113.8") << path;
         EXPECT_EQ(origin.lastHeader("X-Forwarded-Host"), "shop.example") << path;
     }
     EXPECT_EQ(cache(edge.get("/static/a", "X-Forwarded-Host: other.example\r\n")), "MISS");

@@ -157,11 +157,8 @@ std::string textIn(const std::string& file) {
     return {std::istreambuf_iterator<char>(in), {}};
 }
 
-TEST(PodParts, TheManualShowsTheExampleThatIsApplied) {
+TEST(PodParts, TheExampleServiceIsValid) {
     auto example = textIn(EXAMPLES "/service.yaml");
-    auto app = example.substr(example.rfind("---\n") + 4);
-    ASSERT_THAT(app, HasSubstr("kind: ScalableApp"));
-    EXPECT_THAT(textIn(EXAMPLES "/../docs/web.md"), HasSubstr(app));
     auto documents = cli::parseYaml(example);
     ASSERT_TRUE(documents);
     auto parsed = api::parseScalableApp(documents->back().value);

@@ -36,6 +36,18 @@ std::vector<std::string> variablesOf(const Json& pod) {
     return out;
 }
 
+TEST(SharedSettings, RootGroupAndTimeoutsReachEveryProcess) {
+    for (auto [tier, pod] : processesWith(
+             R"({"image":"shop:1"})", R"({"allowRoot":true,"fsGroup":7,"libpqTimeouts":true})")) {
+        EXPECT_EQ(pod["securityContext"]["runAsNonRoot"], false) << tier;
+        EXPECT_EQ(pod["securityContext"]["fsGroup"], 7) << tier;
+        EXPECT_FALSE(pod["containers"][0]["securityContext"].contains("capabilities")) << tier;
+        EXPECT_THAT(variablesOf(pod),
+                    ElementsAre("PGSERVICE=scalableapp",
+                                "PGSERVICEFILE=/etc/scalableapp/libpq/pg_service.conf"));
+    }
+}
+
 TEST(SharedSettings, ReachEveryProcess) {
     for (auto [tier, pod] : processesWith(R"({"image":"shop:1"})", R"({"runAsUser":1000,
              "env":[{"name":"A","value":"1"}],"envFrom":[{"secretRef":{"name":"keys"}}]})")) {

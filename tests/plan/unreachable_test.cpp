@@ -53,7 +53,8 @@ class Unreachable : public testing::Test {
         seen_.silentSince.clear();
         polled_.clear();
         for (const auto& poll : plan::pollsOf(app_, seen_)) {
-            if (poll.hasCounts || poll.id.find("/outliers/") != std::string::npos) {
+            if (poll.hasCounts || poll.id.find("/outliers/") != std::string::npos ||
+                poll.id.starts_with("loadBalancer/servers/")) {
                 continue;
             }
             polled_.push_back(poll.id.substr(poll.id.find('/') + 1));

@@ -54,6 +54,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"cdn.paths[].match", {"/a", "/b/*"}},
         {"cdn.paths[].ttlSeconds", {1, 2}},  // with 0 nothing is kept, and nothing else counts
         {"cdn.paths[].negativeTTLSeconds", {10, 20}},
+        {"resilience.rateLimits[].path", {"/a", "/b"}},
         {"cdn.origins", {Json::array({{{"name", "web"}}}), Json::array({kBackup})}},
         {"cdn.origins[].name", {"a", "b"}},
         {"cdn.origins[].host", {"a.example", "b.example"}},
@@ -158,6 +159,7 @@ const std::map<std::string, Json>& companions() {
         {"database.restore.from.gcs", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.azure", {{"encryptionSecretName", "a"}}},
         {"loadBalancer.drainSeconds", {{"algorithm", "RoundRobin"}}},
+        {"loadBalancer.trustedProxies", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.healthPath", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.service", {{"exposure", "Ingress"}, {"host", "a"}}},
         {"database.databases", {{"sharding", {{"logicalShards", 2}, {"clusters", 2}}}}},
@@ -266,6 +268,10 @@ bool isRequired(const Json& object, const std::string& name) {
         base::at(object, "/properties/image") == nullptr) {
         return true;
     }
+    // A cached path needs one of the two.
+    if (name == "ttlSeconds" && base::at(object, "/properties/ttlFromOrigin") != nullptr) {
+        return true;
+    }
     const auto& required = base::arrayAt(object, "/required");
     return std::find(required.begin(), required.end(), Json(name)) != required.end();
 }
@@ -339,6 +345,9 @@ class Walk {
                       whole.erase(name);
                       if (value) {
                           whole[name] = *value;
+                      }
+                      if (base::boolAt(whole, "/ttlFromOrigin") == true) {
+                          whole.erase("ttlSeconds");
                       }
                       return wrap(whole);
                   });

@@ -93,7 +93,7 @@ void printVariables(const std::map<std::string, ListedVariable>& variables,
             list.back()["value"] = *variable.value;
         }
     }
-    std::cout << (output == "text" ? table(rows) : render(list, output));
+    std::cout << (output == "text" ? alignedTable(rows) : render(list, output));
 }
 
 }  // namespace

@@ -169,10 +169,10 @@ base::Result<std::string> secretToChange(const api::ScalableApp& app, const std:
 }
 
 int secretSetCommand(const Globals& globals, const SecretFlags& flags) {
-    if (!flags.key.empty() && !isSecretKey(flags.key)) {
+    if (flags.hasFurtherWords || (!flags.key.empty() && !isSecretKey(flags.key))) {
         return complain(
             "name only the key, and give its value on standard input or with --from-file: "
-            "other users and the shell's history can see arguments");
+            "other users and the shell's history can see arguments (for the options, see --help)");
     }
     return withApp(globals, flags.name, [&](const NamedApp& named) {
         const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);

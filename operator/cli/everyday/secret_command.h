@@ -16,6 +16,7 @@ struct SecretFlags {
     std::string secret;  // empty: the only one
     std::string file;    // empty: standard input
     int timeoutSeconds = kDefaultRolloutSeconds;
+    bool hasFurtherWords = false;
 };
 
 // A pure function. Error: why that Secret may not be changed, or which ones there are.

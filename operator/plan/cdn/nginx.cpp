@@ -223,6 +223,21 @@ std::string adminServer(const NginxModel& model) {
     return out + "    }\n";
 }
 
+// A pod's annotations hold 256 KiB, so a long configuration loses its indentation.
+std::string fittedIntoAnnotation(std::string config) {
+    constexpr size_t kLongestIndented = size_t{200} << 10;
+    if (config.size() > kLongestIndented) {
+        std::string out;
+        for (const char c : config) {
+            if (c != ' ' || !out.ends_with('\n')) {
+                out += c;
+            }
+        }
+        return out;
+    }
+    return config;
+}
+
 }  // namespace
 
 int64_t spareMiB(const api::Cdn& cdn) {
@@ -289,8 +304,8 @@ std::string nginxConfig(const NginxModel& model) {
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);
     }
-    return out + publicFileMaps(model) + bucketUpstream(model) + publicServer(model) +
-           adminServer(model) + "}\n";
+    return fittedIntoAnnotation(out + publicFileMaps(model) + bucketUpstream(model) +
+                                publicServer(model) + adminServer(model) + "}\n");
 }
 
 }  // namespace plan

@@ -68,26 +68,26 @@ def web_stub():
         yield int(stub.stdout.readline())
 
 
-def planned_pod(plugin, spec):
+def planned_pod(plugin, spec, name=None):
     app = {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": "shop", "namespace": "ns"},
            "spec": {**spec, "web": {"image": "shop:1", **spec.get("web", {})}}}
     items = json.loads(subprocess.check_output([plugin, "plan", "-f", "-", "-o", "json"], input=json.dumps(app).encode()))["items"]
-    name = "shop-edge" if "cdn" in spec else "shop-lb"
+    name = name or ("shop-edge" if "cdn" in spec else "shop-lb")
     return next(item["spec"]["template"] for item in items if (item["kind"], item["metadata"]["name"]) == ("Deployment", name))
 
 
 class Proxy(contextlib.ExitStack):
     """The edge of a spec that has one, or else its load balancer. `edit` changes the configuration, and `files` limits open files."""
 
-    def __init__(self, plugin, spec, web_ports, edit=str, files=FILES):
+    def __init__(self, plugin, spec, web_ports, edit=str, files=FILES, name=None):
         super().__init__()
         try:
             self.folder = Path(self.enter_context(tempfile.TemporaryDirectory()))
             self.port, self.admin, self.web_ports = self.own_port(), self.own_port(), web_ports
-            pod = planned_pod(plugin, spec)
+            pod = planned_pod(plugin, spec, name)
             self.write_volumes(pod, edit)
             self.start(f"ulimit -n {files}\n" + self.localized(pod["spec"]["containers"][0]["command"][-1]))
-            wait_for("a ready proxy", lambda: self.is_ready("/healthz" if "cdn" in spec else "/readyz"))
+            wait_for("a ready proxy", lambda: self.is_ready("/healthz" if "cdn" in spec and name != "shop-lb" else "/readyz"))
         except BaseException:
             self.close()
             raise
@@ -136,7 +136,7 @@ class Proxy(contextlib.ExitStack):
 
     def is_ready(self, path):
         if self.process.poll() is not None:
-            raise RuntimeError((self.folder / "log").read_text())
+            raise RuntimeError({path.name: path.read_text() for path in self.folder.glob("*log")})
         return get(self.admin, path)[0] == 200
 
     def usage(self):

@@ -372,7 +372,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: 4bdac6aed9888c46
-    scalableapp.dev/template-hash: 266a5db5fc392468
+    scalableapp.dev/template-hash: e7672c65a4dbfcea
 spec:
   selector:
     matchLabels:
@@ -408,6 +408,7 @@ spec:
               tune.http.maxhdr 500
               hard-stop-after 30s
               set-var proc.seen int(0)
+              setenv STREAM_PAUSE 300s
               fd-hard-limit 43188
               presetenv MAX_CLIENTS 10619
               presetenv FILES_PER_CLIENT 4
@@ -498,8 +499,9 @@ spec:
               http-request deny deny_status 400 if { req.hdr_names -m reg '[^!-~]' }
           .endif
               http-request set-src req.hdr(x-real-ip) if { req.hdr(x-edge-key) -m str "${EDGE_KEY}" }
-              http-request set-header x-real-ip %[src]
               http-request del-header x-edge-key
+              http-request set-header x-real-ip %[src]
+              http-request del-header '^x(_real.ip|-real_ip|_forwarded.for|-forwarded_for)$' -m reg if { req.hdr_names -m sub _ }
               maxconn "$MAX_CLIENTS"
               acl stream req.hdr(upgrade) -m found
               acl stream req.fhdr(accept) -m str text/event-stream
@@ -605,6 +607,9 @@ spec:
               retries 2
               retry-on conn-failure empty-response 500 502 503 504
               timeout server 26s
+          .if version_atleast(2.9)
+              http-response set-timeout server "$STREAM_PAUSE"
+          .endif
               http-request set-header x-scalableapp-retry %rt|%[src]|%[date(10000,ms)]
               http-response allow unless { res.hdr(x-scalableapp-retry-final) -m found }
               http-response set-var(txn.refused) int(1) if { res.hdr(x-scalableapp-retry-final) refused }
@@ -677,6 +682,10 @@ spec:
               http-after-response set-var(txn.sample) lua.end_sample if sampled
               use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
           .endif
+          .if version_atleast(2.9)
+              http-response set-timeout server "$STREAM_PAUSE"
+          .endif
+              default-server pool-purge-delay 100ms
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
               server-template zone-z1- 1-128 _http._tcp.shop-web-z1.here.svc.cluster.local
               server zone-z1:1 127.0.0.1:1 disabled
@@ -765,6 +774,10 @@ spec:
               http-after-response set-var(txn.sample) lua.end_sample if sampled
               use-server %[var(txn.trial_server)] if { var(txn.trial_server) -m found }
           .endif
+          .if version_atleast(2.9)
+              http-response set-timeout server "$STREAM_PAUSE"
+          .endif
+              default-server pool-purge-delay 100ms
               default-server check inter 2s fastinter 500ms downinter 1s rise 1 fall 2 observe layer4 error-limit 2 on-error mark-down init-addr none resolvers cluster resolve-opts allow-dup-ip,ignore-weight maxconn 50
               server-template zone-z2- 1-128 _http._tcp.shop-web-z2.here.svc.cluster.local
               server zone-z2:1 127.0.0.1:1 disabled
@@ -1741,6 +1754,11 @@ spec:
           # shellcheck disable=SC3045  # dash and BusyBox have these options
           room=$((($(ulimit -Hn) - ${RESERVED_FILES:-0}) / ${FILES_PER_CLIENT:-1}))
           if [ "$room" -gt 0 ] && [ "$room" -lt "${MAX_CLIENTS:-0}" ]; then MAX_CLIENTS=$room; fi
+          if ! problem=$(haproxy -c -f "/etc/scalableapp/haproxy.cfg" 2>&1); then
+              echo "$problem" >&2
+              echo "$problem" | grep -v -e NOTICE -e WARNING | head -n 3 >/dev/termination-log
+              exit 1
+          fi
           exec haproxy -db -f "/etc/scalableapp/haproxy.cfg"
         ports:
         - name: http
@@ -1894,7 +1912,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: 1d6a3a197f34f898
+    scalableapp.dev/template-hash: ca4bebac178afcfa
 spec:
   selector:
     matchLabels:
@@ -1987,16 +2005,13 @@ spec:
                   "~^[0-9]{0,4}$" 1;
                   default 0;
               }
+              map $request_method$http_transfer_encoding$http_content_length $edge_plain_read {
+                  GET 1;
+                  HEAD 1;
+                  default 0;
+              }
               map $request_uri $edge_path {
                   "~^(?<edge_raw>[^?]*)" $edge_raw;
-              }
-              map $upstream_http_set_cookie $edge_cookie {
-                  "" "";
-                  default private;
-              }
-              map $upstream_http_x_edge_cache_control $edge_private {
-                  "~*(private|no-store|no-cache)" private;
-                  default $edge_cookie;
               }
               map $upstream_cache_status $edge_cache {
                   "" PASS;
@@ -2024,45 +2039,82 @@ spec:
                   ~[02468]$ "";
                   default .b;
               }
-              map $http_x_forwarded_for $edge_last_hop {
-                  "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
+              map "$http_x_forwarded_for" $edge_visitor {
+                  "~(^|,) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0}$" $edge_hop;
+                  "~(^|,) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0}$" $edge_hop;
                   default $remote_addr;
               }
-              map $http_x_real_ip $edge_visitor {
-                  "~^[0-9A-Fa-f:.]+$" $http_x_real_ip;
-                  default $edge_last_hop;
+              map $http_x_forwarded_for $edge_forwarded_for {
+                  "" $edge_visitor;
+                  default "$http_x_forwarded_for, $edge_visitor";
               }
-              map $http_x_forwarded_host $edge_asked_host {
+              map "$http_x_forwarded_host" $edge_asked_host {
                   "" $http_host;
                   default $http_x_forwarded_host;
               }
               map "" $edge_way_in {
-                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
+                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https\n$http_origin";
               }
-              map $request_method$http_upgrade $edge_whole {
-                  ~^(GET|HEAD)$ "";
+              map $request_method$edge_stream $edge_whole {
+                  GET "";
+                  HEAD "";
                   default yes;
               }
-              map $http_cookie $edge_withheld {
+              map $http_cookie$http_range $edge_withheld {
                   "" "";
                   default yes;
               }
-              map $sent_http_cache_control $edge_own {
-                  "~*(private|no-store|no-cache)" private;
-                  default $edge_cookie;
-              }
-              map $http_x_edge_withheld/$status/$edge_own $edge_again {
-                  ~^yes/[234]../private$ @again;
-                  ~^yes/(302|303|307|401|403)/ @again;
+              map $http_range $edge_alone {
+                  "~*^bytes= *(-|[0-9]{7})" yes;
                   default "";
+              }
+              map $status $edge_url_mark {
+                  ~^(206|304|408|412|416|429|499|5) "";
+                  default url-$edge_url_0$edge_url_1$edge_url_2;
               }
               map $args $edge_list {
                   "~(^|&)([^=&]+)(=[^&]*)?&(.*&)?\2([=&]|$)" yes;
                   "~(^|&)[^=&]*[%[]" yes;
                   default "";
               }
-              map $upstream_http_content_length $edge_large {
-                  "~^([8-9][0-9]{7}|[0-9]{9,})$" yes;
+              map "" $edge_url {
+                  default $request_uri;
+              }
+              split_clients 0$edge_host$edge_url $edge_url_0 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              split_clients 1$edge_host$edge_url $edge_url_1 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              split_clients 2$edge_host$edge_url $edge_url_2 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              map $upstream_http_set_cookie $edge_cookie {
+                  "" "";
+                  default private;
+              }
+              map $upstream_http_vary $edge_varies {
+                  ~[*] private;
+                  default $edge_cookie;
+              }
+              map $upstream_http_cdn_cache_control,$upstream_http_surrogate_control $edge_targeted {
+                  '~*private|no-store|no-cache|max-?age\s*=\s*"?0+\b' private;
+                  default $edge_varies;
+              }
+              map "$upstream_http_x_edge_cache_control\n$upstream_http_pragma" $edge_private {
+                  '~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b)' private;
+                  default $edge_targeted;
+              }
+              map "$sent_http_cache_control\n$upstream_http_pragma" $edge_own {
+                  '~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b)' private;
+                  default $edge_targeted;
+              }
+              map $status/$upstream_http_content_length $edge_large {
+                  "~^20[03]/([8-9][0-9]{7}|[0-9]{9,})$" large;
+                  default "";
+              }
+              map $upstream_http_x_accel_buffering/$upstream_http_content_type $edge_unstorable {
+                  ~*^(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) stream;
+                  default $edge_large;
+              }
+              map $http_x_edge_withheld/$status/$edge_own/$edge_unstorable $edge_again {
+                  ~/(/large|stream)$ @unstorable;
+                  ~^yes/[234]../private/ @again;
+                  ~^yes/(302|303|307|401|403)/ @again;
                   default "";
               }
               map $http_accept $edge_events {
@@ -2102,14 +2154,18 @@ spec:
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
+              map $status/$edge_keep_0 $edge_unkept_0 {
+                  ~^(206|304|.../max-age) "";
+                  default rule-0;
+              }
+              map $edge_keep_0 $edge_unkept_url_0 {
+                  no-store $edge_url_mark;
+                  default "";
+              }
               map $edge_private/$status $edge_keep_0 {
                   ~^/(200|203|300|301|304|308)$ "max-age=3600, stale-while-revalidate=60, stale-if-error=86400";
                   ~^/(404|410)$ "max-age=10";
                   default no-store;
-              }
-              map $edge_keep_0 $edge_unkept_0 {
-                  no-store rule-0;
-                  default "";
               }
               map $upstream_cache_status/$upstream_http_cache_control $edge_client_0 {
                   ~^(STALE|UPDATING)/ no-cache;
@@ -2129,10 +2185,17 @@ spec:
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
+                      set $edge_private private;
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
+                      return 461;
+                  }
+                  location @unstorable {
+                      add_header Cache-Control max-age=60 always;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
                   recursive_error_pages on;
@@ -2157,6 +2220,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
@@ -2178,6 +2242,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -2189,14 +2254,18 @@ spec:
               map "" $edge_key_1 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
+              map $status/$edge_keep_1 $edge_unkept_1 {
+                  ~^(206|304|.../max-age) "";
+                  default rule-1;
+              }
+              map $edge_keep_1 $edge_unkept_url_1 {
+                  no-store $edge_url_mark;
+                  default "";
+              }
               map $edge_private/$status $edge_keep_1 {
                   ~^/(200|203|300|301|304|308)$ "max-age=60, stale-while-revalidate=60, stale-if-error=86400";
                   ~^/(404|410)$ "max-age=10";
                   default no-store;
-              }
-              map $edge_keep_1 $edge_unkept_1 {
-                  no-store rule-1;
-                  default "";
               }
               map $upstream_cache_status/$upstream_http_cache_control $edge_client_1 {
                   ~^(STALE|UPDATING)/ no-cache;
@@ -2216,10 +2285,17 @@ spec:
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
+                      set $edge_private private;
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
+                      return 461;
+                  }
+                  location @unstorable {
+                      add_header Cache-Control max-age=60 always;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
                   recursive_error_pages on;
@@ -2244,6 +2320,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
@@ -2265,6 +2342,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -2432,14 +2510,13 @@ spec:
                       proxy_cache_lock on;
                       proxy_cache_background_update on;
                       proxy_cache_revalidate on;
-                      proxy_no_cache $edge_large;
-                      proxy_cache_max_range_offset 83886080;
+                      proxy_cache_max_range_offset 1000000;
                       proxy_request_buffering off;
                       proxy_intercept_errors on;
                       recursive_error_pages on;
                       error_page 461 = @whole;
                       proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade "";
@@ -2452,6 +2529,7 @@ spec:
                       proxy_set_header X-Forwarded-Ssl $http_x_forwarded_ssl;
                       proxy_set_header X-Scheme $http_x_scheme;
                       proxy_set_header Front-End-Https $http_front_end_https;
+                      proxy_set_header Origin $http_origin;
                       proxy_set_header Forwarded "";
                       proxy_set_header X-Original-URL "";
                       proxy_set_header X-Original-Host "";
@@ -2496,9 +2574,14 @@ spec:
                       }
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-0) {
-                          set $edge_marked "by $edge_withheld";
+                          set $edge_url $request_uri;
+                          set $edge_marked /tmp/unkept/url-$edge_url_0$edge_url_1$edge_url_2;
+                          set $edge_alone $edge_withheld;
                       }
-                      if ($edge_marked = "by yes") {
+                      if ($edge_alone) {
+                          return 462;
+                      }
+                      if (-f $edge_marked) {
                           return 462;
                       }
                       if ($edge_marked) {
@@ -2544,9 +2627,14 @@ spec:
                       }
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-1) {
-                          set $edge_marked "by $edge_withheld";
+                          set $edge_url $request_uri;
+                          set $edge_marked /tmp/unkept/url-$edge_url_0$edge_url_1$edge_url_2;
+                          set $edge_alone $edge_withheld;
                       }
-                      if ($edge_marked = "by yes") {
+                      if ($edge_alone) {
+                          return 462;
+                      }
+                      if (-f $edge_marked) {
                           return 462;
                       }
                       if ($edge_marked) {
@@ -2584,8 +2672,13 @@ spec:
                       return 461;
                   }
                   location @whole {
+                      set $edge_origin shop-origin.here.svc.cluster.local;
+                      error_page 463 = @attempt-1;
+                      if ($edge_plain_read) {
+                          return 463;
+                      }
                       proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
                       proxy_buffering off;
@@ -2599,6 +2692,213 @@ spec:
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-0$edge_lane$request_uri;
+                  }
+                  location @attempt-1 {
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-2 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-3;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-3 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-4;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-4 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-5;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-5 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 502 504 = @next-origin;
+                      proxy_connect_timeout 1500ms;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @next-origin {
+                      if ($edge_refused) {
+                          return 503;
+                      }
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors off;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_pass http://origins-1$edge_lane$request_uri;
                   }
               }
               server {
@@ -2615,6 +2915,20 @@ spec:
                       alias /tmp/tally/;
                       autoindex on;
                       autoindex_format json;
+                  }
+                  location = /connection {
+                      set $edge_origin shop-origin.here.svc.cluster.local;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 1200ms;
+                      proxy_read_timeout 1ms;
+                      error_page 502 504 = @connection;
+                      proxy_pass http://$edge_origin:80/healthz;
+                  }
+                  location @connection {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 200;
+                      }
+                      return 502 "unreachable";
                   }
                   location = /usage {
                       set $edge_stream 1;
@@ -2736,11 +3050,15 @@ spec:
           # Counters start anew before they need room, and what was not kept is forgotten.
           while sleep 60; do
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
-              find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
+              find /tmp/unkept -type f '(' -mmin +10 -o -name 'url-*' -mmin +1 -o -size +32768k ')' -exec rm {} +
           done &
           # nginx keeps this limit if it may not have the one that it asks for.
           # shellcheck disable=SC3045  # dash and BusyBox have these options
           ulimit -n "$(ulimit -Hn)" || true
+          if ! problem=$(nginx -t -q -e stderr -c "/etc/scalableapp/config/nginx.conf" 2>&1); then
+              echo "$problem" | tee /dev/termination-log >&2
+              exit 1
+          fi
           exec nginx -e stderr -c "/etc/scalableapp/config/nginx.conf" -g 'daemon off;'
         env:
         - name: EDGE_KEY
@@ -2859,7 +3177,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: fb27c1933847a8f4
+    scalableapp.dev/template-hash: 8d2011d2522e26c6
 spec:
   selector:
     matchLabels:
@@ -2952,16 +3270,13 @@ spec:
                   "~^[0-9]{0,4}$" 1;
                   default 0;
               }
+              map $request_method$http_transfer_encoding$http_content_length $edge_plain_read {
+                  GET 1;
+                  HEAD 1;
+                  default 0;
+              }
               map $request_uri $edge_path {
                   "~^(?<edge_raw>[^?]*)" $edge_raw;
-              }
-              map $upstream_http_set_cookie $edge_cookie {
-                  "" "";
-                  default private;
-              }
-              map $upstream_http_x_edge_cache_control $edge_private {
-                  "~*(private|no-store|no-cache)" private;
-                  default $edge_cookie;
               }
               map $upstream_cache_status $edge_cache {
                   "" PASS;
@@ -2989,45 +3304,82 @@ spec:
                   ~[02468]$ "";
                   default .b;
               }
-              map $http_x_forwarded_for $edge_last_hop {
-                  "~(^|[ ,])(?<edge_hop>[0-9A-Fa-f:.]+)$" $edge_hop;
+              map "$http_x_forwarded_for" $edge_visitor {
+                  "~(^|,) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0}$" $edge_hop;
+                  "~(^|,) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0}$" $edge_hop;
                   default $remote_addr;
               }
-              map $http_x_real_ip $edge_visitor {
-                  "~^[0-9A-Fa-f:.]+$" $http_x_real_ip;
-                  default $edge_last_hop;
+              map $http_x_forwarded_for $edge_forwarded_for {
+                  "" $edge_visitor;
+                  default "$http_x_forwarded_for, $edge_visitor";
               }
-              map $http_x_forwarded_host $edge_asked_host {
+              map "$http_x_forwarded_host" $edge_asked_host {
                   "" $http_host;
                   default $http_x_forwarded_host;
               }
               map "" $edge_way_in {
-                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https";
+                  default "$edge_asked_host\n$http_x_forwarded_proto\n$http_x_forwarded_scheme\n$http_x_forwarded_port\n$http_x_forwarded_prefix\n$http_x_forwarded_ssl\n$http_x_scheme\n$http_front_end_https\n$http_origin";
               }
-              map $request_method$http_upgrade $edge_whole {
-                  ~^(GET|HEAD)$ "";
+              map $request_method$edge_stream $edge_whole {
+                  GET "";
+                  HEAD "";
                   default yes;
               }
-              map $http_cookie $edge_withheld {
+              map $http_cookie$http_range $edge_withheld {
                   "" "";
                   default yes;
               }
-              map $sent_http_cache_control $edge_own {
-                  "~*(private|no-store|no-cache)" private;
-                  default $edge_cookie;
-              }
-              map $http_x_edge_withheld/$status/$edge_own $edge_again {
-                  ~^yes/[234]../private$ @again;
-                  ~^yes/(302|303|307|401|403)/ @again;
+              map $http_range $edge_alone {
+                  "~*^bytes= *(-|[0-9]{7})" yes;
                   default "";
+              }
+              map $status $edge_url_mark {
+                  ~^(206|304|408|412|416|429|499|5) "";
+                  default url-$edge_url_0$edge_url_1$edge_url_2;
               }
               map $args $edge_list {
                   "~(^|&)([^=&]+)(=[^&]*)?&(.*&)?\2([=&]|$)" yes;
                   "~(^|&)[^=&]*[%[]" yes;
                   default "";
               }
-              map $upstream_http_content_length $edge_large {
-                  "~^([8-9][0-9]{7}|[0-9]{9,})$" yes;
+              map "" $edge_url {
+                  default $request_uri;
+              }
+              split_clients 0$edge_host$edge_url $edge_url_0 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              split_clients 1$edge_host$edge_url $edge_url_1 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              split_clients 2$edge_host$edge_url $edge_url_2 {  4% a; 4% b; 4% c; 4% d; 4% e; 4% f; 4% g; 4% h; 4% i; 4% j; 4% k; 4% l; 4% m; 4% n; 4% o; 4% p; 4% q; 4% r; 4% s; 4% t; 4% u; 4% v; 4% w; 4% x; * y; }
+              map $upstream_http_set_cookie $edge_cookie {
+                  "" "";
+                  default private;
+              }
+              map $upstream_http_vary $edge_varies {
+                  ~[*] private;
+                  default $edge_cookie;
+              }
+              map $upstream_http_cdn_cache_control,$upstream_http_surrogate_control $edge_targeted {
+                  '~*private|no-store|no-cache|max-?age\s*=\s*"?0+\b' private;
+                  default $edge_varies;
+              }
+              map "$upstream_http_x_edge_cache_control\n$upstream_http_pragma" $edge_private {
+                  '~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b)' private;
+                  default $edge_targeted;
+              }
+              map "$sent_http_cache_control\n$upstream_http_pragma" $edge_own {
+                  '~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b)' private;
+                  default $edge_targeted;
+              }
+              map $status/$upstream_http_content_length $edge_large {
+                  "~^20[03]/([8-9][0-9]{7}|[0-9]{9,})$" large;
+                  default "";
+              }
+              map $upstream_http_x_accel_buffering/$upstream_http_content_type $edge_unstorable {
+                  ~*^(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) stream;
+                  default $edge_large;
+              }
+              map $http_x_edge_withheld/$status/$edge_own/$edge_unstorable $edge_again {
+                  ~/(/large|stream)$ @unstorable;
+                  ~^yes/[234]../private/ @again;
+                  ~^yes/(302|303|307|401|403)/ @again;
                   default "";
               }
               map $http_accept $edge_events {
@@ -3067,14 +3419,18 @@ spec:
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
+              map $status/$edge_keep_0 $edge_unkept_0 {
+                  ~^(206|304|.../max-age) "";
+                  default rule-0;
+              }
+              map $edge_keep_0 $edge_unkept_url_0 {
+                  no-store $edge_url_mark;
+                  default "";
+              }
               map $edge_private/$status $edge_keep_0 {
                   ~^/(200|203|300|301|304|308)$ "max-age=3600, stale-while-revalidate=60, stale-if-error=86400";
                   ~^/(404|410)$ "max-age=10";
                   default no-store;
-              }
-              map $edge_keep_0 $edge_unkept_0 {
-                  no-store rule-0;
-                  default "";
               }
               map $upstream_cache_status/$upstream_http_cache_control $edge_client_0 {
                   ~^(STALE|UPDATING)/ no-cache;
@@ -3094,10 +3450,17 @@ spec:
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
+                      set $edge_private private;
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
+                      return 461;
+                  }
+                  location @unstorable {
+                      add_header Cache-Control max-age=60 always;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
                   recursive_error_pages on;
@@ -3122,6 +3485,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
@@ -3143,6 +3507,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -3154,14 +3519,18 @@ spec:
               map "" $edge_key_1 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
+              map $status/$edge_keep_1 $edge_unkept_1 {
+                  ~^(206|304|.../max-age) "";
+                  default rule-1;
+              }
+              map $edge_keep_1 $edge_unkept_url_1 {
+                  no-store $edge_url_mark;
+                  default "";
+              }
               map $edge_private/$status $edge_keep_1 {
                   ~^/(200|203|300|301|304|308)$ "max-age=60, stale-while-revalidate=60, stale-if-error=86400";
                   ~^/(404|410)$ "max-age=10";
                   default no-store;
-              }
-              map $edge_keep_1 $edge_unkept_1 {
-                  no-store rule-1;
-                  default "";
               }
               map $upstream_cache_status/$upstream_http_cache_control $edge_client_1 {
                   ~^(STALE|UPDATING)/ no-cache;
@@ -3181,10 +3550,17 @@ spec:
                   underscores_in_headers off;
                   ignore_invalid_headers on;
                   location @again {
+                      set $edge_private private;
                       add_header Cache-Control no-store always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
+                      return 461;
+                  }
+                  location @unstorable {
+                      add_header Cache-Control max-age=60 always;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
                   recursive_error_pages on;
@@ -3209,6 +3585,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
@@ -3230,6 +3607,7 @@ spec:
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       root /tmp;
                       access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -3397,14 +3775,13 @@ spec:
                       proxy_cache_lock on;
                       proxy_cache_background_update on;
                       proxy_cache_revalidate on;
-                      proxy_no_cache $edge_large;
-                      proxy_cache_max_range_offset 83886080;
+                      proxy_cache_max_range_offset 1000000;
                       proxy_request_buffering off;
                       proxy_intercept_errors on;
                       recursive_error_pages on;
                       error_page 461 = @whole;
                       proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
                       proxy_set_header Upgrade "";
@@ -3417,6 +3794,7 @@ spec:
                       proxy_set_header X-Forwarded-Ssl $http_x_forwarded_ssl;
                       proxy_set_header X-Scheme $http_x_scheme;
                       proxy_set_header Front-End-Https $http_front_end_https;
+                      proxy_set_header Origin $http_origin;
                       proxy_set_header Forwarded "";
                       proxy_set_header X-Original-URL "";
                       proxy_set_header X-Original-Host "";
@@ -3461,9 +3839,14 @@ spec:
                       }
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-0) {
-                          set $edge_marked "by $edge_withheld";
+                          set $edge_url $request_uri;
+                          set $edge_marked /tmp/unkept/url-$edge_url_0$edge_url_1$edge_url_2;
+                          set $edge_alone $edge_withheld;
                       }
-                      if ($edge_marked = "by yes") {
+                      if ($edge_alone) {
+                          return 462;
+                      }
+                      if (-f $edge_marked) {
                           return 462;
                       }
                       if ($edge_marked) {
@@ -3509,9 +3892,14 @@ spec:
                       }
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-1) {
-                          set $edge_marked "by $edge_withheld";
+                          set $edge_url $request_uri;
+                          set $edge_marked /tmp/unkept/url-$edge_url_0$edge_url_1$edge_url_2;
+                          set $edge_alone $edge_withheld;
                       }
-                      if ($edge_marked = "by yes") {
+                      if ($edge_alone) {
+                          return 462;
+                      }
+                      if (-f $edge_marked) {
                           return 462;
                       }
                       if ($edge_marked) {
@@ -3549,8 +3937,13 @@ spec:
                       return 461;
                   }
                   location @whole {
+                      set $edge_origin shop-origin.here.svc.cluster.local;
+                      error_page 463 = @attempt-1;
+                      if ($edge_plain_read) {
+                          return 463;
+                      }
                       proxy_set_header Host $edge_host;
-                      proxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
                       proxy_set_header X-Forwarded-Host $edge_asked_host;
                       proxy_set_header X-Real-IP $edge_visitor;
                       proxy_buffering off;
@@ -3564,6 +3957,213 @@ spec:
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-0$edge_lane$request_uri;
+                  }
+                  location @attempt-1 {
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-2 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-3;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-3 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-4;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-4 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 = @next-origin;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 250ms;
+                      error_page 502 504 = @attempt-5;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @attempt-5 {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 503;
+                      }
+                      if ($upstream_connect_time ~ "^$|: $") {
+                          set $edge_origin $edge_web_address;
+                      }
+                      error_page 503 502 504 = @next-origin;
+                      proxy_connect_timeout 1500ms;
+                      proxy_request_buffering on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_pass http://$edge_origin:80$request_uri;
+                  }
+                  location @next-origin {
+                      if ($edge_refused) {
+                          return 503;
+                      }
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors off;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_pass http://origins-1$edge_lane$request_uri;
                   }
               }
               server {
@@ -3580,6 +4180,20 @@ spec:
                       alias /tmp/tally/;
                       autoindex on;
                       autoindex_format json;
+                  }
+                  location = /connection {
+                      set $edge_origin shop-origin.here.svc.cluster.local;
+                      resolver_timeout 500ms;
+                      proxy_connect_timeout 1200ms;
+                      proxy_read_timeout 1ms;
+                      error_page 502 504 = @connection;
+                      proxy_pass http://$edge_origin:80/healthz;
+                  }
+                  location @connection {
+                      if ($upstream_connect_time ~ "[0-9]$") {
+                          return 200;
+                      }
+                      return 502 "unreachable";
                   }
                   location = /usage {
                       set $edge_stream 1;
@@ -3701,11 +4315,15 @@ spec:
           # Counters start anew before they need room, and what was not kept is forgotten.
           while sleep 60; do
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
-              find /tmp/unkept -type f '(' -mmin +10 -o -size +32768k ')' -exec rm {} ';'
+              find /tmp/unkept -type f '(' -mmin +10 -o -name 'url-*' -mmin +1 -o -size +32768k ')' -exec rm {} +
           done &
           # nginx keeps this limit if it may not have the one that it asks for.
           # shellcheck disable=SC3045  # dash and BusyBox have these options
           ulimit -n "$(ulimit -Hn)" || true
+          if ! problem=$(nginx -t -q -e stderr -c "/etc/scalableapp/config/nginx.conf" 2>&1); then
+              echo "$problem" | tee /dev/termination-log >&2
+              exit 1
+          fi
           exec nginx -e stderr -c "/etc/scalableapp/config/nginx.conf" -g 'daemon off;'
         env:
         - name: EDGE_KEY

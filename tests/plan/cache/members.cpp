@@ -70,6 +70,8 @@ std::vector<std::string> Members::command(size_t place, const std::string& scrip
         "SET=ns.shop-redis",
         kLogin,
         "BIND=" + address(place),
+        "PROXY_ADDRESS=" + address(place),
+        "TERMINATION_LOG=" + folder(place) + "/termination-log",
         "FOLDER=" + folder(place),
         "BINDING=" + root_ + "/binding",
         "MEMORY_MIB=64",
@@ -111,11 +113,6 @@ void Members::startRedis(size_t place) {
 
 void Members::startProxy(size_t place) {
     auto config = support::contentOf(std::string(CACHE_SCRIPTS) + "/haproxy.cfg");
-    const std::string everywhere = "bind :";
-    for (size_t at = config.find(everywhere); at != std::string::npos;
-         at = config.find(everywhere)) {
-        config.replace(at, everywhere.size(), "bind " + address(place) + ":");
-    }
     const std::string own = "127.0.0.1";
     config.replace(config.find(own), own.size(), address(place));
     std::ofstream(root_ + "/haproxy.cfg") << config;

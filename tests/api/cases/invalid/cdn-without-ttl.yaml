@@ -1,4 +1,4 @@
-# spec.cdn.paths[0].ttlSeconds
+# a path must have either `ttlSeconds` or `ttlFromOrigin: true`
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata: {name: shop}

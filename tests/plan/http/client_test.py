@@ -1,0 +1,118 @@
+"""client_test.py PLUGIN [CLASS...]: who the client is for the planned proxies, and what follows from it. `Newer` needs HAProxy 3.0."""
+import itertools
+import select
+import threading
+import time
+import unittest
+
+from scene import Origin, Scene, haproxy_version, wait_for
+from planned_proxies import get
+
+BALANCER = {"algorithm": "RoundRobin"}
+EDGE = {"cdn": {"paths": [{"match": "/cached", "ttlSeconds": 60}]}}
+INGRESS = {"exposure": "Ingress", "host": "shop.example"}
+
+
+class Addresses(Scene):
+    def test_every_layout(self):
+        fronts = [({"exposure": "LoadBalancer"}, "", "127.0.0.7"), ({**INGRESS, "trustedProxies": 0}, "", "127.0.0.7"),
+                  (INGRESS, ", 198.51.100.7", "198.51.100.7"), ({"trustedProxies": 1}, ",198.51.100.7:4711", "198.51.100.7"),
+                  ({**INGRESS, "trustedProxies": 2}, ", 2001:db8::7, 192.0.2.1", "2001:db8::7"), ({"trustedProxies": 3}, "", "127.0.0.7")]
+        for (balancer, edge), (front, appended, client) in itertools.product(((BALANCER, {}), ({}, EDGE), (BALANCER, EDGE)), fronts):
+            with self.subTest(balancer=balancer, edge=bool(edge), front=front):
+                self.start({"loadBalancer": {**balancer, **front}, **edge})
+                claims = dict.fromkeys(("X-Real-IP", "X_Real_IP", "X-Forwarded_For"), "203.0.113.9")
+                for path in ("/", "/cached"):
+                    self.ask(path, {**claims, "X-Forwarded-For": "203.0.113.9" + appended}, source="127.0.0.7")
+                    seen = self.origin.requests.pop()
+                    self.assertEqual([seen.get_all(name) for name in claims], [[client], None, None])
+                    self.assertEqual(seen.get_all("X-Forwarded-For")[-1].split(", ")[-1], client)
+
+
+class RateLimits(Scene):
+    def status(self, path, client, method="POST"):
+        return self.ask(path, {"X-Forwarded-For": client, "X-Real-IP": f"203.0.113.{len(self.origin.requests)}"}, method).status
+
+    def test_each_client_has_its_own(self):
+        limits = [{"path": "/login", "methods": ["POST"], "requests": 2, "perSeconds": 3600}, {"path": "/", "requests": 100}]
+        for edge in ({}, EDGE):
+            self.start({"loadBalancer": {**BALANCER, **INGRESS}, "resilience": {"rateLimits": limits}, **edge})
+            for clients in (["192.0.2.1"] * 3, ["192.0.2.2", "::ffff:192.0.2.2", "192.0.2.2"], [f"2001:db8::{n}" for n in "123"]):
+                self.assertEqual([self.status("/login", client) for client in clients], [200, 200, 429])
+            for spelling in ("/LOGIN/", "//login", "/%6cogin?a", "/a/../login"):
+                self.assertEqual(self.status(spelling, "192.0.2.1"), 429, spelling)
+            self.assertEqual((self.status("/login", "192.0.2.1", "GET"), self.status("/order", "192.0.2.1")), (200, 200))
+
+    def test_refused_requests_are_no_load_and_no_errors(self):
+        self.start({"web": {"autoscaling": {"maxReplicas": 5, "targetConcurrentRequests": 5}},
+                    "resilience": {"rateLimits": [{"path": "/", "requests": 1, "perSeconds": 600}], "circuitBreaker": {}}})
+        self.assertEqual([self.ask().status for _ in range(40)], [200] + [429] * 39)
+        self.assertEqual((self.ask().getheader("Retry-After"), self.ask("/healthz").status), ("600", 200))
+        self.assertIn(b'"breakerOpen":0,"arrived":1,', get(self.proxy.admin, "/load")[1])
+
+    def test_a_client_that_keeps_trying_is_admitted_again(self):
+        self.start({"resilience": {"rateLimits": [{"path": "/", "requests": 2, "perSeconds": 2}]}})
+        wait_for("a refusal", lambda: self.ask().status == 429)
+        wait_for("an admission", lambda: self.ask().status == 200, 20)
+
+
+class Connections(Scene):
+    def test_the_balancer_closes_an_idle_connection_before_the_pod(self):
+        closed = threading.Event()
+        self.origin.respond = lambda request: (request.reply(), select.select([request.connection], [], []), closed.set())
+        self.start({"loadBalancer": BALANCER})
+        self.ask()
+        self.assertTrue(closed.wait(4.5), "Node closes after 5 s")
+
+    def test_the_edge_tells_a_slow_web_tier_from_an_unreachable_one(self):
+        self.start({**EDGE, "web": {"health": {"path": "/slow"}}})
+        self.origin.respond = lambda _: time.sleep(5)
+        self.assertEqual(get(self.proxy.admin, "/connection")[0], 200)
+        self.origin.__exit__()
+        self.assertEqual(get(self.proxy.admin, "/connection"), (502, b"unreachable"))
+
+    def test_a_refused_configuration_leaves_a_termination_message(self):
+        for spec in ({"loadBalancer": BALANCER}, EDGE):
+            with self.assertRaises(RuntimeError) as failure:
+                self.start(spec, edit=lambda text: text + "nonsense;\n")
+            self.assertIn("nonsense", failure.exception.args[0]["termination-log"])
+
+
+class Newer(Scene):
+    def setUp(self):
+        self.assertGreaterEqual(haproxy_version(), (3, 0))
+        super().setUp()
+
+    def test_a_stream_may_pause(self):
+        def pause(request):
+            request.begin({"Transfer-Encoding": "chunked"})
+            time.sleep(2.5)
+            request.chunk(b"late")
+            request.chunk(b"")
+
+        for more in ({}, {"retry": {}}):
+            self.start({"resilience": {"timeoutSeconds": 1, **more}}, edit=lambda text: text.replace("client 60s", "client 1s"))
+            self.origin.respond = pause
+            self.assertEqual(self.ask().body, b"late")
+            self.origin.respond = lambda _: time.sleep(5)
+            self.assertEqual(self.ask().status, 504)
+
+    def test_all_balancers_choose_the_same_pod(self):
+        pods, chosen = [self.enterContext(Origin()) for _ in range(3)], []
+        for pod in pods:
+            pod.respond = lambda request: request.reply(body=b"%d" % request.server.server_port)
+        for order in (pods, pods[::-1]):
+            self.start({"loadBalancer": {"algorithm": "SourceIPHash", **INGRESS}}, [pod.server_port for pod in order])
+            chosen.append([self.ask("/", {"X-Forwarded-For": f"192.0.2.{number}"}).body for number in range(60)])
+        self.assertEqual(*chosen)
+        self.assertGreater(len(set(chosen[0])), 1)
+
+    def test_a_rate_limit_works_beside_every_other_counter(self):
+        self.start({"web": {"autoscaling": {"maxReplicas": 5, "targetConcurrentRequests": 5}, "canary": {}},
+                    "resilience": {"rateLimits": [{"path": "/", "requests": 1}],
+                                   "bulkhead": {"maxConcurrentRequests": 10, "order": "Fair"}}})
+        self.assertEqual([self.ask().status for _ in range(2)], [200, 429])
+
+
+if __name__ == "__main__":
+    unittest.main()
