@@ -4,3 +4,10 @@ foreach(test leaks preflight lifecycle default-timers kill9 nodes network-polici
   set_tests_properties(cluster.${test} PROPERTIES LABELS cluster TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE
                                                   RESOURCE_LOCK cluster)
 endforeach()
+
+# The product on other kinds of cluster.
+foreach(test platform-ipv6 platform-restricted)
+  add_test(NAME cluster.${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/${test} ${PROJECT_BINARY_DIR})
+  set_tests_properties(cluster.${test} PROPERTIES LABELS cluster TIMEOUT 2400 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE
+                                                  RESOURCE_LOCK cluster)
+endforeach()

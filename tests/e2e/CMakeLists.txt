@@ -1,7 +1,7 @@
 # Each test has a namespace of its own. Those that switch nodes off, kill the operator or count the requests
 # that failed run alone: visitors who get no processor in time say nothing about the product.
 add_library(e2e_support STATIC support/reader.cpp support/cluster.cpp support/faults.cpp support/inside.cpp support/visitors.cpp
-                               support/advice.cpp support/browser.cpp servers/writer.cpp regions/two_regions.cpp)
+                               support/advice.cpp support/browser.cpp support/listeners.cpp servers/writer.cpp regions/two_regions.cpp)
 sa_batch(e2e_support)
 target_link_libraries(e2e_support PUBLIC test_processes crowd GTest::gtest PRIVATE sa_kube)
 target_compile_definitions(
@@ -95,3 +95,13 @@ target_compile_definitions(e2e_installations PRIVATE E2E_BUILD_RELEASE="${CMAKE_
                                                      E2E_NETBOX_CLIENT="${CMAKE_CURRENT_SOURCE_DIR}/examples/netbox_client.py")
 add_test(NAME e2e.BuiltImages.ThePluginAndTheTestsRun COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/images/build tools)
 set_tests_properties(e2e.BuiltImages.ThePluginAndTheTestsRun PROPERTIES LABELS e2e TIMEOUT 3600 RUN_SERIAL TRUE)
+
+set(migration_file ${CMAKE_CURRENT_BINARY_DIR}/migration.sql)
+pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
+add_executable(migrate everyday/migrate.cpp)
+target_link_libraries(migrate PRIVATE PkgConfig::LIBPQ)
+target_compile_definitions(migrate PRIVATE MIGRATION_FILE="${migration_file}")
+add_test(NAME e2e.Everyday.ThePageWorksAsWritten
+         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/page_test.py $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:shop>
+                 $<TARGET_FILE:migrate> ${migration_file})
+set_tests_properties(e2e.Everyday.ThePageWorksAsWritten PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})

@@ -106,7 +106,7 @@ localImageValues() {
     [ -n "${kubeconfig:-}" ] || "$cluster" images | awk '{ print "--set-string=defaultImages." $1 "=" $2 }'
 }
 
-# installOperator ID: with Helm, or brings it to this build. The ID makes pods start anew when only the image changed. The
+# installOperator ID [HELM_OPTION...]: with Helm, or brings it to this build. The ID makes pods start anew when only the image changed. The
 # chart's resources are for a release build: a debug build needs several times the CPU.
 installOperator() {
     # shellcheck disable=SC2046  # a command of several words
@@ -114,7 +114,7 @@ installOperator() {
         --set-string "image.repository=${operatorImage%:*}" --set-string "image.tag=${operatorImage##*:}" \
         $(localImageValues) --set chaos.nodeFaults=true,chaos.operatorKill=true,chaos.containerKill=true,chaos.freeze=true \
         --set resources.limits.cpu=null,chaos.resources.limits.cpu=null,chaos.resources.requests.cpu=400m \
-        --set-string "podAnnotations.build=$1" --wait --timeout 180s
+        --set-string "podAnnotations.build=$1" --wait --timeout 180s "${@:2}"
 }
 
 uninstallOperator() {

@@ -42,12 +42,13 @@ prepare() {
     [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target "${targets[@]}"
 }
 
-# The stages bundle, lint and cluster need no binary. -k can name a long test.
+# The stages bundle and lint need no binary. -k can name a long test.
 buildTargets() {
     local stage
     for stage in unit component e2e soak; do
         ! wants $stage || echo "tests-$stage$([ -z "$long$filter${stalest:-}" ] || echo -long)"
     done
+    ! wants cluster || echo programs
 }
 
 checkSystemFiles() {

@@ -53,7 +53,7 @@ apiserver_flags() {
     ! short_timers || printf -- '--default-%s-toleration-seconds=10\n' not-ready unreachable
     cat <<-FLAGS
 	--etcd-servers=http://127.0.0.1:2379
-	--advertise-address=$CONTROL_IP
+	--advertise-address=$(control_address)
 	--bind-address=0.0.0.0
 	--secure-port=6443
 	--allow-privileged=true
@@ -69,7 +69,7 @@ apiserver_flags() {
 	--service-account-issuer=https://kubernetes.default.svc
 	--service-account-key-file=$PKI/serviceaccount.pub
 	--service-account-signing-key-file=$PKI/serviceaccount.key
-	--service-cluster-ip-range=$SERVICE_RANGE
+	--service-cluster-ip-range=$(service_range)
 	--requestheader-client-ca-file=$PKI/ca.crt
 	--requestheader-allowed-names=front-proxy-client
 	--requestheader-username-headers=X-Remote-User
@@ -107,7 +107,7 @@ controller_flags() {
 	--cluster-signing-cert-file=$PKI/ca.crt
 	--cluster-signing-key-file=$PKI/ca.key
 	--allocate-node-cidrs=false
-	--service-cluster-ip-range=$SERVICE_RANGE
+	--service-cluster-ip-range=$(service_range)
 	--kube-api-qps=300
 	--kube-api-burst=600
 	--v=1

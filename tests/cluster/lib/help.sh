@@ -48,7 +48,7 @@ help_verbs() {
 
 help_up() {
     cat <<-TEXT
-	cluster up [--nodes N] [--zones N] [--profile real|scale] [--kubernetes X.Y] [--kubernetes-defaults]
+	cluster up [--nodes N] [--zones N] [--profile real|scale] [--kubernetes X.Y] [--kubernetes-defaults] [--ipv6] [--domain NAME]
 
 	  --nodes N       real: 0 to $MAX_NODES (6); 0 is the control plane only, in 3 s.
 	                  scale: 0 to $MAX_FAKE_NODES simulated nodes ($DEFAULT_FAKE_NODES)
@@ -61,6 +61,8 @@ help_up() {
 	  --kubernetes-defaults
 	                  Kubernetes' own timers: a node is missed after 50 s instead of 8, its pods are
 	                  evicted 300 s later instead of 10, and the autoscaler runs every 15 s instead of 5
+	  --ipv6          pods and Services have only IPv6 addresses; no partitions or NetworkPolicies
+	  --domain NAME   the DNS domain (cluster.local)
 
 	The first time builds the programs and the images (up to 10 minutes), later 20 s.
 	A cluster that is up already stays as it is. Interrupted (Ctrl-C) or failed, it takes itself back.

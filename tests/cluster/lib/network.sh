@@ -38,6 +38,21 @@ make_fabric() {
     } | ip -n $NETNS_FABRIC -batch -
     in_fabric sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.send_redirects=0 \
         net.ipv4.conf.fabric.send_redirects=0
+    ! uses_ipv6 || ip -n $NETNS_FABRIC addr add "$(as_ipv6 $GATEWAY_IP)/64" dev fabric nodad
+    ! uses_ipv6 || in_fabric sysctl -qw net.ipv6.conf.all.forwarding=1
+}
+
+# add_ipv6 NETNS ADDRESS
+add_ipv6() {
+    local i
+    nsenter --net="$NETNS_ROOT/$1" sysctl -qw net.ipv6.conf.{default,eth0}.accept_dad=0 net.ipv6.conf.all.{disable_ipv6=0,forwarding=1}
+    {
+        echo "addr add $2/64 dev eth0 nodad"
+        echo "route add default via $(as_ipv6 $GATEWAY_IP)"
+        for i in $(seq $MAX_NODES); do
+            [ "$2" = "$(node_address "kn$i")" ] || echo "route add $(pods_of_node "kn$i") via $(node_address "kn$i")"
+        done
+    } | ip -6 -n "$1" -batch -
 }
 
 # plug NETNS PORT ADDRESS: a fresh network namespace with its cable (PORT) in the bridge.
@@ -56,6 +71,7 @@ plug() {
         pod_routes "$address"
     } | ip -n "$netns" -batch -
     nsenter --net="$NETNS_ROOT/$netns" sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.disable_ipv6=1
+    ! uses_ipv6 || add_ipv6 "$netns" "$(as_ipv6 "$address")"
     ip -n $NETNS_FABRIC link set "$port" master fabric up
 }
 

@@ -26,7 +26,7 @@ node_make() {
         "$STATE/disks/node-$node" "$STATE/disks/zone-$zone"
     store_link "$own/containerd"
     cp "$PKI"/{ca.crt,"$node.crt","$node.key","$node.conf",proxy.conf,network-policies.conf} "$own/etc-kubernetes/"
-    echo "nameserver $DNS_IP" >"$own/etc-kubernetes/resolv.conf"
+    echo "nameserver $(dns_address)" >"$own/etc-kubernetes/resolv.conf"
     for file in containerd.toml kubelet.yaml proxy.yaml; do
         node_template "$node" "$file" >"$own/etc-kubernetes/$file"
     done
@@ -38,8 +38,8 @@ node_make() {
 }
 
 node_template() {
-    sed -e "s|@NODE@|$1|g; s|@INDEX@|$(node_index "$1")|g; s|@DNS@|$DNS_IP|g; s|@PODS@|$POD_RANGE|g" \
-        -e "s|@CGROUP@|$CGROUP/$1|g; s|@RESERVED@|$(reserved_memory)Mi|g" "$HERE/node/$2"
+    with_addresses "$HERE/node/$2" | sed -e "s|@NODE@|$1|g; s|@OWN_PODS@|$(pods_of_node "$1")|g" \
+        -e "s|@CGROUP@|$CGROUP/$1|g; s|@RESERVED@|$(reserved_memory)Mi|g"
 }
 
 # Every node sees the whole machine; it offers NODE_MEMORY_MI of it (4096).
@@ -109,7 +109,7 @@ node_daemon() {
         kubelet)
             start_in_node "$node" kubelet "$bin/kubelet" --config=/etc/kubernetes/kubelet.yaml \
                 --kubeconfig="/etc/kubernetes/$node.conf" --hostname-override="$node" \
-                --node-ip="$(node_ip "$node")" --root-dir=/var/lib/kubelet --housekeeping-interval=2s \
+                --node-ip="$(node_address "$node")" --root-dir=/var/lib/kubelet --housekeeping-interval=2s \
                 --node-labels="topology.kubernetes.io/zone=$(zone_of "$node"),topology.kubernetes.io/region=r1" --v=2
             ;;
         kube-proxy) start_in_node "$node" kube-proxy "$bin/kube-proxy" --config=/etc/kubernetes/proxy.yaml --v=1 ;;

@@ -61,7 +61,7 @@ identity() {
 pki_servers() {
     local names=DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc
     names=$names,DNS:kubernetes.default.svc.cluster.local,DNS:localhost
-    certificate apiserver /CN=kube-apiserver serverAuth "$names,IP:127.0.0.1,IP:$CONTROL_IP,IP:10.96.0.1"
+    certificate apiserver /CN=kube-apiserver serverAuth "$names,IP:127.0.0.1,IP:$CONTROL_IP,IP:10.96.0.1,IP:$CONTROL_IPV6,IP:fd96::1"
     certificate metrics-serving /CN=metrics-server serverAuth \
         "DNS:metrics-server.kube-system.svc,IP:$CONTROL_IP"
 }
@@ -80,6 +80,6 @@ pki_clients() {
     for i in $(seq $MAX_NODES); do
         name=kn$i
         identity "$name" "/O=system:nodes/CN=system:node:$name" clientAuth,serverAuth \
-            "DNS:$name,IP:$(node_ip "$name")"
+            "DNS:$name,IP:$(node_ip "$name"),IP:$(as_ipv6 "$(node_ip "$name")")"
     done
 }

@@ -12,9 +12,8 @@ MAX_NODES=12
 MAX_FAKE_NODES=2000
 CONTROL_IP=10.90.0.100
 GATEWAY_IP=10.90.0.254
-DNS_IP=10.96.0.10
-SERVICE_RANGE=10.96.0.0/16
-POD_RANGE=10.91.0.0/16
+# With --ipv6, pods and Services have only IPv6 addresses: node i is also fd90::i, and its pods are fd91:0:0:i::/64.
+CONTROL_IPV6=fd90::100
 
 # Network namespaces. No link leads out of the fabric, so no packet can leave the machine.
 NETNS_FABRIC=scalableapp-fabric
@@ -55,3 +54,23 @@ kubernetes_from() { [ "$(running_kubernetes | cut -d . -f 2)" -ge "${1#1.}" ]; }
 # "short", or "default" after `up --kubernetes-defaults`.
 timers() { cat "$STATE/timers" 2>/dev/null || echo short; }
 short_timers() { [ "$(timers)" = short ]; }
+
+# Of `up --ipv6` and `up --domain`.
+family() { cat "$STATE/family" 2>/dev/null || echo IPv4; }
+dns_domain() { cat "$STATE/domain" 2>/dev/null || echo cluster.local; }
+uses_ipv6() { [ "$(family)" = IPv6 ]; }
+by_family() { if uses_ipv6; then echo "$2"; else echo "$1"; fi; }
+# The IPv6 address of the machine with this IPv4 address.
+as_ipv6() { echo "fd90::${1##*.}"; }
+control_address() { by_family $CONTROL_IP $CONTROL_IPV6; }
+node_address() { by_family "$(node_ip "$1")" "$(as_ipv6 "$(node_ip "$1")")"; }
+dns_address() { by_family 10.96.0.10 fd96::10; }
+service_range() { by_family 10.96.0.0/16 fd96::/112; }
+pod_range() { by_family 10.91.0.0/16 fd91::/48; }
+pods_of_node() { by_family "10.91.${1#kn}.0/24" "fd91:0:0:${1#kn}::/64"; }
+
+# with_addresses FILE: a template with the blanks of the network filled in.
+with_addresses() {
+    sed -e "s|@DNS@|$(dns_address)|g; s|@PODS@|$(pod_range)|g; s|@DOMAIN@|$(dns_domain)|g" \
+        -e "s|@CONTROL@|$(control_address)|g; s|@FAMILY@|$(family)|g; s|@ANYWHERE@|$(by_family 0.0.0.0/0 ::/0)|g" "$1"
+}

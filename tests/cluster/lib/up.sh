@@ -2,7 +2,7 @@
 
 is_up() { [ -e "$STATE/ready" ] && ! cgroup_empty; }
 
-# raise NODES ZONES PROFILE TIMERS: takes itself back when it fails or is interrupted.
+# raise NODES ZONES PROFILE TIMERS FAMILY DOMAIN: takes itself back when it fails or is interrupted.
 raise() {
     mkdir -p "$STATE"/{pid,log,nodes,disks}
     supervised raise_steps "$@"
@@ -28,6 +28,8 @@ raise_steps() {
     echo "$zones" >"$STATE/zones"
     echo "$profile" >"$STATE/profile"
     echo "$4" >"$STATE/timers"
+    echo "$5" >"$STATE/family"
+    echo "$6" >"$STATE/domain"
     echo "$nodes" >"$STATE/size"
     ln -sfn "$(binaries_folder)" "$STATE/bin"
     cp -r "$PKI_CACHE" "$PKI"
@@ -77,8 +79,8 @@ raise_real_nodes() {
     start_component kube-scheduler
     # shellcheck disable=SC2086
     in_parallel node_start_daemons $names
-    kubectl apply -f "$HERE/manifests/metrics-server.yaml" -f "$HERE/manifests/storage.yaml" >/dev/null
-    kubernetes_from 1.34 || kubectl apply -f "$HERE/manifests/metrics-endpoints.yaml" >/dev/null
+    with_addresses "$HERE/manifests/metrics-server.yaml" | kubectl apply -f - -f "$HERE/manifests/storage.yaml" >/dev/null
+    kubernetes_from 1.34 || with_addresses "$HERE/manifests/metrics-endpoints.yaml" | kubectl apply -f - >/dev/null
     start_component metrics-server
     start_component disk-service
     [ "$count" = 0 ] || wait_for_nodes "$count"
@@ -93,7 +95,7 @@ wait_for_nodes() {
     await "waiting for the nodes" 120 nodes_ready "$1" || die "not all nodes get Ready: see $STATE/log/kn*.kubelet.log"
     say "$1 nodes Ready"
     # Not before: the scheduler would put both replicas on the first node there is.
-    kubectl apply -f "$HERE/manifests/coredns.yaml" >/dev/null
+    with_addresses "$HERE/manifests/coredns.yaml" | kubectl apply -f - >/dev/null
     await "waiting for DNS" 120 dns_answers || die "the cluster DNS does not answer: kubectl -n kube-system get pods"
     say "DNS answers"
     await "waiting for metrics" 120 metrics_served "$1" || die "metrics are not served: see $STATE/log/metrics-server.log"
@@ -106,8 +108,8 @@ metrics_served() {
     [ "$(kubectl get --raw /apis/metrics.k8s.io/v1beta1/nodes | grep -o '"usage"' | wc -l)" = "$1" ]
 }
 
-# A real query for kubernetes.default.svc.cluster.local to the DNS service, from the network of kn1.
+# A real query to the DNS service, from the network of kn1.
 # The answer's flags end in 0 (no error) and it counts one address.
 dns_answers() {
-    nsenter --net="$NETNS_ROOT/$(node_netns kn1)" -- "$HERE/node/ask-dns" "$DNS_IP"
+    nsenter --net="$NETNS_ROOT/$(node_netns kn1)" -- "$HERE/node/ask-dns" "$(dns_address)" "$(dns_domain)"
 }

@@ -1,28 +1,32 @@
 # One function per verb: checks the words of the command line, then calls what does the work.
 
 verb_up() {
-    local nodes="" zones=3 profile=real timers=short version="" explicit=
+    local nodes="" zones=3 profile=real timers=short family=IPv4 domain=cluster.local version="" explicit=
     while [ $# != 0 ]; do
         case $1 in
-            --nodes | --zones | --profile | --kubernetes) [ $# -ge 2 ] || misuse "up: $1 needs a value" ;;
+            --nodes | --zones | --profile | --kubernetes | --domain) [ $# -ge 2 ] || misuse "up: $1 needs a value" ;;
             --kubernetes-defaults) timers=default explicit=yes && shift && continue ;;
+            --ipv6) family=IPv6 explicit=yes && shift && continue ;;
         esac
         case $1 in
             --nodes) nodes=$2 ;;
             --zones) zones=$2 ;;
             --profile) profile=$2 ;;
+            --domain) domain=$2 ;;
             --kubernetes) version=$2 ;;
-            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale, --kubernetes X.Y, --kubernetes-defaults" ;;
+            *) misuse "up: unknown argument '$1': use --nodes N, --zones N, --profile real|scale, --kubernetes X.Y, --kubernetes-defaults, --ipv6, --domain NAME" ;;
         esac
         explicit=yes
         shift 2
     done
     check_size "$nodes" "$zones" "$profile"
+    [[ $domain =~ ^[-a-z0-9]+(\.[-a-z0-9]+)*$ ]] || misuse "up: --domain is '$domain': use a DNS name, such as company.test"
+    [ "$family/$profile" != IPv6/scale ] || misuse "up: --ipv6 needs --profile real"
     choose_kubernetes "$version"
     ! is_up || [ -z "$version${SCALABLEAPP_KUBERNETES:-}" ] || [ "$KUBERNETES" = "$(running_kubernetes)" ] ||
         die "already up, with another Kubernetes than $KUBERNETES ($(describe)): run 'cluster down' first"
     [ -n "$nodes" ] || nodes=$([ "$profile" = scale ] && echo $DEFAULT_FAKE_NODES || echo 6)
-    bring_up "$nodes" "$zones" "$profile" "$timers" $explicit
+    bring_up "$nodes" "$zones" "$profile" "$timers" "$family" "$domain" $explicit
 }
 
 check_size() {
@@ -35,20 +39,20 @@ check_size() {
 }
 
 bring_up() {
-    local nodes=$1 zones=$2 profile=$3 timers=$4 explicit=${5:-} running
+    local nodes=$1 zones=$2 profile=$3 timers=$4 family=$5 domain=$6 explicit=${7:-} running
     need_root up
     lock
     if is_up; then
-        running="$(cat "$STATE/size") $(cat "$STATE/zones") $(profile) $(timers)"
+        running="$(cat "$STATE/size") $(cat "$STATE/zones") $(profile) $(timers) $(family) $(dns_domain)"
         unlock
-        [ -z "$explicit" ] || [ "$running" = "$nodes $zones $profile $timers" ] ||
+        [ -z "$explicit" ] || [ "$running" = "$nodes $zones $profile $timers $family $domain" ] ||
             die "already up, with other nodes or timers ($(describe)): run 'cluster down' first"
         say "already up: $(describe)"
         return
     fi
     ! something_left || take_down || die "an earlier cluster cannot be removed: see above"
     preflight || { unlock && exit 1; }
-    raise "$nodes" "$zones" "$profile" "$timers"
+    raise "$nodes" "$zones" "$profile" "$timers" "$family" "$domain"
     unlock
     say "up: $(describe)"
 }
@@ -246,6 +250,7 @@ switch_fake_zones() {
 }
 
 verb_partition() {
+    ! uses_ipv6 || die "partition: its rules are for IPv4, and this cluster has --ipv6"
     local side
     if [ "${1:-}" = heal ]; then
         shift
@@ -283,6 +288,7 @@ known_components() {
 known_component() { known_components | tr ' ' '\n' | grep -qxF -- "$1"; }
 
 verb_network_policies() {
+    ! uses_ipv6 || die "network-policies: its rules are for IPv4, and this cluster has --ipv6"
     [ $# = 1 ] && [[ $1 =~ ^(on|late|off)$ ]] || misuse "network-policies: say on, late or off"
     need_up
     [ "$(profile)" != scale ] || die "network-policies: simulated nodes have no network"

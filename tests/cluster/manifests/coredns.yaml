@@ -16,19 +16,19 @@ metadata: {name: system:coredns}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: system:coredns}
 subjects: [{kind: ServiceAccount, name: coredns, namespace: kube-system}]
 ---
-# Two server blocks: 'template' runs BEFORE 'kubernetes' in CoreDNS's fixed order and would swallow cluster.local. Outside names: NXDOMAIN at once.
+# Two server blocks: 'template' runs BEFORE 'kubernetes' in CoreDNS's fixed order and would swallow the cluster's domain. Outside names: NXDOMAIN at once.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
   Corefile: |
-    cluster.local:53 in-addr.arpa:53 ip6.arpa:53 {
+    @DOMAIN@:53 in-addr.arpa:53 ip6.arpa:53 {
         errors
         health {
             lameduck 2s
         }
         ready
-        kubernetes cluster.local in-addr.arpa ip6.arpa {
+        kubernetes @DOMAIN@ in-addr.arpa ip6.arpa {
             pods insecure
             ttl 5
         }
@@ -74,6 +74,6 @@ apiVersion: v1
 kind: Service
 metadata: {name: kube-dns, namespace: kube-system, labels: {k8s-app: kube-dns}}
 spec:
-  clusterIP: 10.96.0.10
+  clusterIP: "@DNS@"
   selector: {k8s-app: kube-dns}
   ports: [{name: dns, port: 53, protocol: UDP}, {name: dns-tcp, port: 53, protocol: TCP}, {name: metrics, port: 9153}]

@@ -2,4 +2,4 @@
 apiVersion: v1
 kind: Endpoints
 metadata: {name: metrics-server, namespace: kube-system, labels: {endpointslice.kubernetes.io/skip-mirror: "true"}}
-subsets: [{addresses: [{ip: 10.90.0.100}], ports: [{name: https, port: 4443}]}]
+subsets: [{addresses: [{ip: "@CONTROL@"}], ports: [{name: https, port: 4443}]}]

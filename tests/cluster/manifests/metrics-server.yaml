@@ -37,9 +37,9 @@ spec: {ports: [{name: https, port: 443, targetPort: 4443}]}
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice
 metadata: {name: metrics-server-1, namespace: kube-system, labels: {kubernetes.io/service-name: metrics-server}}
-addressType: IPv4
+addressType: "@FAMILY@"
 ports: [{name: https, port: 4443, protocol: TCP}]
-endpoints: [{addresses: [10.90.0.100], conditions: {ready: true}}]
+endpoints: [{addresses: ["@CONTROL@"], conditions: {ready: true}}]
 ---
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService

@@ -12,8 +12,8 @@ authentication:
 authorization: {mode: Webhook}
 tlsCertFile: /etc/kubernetes/@NODE@.crt
 tlsPrivateKeyFile: /etc/kubernetes/@NODE@.key
-clusterDNS: [@DNS@]
-clusterDomain: cluster.local
+clusterDNS: ["@DNS@"]
+clusterDomain: @DOMAIN@
 resolvConf: /etc/kubernetes/resolv.conf
 failSwapOn: false
 imageGCHighThresholdPercent: 100  # there is nowhere to pull an image from again

@@ -6,6 +6,7 @@
 
 #include "e2e/all_tiers/application.h"
 #include "e2e/support/browser.h"
+#include "e2e/support/listeners.h"
 
 namespace live_page_test {
 namespace {
@@ -49,6 +50,7 @@ TEST_F(ShopPage, AVisitorBuysThroughEveryTier) {
         GTEST_SKIP() << "needs the local cluster, in whose network the browser runs";
     }
     ASSERT_NO_FATAL_FAILURE(useSharedShop());
+    EXPECT_TRUE(e2e::listenOnBothFamilies(list("pods", "scalableapp.dev/tier")));
     EXPECT_TRUE(
         buysInBrowser(power({"netns", "kn1"}).out, field("service", "shop", "/spec/clusterIP")));
 }

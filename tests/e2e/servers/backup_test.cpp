@@ -6,6 +6,7 @@
 
 #include "e2e/servers/bucket.h"
 #include "e2e/servers/writer.h"
+#include "e2e/support/listeners.h"
 
 namespace {
 
@@ -68,6 +69,7 @@ TEST_F(Backup, ADroppedTableAndADeletedNamespaceComeBackFromTheBucket) {
     ASSERT_TRUE(becomesReady("shop", 240s));
     startWriter();
     ASSERT_TRUE(has("shop", "BackupReady", "Serving"));
+    EXPECT_TRUE(e2e::listenOnBothFamilies(list("pods", "scalableapp.dev/tier")));
     ASSERT_NO_FATAL_FAILURE(awaitWrites());
     const auto switched = plugin({"switchover", "shop"});
     ASSERT_TRUE(switched.ok()) << switched.err;

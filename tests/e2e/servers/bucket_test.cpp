@@ -9,6 +9,7 @@
 #include <iterator>
 
 #include "e2e/support/inside.h"
+#include "e2e/support/listeners.h"
 
 namespace {
 
@@ -88,6 +89,9 @@ TEST_F(Uploads, NoneThatWasAcknowledgedIsLostWhenTheBucketsPodIsKilled) {
                 testing::HasSubstr("`bucket.external` removes it"));
     startWriters();
     ASSERT_TRUE(uploadsGoOn());
+    if (havePower()) {
+        EXPECT_TRUE(e2e::listenOnBothFamilies(list("pods", "scalableapp.dev/tier")));
+    }
 
     // Its exit code says nothing: the container ends under it.
     kubectl({"exec", "shop-bucket-0", "-c", "bucket", "--", "/patroni/bin/python3", "-I", "-c",
