@@ -139,7 +139,7 @@ bool parseTime(std::string_view text, WallTime& time) {
     if (whole < kFirst || whole >= kEnd) {
         return false;
     }
-    time = whole + fraction;
+    time = whole + ch::duration_cast<WallTime::duration>(fraction);
     return true;
 }
 

@@ -6,6 +6,7 @@
 #include "base/version.h"
 #include "kube/answer.h"
 #include "kube/encoding.h"
+#include "kube/environment.h"
 
 namespace kube {
 namespace {
@@ -14,9 +15,7 @@ namespace {
 constexpr auto kCertificateAge = std::chrono::minutes(5);
 
 std::string userAgent(const ClusterConfig& config) {
-    return config.userAgent.empty()
-               ? std::string(program_invocation_short_name) + "/" + base::version()
-               : config.userAgent;
+    return config.userAgent.empty() ? programName() + "/" + base::version() : config.userAgent;
 }
 
 bool breaksALine(const std::string& value) {

@@ -7,6 +7,7 @@
 
 #include "base/json.h"
 #include "kube/encoding.h"
+#include "kube/environment.h"
 #include "kube/json_scan.h"
 #include "kube/warnings.h"
 
@@ -280,7 +281,7 @@ Client::Client(std::shared_ptr<Transport> transport, ClientOptions options)
     impl_->transport = std::move(transport);
     impl_->options = std::move(options);
     if (impl_->options.fieldManager.empty()) {
-        impl_->options.fieldManager = program_invocation_short_name;
+        impl_->options.fieldManager = programName();
     }
 }
 

@@ -3,6 +3,7 @@
 #include <openssl/x509.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
 #include <mutex>
 #include <optional>
@@ -83,6 +84,14 @@ std::string systemTrustFile() {
     const std::lock_guard lock(saved.mutex);
     auto set = saved.changed ? saved.trustFile : current();
     return set ? *set : bundleOfMachine();
+}
+
+std::string programName() {
+#ifdef __APPLE__
+    return getprogname();
+#else
+    return program_invocation_short_name;
+#endif
 }
 
 }  // namespace kube

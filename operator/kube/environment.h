@@ -20,5 +20,7 @@ void useOwnTrustOnly();
 std::map<std::string, std::string> originalEnvironment();
 // The bundle that the system trusts: SSL_CERT_FILE as it was, or OpenSSL's own place.
 std::string systemTrustFile();
+// As it was started, without its folder.
+std::string programName();
 
 }  // namespace kube

@@ -35,5 +35,12 @@ foreach(folder operator/base operator/kube operator/runtime operator/api operato
   set_target_properties(sa_${layer} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   target_link_libraries(kubectl-scalableapp PRIVATE sa_${layer})
 endforeach()
+# The tiers use the same local names, so each folder is a unit of its own.
+set_target_properties(sa_plan PROPERTIES UNITY_BUILD_MODE GROUP)
+get_target_property(sources sa_plan SOURCES)
+foreach(source ${sources})
+  string(REGEX MATCH "/operator/plan/(([a-z_]+)/)?" _ ${source})
+  set_source_files_properties(${source} PROPERTIES UNITY_GROUP plan${CMAKE_MATCH_2})
+endforeach()
 sa_embed(plan)
 sa_embed(cli)

@@ -18,7 +18,7 @@ namespace {
 
 using base::Json;
 
-const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
+const kube::ResourceType kRestartedType{"apps", "v1", "deployments", "Deployment", true};
 const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
 
 // What `kubectl rollout restart` sets too. The operator asks for no such annotation, and leaves it.
@@ -66,7 +66,7 @@ base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
     kube::ListOptions options;
     options.namespace_ = app.namespace_;
     options.labelSelector = selectorOf(app.name, tier);
-    const auto& type = podsOfTier(tier).statefulSets ? kStatefulSets : kDeployments;
+    const auto& type = podsOfTier(tier).statefulSets ? kStatefulSets : kRestartedType;
     auto found = client.list(type, options, {});
     if (!found) {
         return base::fail(found.error().str());

@@ -21,7 +21,7 @@ int64_t weightOf(const Json& zone) {
     return base::intAt(zone, "/weight").value_or(api::kDefaultZoneWeight);
 }
 
-std::string nameOf(const Json& zone) {
+std::string zoneNameOf(const Json& zone) {
     return base::stringAt(zone, "/name").value_or("");
 }
 
@@ -32,10 +32,10 @@ std::string said(const Json& app) {
 base::Result<Json> zonesWith(const Json& app, const std::string& zone) {
     std::string names;
     for (const auto& one : base::arrayAt(app, "/spec/zones")) {
-        if (nameOf(one) == zone) {
+        if (zoneNameOf(one) == zone) {
             return base::arrayAt(app, "/spec/zones");
         }
-        names += (names.empty() ? "" : ", ") + nameOf(one);
+        names += (names.empty() ? "" : ", ") + zoneNameOf(one);
     }
     return base::fail(said(app) + " names no zone \"" + zone +
                       "\": " + (names.empty() ? "it has none in `zones`" : "it has " + names));
@@ -70,8 +70,9 @@ constexpr int kMostTries = 8;
 
 bool isDrained(const Json& app, const std::string& zone) {
     const auto& zones = base::arrayAt(app, "/spec/zones");
-    return std::any_of(zones.begin(), zones.end(),
-                       [&](const Json& one) { return nameOf(one) == zone && weightOf(one) == 0; });
+    return std::any_of(zones.begin(), zones.end(), [&](const Json& one) {
+        return zoneNameOf(one) == zone && weightOf(one) == 0;
+    });
 }
 
 int change(const Globals& globals, const ZoneFlags& flags, MakePatch makePatch,
@@ -111,7 +112,7 @@ base::Result<Json> drainPatch(const Json& app, const std::string& zone) {
         return base::fail(zones.error().message);
     }
     bool others = std::any_of(zones->begin(), zones->end(), [&](const Json& one) {
-        return nameOf(one) != zone && weightOf(one) > 0;
+        return zoneNameOf(one) != zone && weightOf(one) > 0;
     });
     if (!others) {
         return base::fail("zone \"" + zone + "\" is the last one of " + said(app) +
@@ -119,10 +120,10 @@ base::Result<Json> drainPatch(const Json& app, const std::string& zone) {
     }
     Json note = remembered(app, zone) ? Json(*remembered(app, zone)) : Json();
     for (auto& one : *zones) {
-        if (nameOf(one) == zone && weightOf(one) > 0) {
+        if (zoneNameOf(one) == zone && weightOf(one) > 0) {
             note = std::to_string(weightOf(one));
         }
-        if (nameOf(one) == zone) {
+        if (zoneNameOf(one) == zone) {
             one["weight"] = 0;
         }
     }
@@ -136,7 +137,7 @@ base::Result<Json> undrainPatch(const Json& app, const std::string& zone) {
     }
     int64_t weight = std::strtoll(remembered(app, zone).value_or("").c_str(), nullptr, 10);
     for (auto& one : *zones) {
-        if (nameOf(one) == zone && weightOf(one) == 0) {
+        if (zoneNameOf(one) == zone && weightOf(one) == 0) {
             one["weight"] = weight > 0 ? weight : api::kDefaultZoneWeight;
         }
     }

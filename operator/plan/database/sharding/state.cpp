@@ -152,7 +152,7 @@ std::optional<Cause> tooFewConnections(const api::Database& database, const Shar
         ++wanted[cluster];
     }
     for (const auto& [cluster, count] : wanted) {
-        const int64_t needed = std::max(count, std::ssize(namesOn(map, cluster))) +
+        const int64_t needed = std::max<int64_t>(count, std::ssize(namesOn(map, cluster))) +
                                (cluster == 0 ? database.pooler->poolSize : 0);
         if (needed > connectionsPerPooler(database)) {
             return Cause{.reason = "PoolTooLarge",
