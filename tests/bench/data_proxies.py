@@ -111,7 +111,7 @@ def redis_rows(lab: TwoPoolers) -> list[Row]:
                 assert client.recv(64) == b"+OK\r\n"
             return CLIENTS
 
-        proxy = pod.start(os.environ.get("SCALABLEAPP_HAPROXY", "/usr/sbin/haproxy"), "-db", "-q", "-f", pod.write(f"{port}.cfg", config))
+        proxy = pod.start("/usr/sbin/haproxy", "-db", "-q", "-f", pod.write(f"{port}.cfg", config))
         time.sleep(3)  # until its checks have found the sentinel
         eventually("it answers", lambda: pod.run("redis-cli", "-p", str(port), "ping").stdout == "PONG\n")
         return name, proxy.pid, lambda: sh("redis-benchmark", "-p", str(port), "-a", "secret", "-t", "get", "-c", "8",
