@@ -76,7 +76,8 @@ class WarmUpInHaproxy : public Balancing {
 };
 
 TEST_F(WarmUpInHaproxy, AColdPodGetsVisitorsOnlyWhileTheWarmOneIsFull) {
-    const Balancer balancer(warming(1), {{"web", pods(2)}});
+    // With room for one request, the test's own visitor would fill the warm pod.
+    const Balancer balancer(warming(3), {{"web", pods(2)}});
     balancer.tell(line(pod(0), 0s));
     ASSERT_TRUE(weightBecomes(balancer, 1));
     for (int i = 0; i < 30; ++i) {
@@ -85,8 +86,9 @@ TEST_F(WarmUpInHaproxy, AColdPodGetsVisitorsOnlyWhileTheWarmOneIsFull) {
     EXPECT_LE(pod(0).hits(), 3);
 
     pod(1).hold();
-    begin(balancer);
-    begin(balancer);
+    for (int i = 0; i < 4; ++i) {
+        begin(balancer);
+    }
     ASSERT_TRUE(weightBecomes(balancer, 100));
     pod(1).release();
     ASSERT_TRUE(weightBecomes(balancer, 1));
