@@ -32,7 +32,7 @@ Json shopWith(const std::string& patch = "{}", const char* ready = "True") {
         "web": {"image": "shop:2", "envFrom": [{"secretRef": {"name": "keys"}}]},
         "env": [{"name": "MODE", "value": "live"}, {"name": "API_TOKEN", "value": "hush"}],
         "workers": [{"name": "send-mail", "env": [{"name": "MODE", "value": "batch"}]}],
-        "migration": {"command": ["m"]}, "database": {"backup": {"encryptionSecretName": "passphrase"}}}})");
+        "migration": {"command": ["m"], "guard": {}}, "database": {"backup": {"encryptionSecretName": "passphrase"}}}})");
     out["status"]["conditions"].push_back({{"type", "Ready"},
                                            {"status", ready},
                                            {"observedGeneration", 2},

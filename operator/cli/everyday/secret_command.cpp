@@ -148,8 +148,11 @@ base::Result<std::string> secretToChange(const api::ScalableApp& app, const std:
     for (const auto& process : processTemplates(app)) {
         own.merge(plan::secretsOf(process.second));
     }
+    // The operator adds some, such as a guarded migration's login, that it generates only later.
+    const auto spec = app.rawSpec ? base::dumpJson(*app.rawSpec) : "";
     std::erase_if(own, [&](const std::string& one) {
-        return generated.contains(one) || holdsPassphrase(app, one);
+        return spec.find(one) == std::string::npos || generated.contains(one) ||
+               holdsPassphrase(app, one);
     });
     if (named.empty() ? own.size() == 1 : own.contains(named)) {
         return named.empty() ? *own.begin() : named;

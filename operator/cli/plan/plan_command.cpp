@@ -304,6 +304,9 @@ int printDifferences(const Globals& globals, const std::vector<Manifest>& apps, 
             return change.action == Action::Refuse;
         });
         outcome = refused ? kFailed : outcome;
+        if (isPreview) {
+            std::erase_if(*changes, [](const Change& one) { return one.action == Action::Keep; });
+        }
         std::string title = manifest.app.name + " in " + manifest.app.namespace_;
         if (globals.output == "text") {
             std::cout << text(title, *changes);

@@ -62,8 +62,9 @@ def load_images():
 
 def follow_the_page():
     follow("Write the manifest")
+    shell("sed -i 's/# libpqTimeouts/libpqTimeouts/' shop.yaml")
     _, second, _ = follow("Deploy")
-    assert "migration applied" in second
+    assert "migration applied" in second and "change Deployment" in second and "= keep" not in second
     expect_serving(2)
 
     old_pods, old_key = web_pods(), secret_key()
@@ -75,7 +76,7 @@ def follow_the_page():
     expect_serving(2)
 
     ran, products = follow("Run a command")
-    assert MIGRATIONS[2] in ran and " 4\n" in products
+    assert MIGRATIONS[2] in ran and "TCP_USER_TIMEOUT 15000" in ran and " 4\n" in products
     refusal, = follow("When a migration is refused", code=1)
     assert "the running release would fail" in refusal and "cents" in refusal
     expect_serving(2)
