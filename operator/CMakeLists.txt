@@ -21,7 +21,7 @@ sa_layer(NAME api DIR operator/api DEPENDS base PRECOMPILED sa_precompiled)
 sa_layer(NAME plan DIR operator/plan DEPENDS api PRECOMPILED sa_precompiled_plan
          GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(exposure|loadbalancer|maintenance)/" "/(canary|release)/"
                 "/(common|stateful)/" "/(copy|jobs|migration|pod|web|workers)/")
-sa_embed(plan)
+sa_embed(operator/plan)
 # These layers are half of the operator's resident code, and most of it builds a tree once a reconcile. Only the loops need speed.
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_compile_options(sa_api PRIVATE -Os)
@@ -35,7 +35,7 @@ sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConf
          EXCLUDE main.cpp static/transport.cpp PRECOMPILED sa_precompiled_reconcile
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
                 "/(advice|chaos|load|page|status)/" "/everyday/" "/(database|pods|queue|regions|release|servers)/")
-sa_embed(cli)
+sa_embed(operator/cli)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
   # It warns of any function that takes a temporary, such as a JSON pointer, and returns a reference.
   target_compile_options(sa_cli PRIVATE -Wno-error=dangling-reference)

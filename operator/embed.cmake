@@ -1,12 +1,17 @@
 # Scripts and configurations are files of their own in the folder that they belong to, so that shellcheck and people read them as
 # what they are. All but C++ and Markdown becomes constants of the layer's sources, a header for each folder:
 #   operator/plan/cache/join.sh  ->  #include "plan/cache/embedded.h", plan::kCacheJoinSh (a std::string_view)
-function(sa_embed layer)
-  set(from ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${layer})
+# `path` is the layer's folder, from the top of the repository.
+function(sa_embed path)
+  get_filename_component(layer ${path} NAME)
+  get_filename_component(from ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../${path} ABSOLUTE)
   set(to ${PROJECT_BINARY_DIR}/embedded)
   file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${from} ${from}/*)
   list(FILTER files INCLUDE REGEX "^[^.].*/[^.].*[^~]$")
   list(FILTER files EXCLUDE REGEX "\\.(cpp|h|md)$")
+  if(NOT files)
+    message(FATAL_ERROR "sa_embed(${path}): ${from} has no files to embed")
+  endif()
   set(folders "")
   foreach(file ${files})
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${from}/${file})
