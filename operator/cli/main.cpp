@@ -11,6 +11,7 @@
 #include "base/version.h"
 #include "cli/common/command.h"
 #include "cli/common/terminal.h"
+#include "cli/everyday/secret_command.h"
 #include "cli/examples.h"
 #include "cli/verbs.h"
 
@@ -53,6 +54,10 @@ std::string explained(const CLI::App& app, const CLI::ParseError& error) {
             return "there is no verb \"" + base::oneLine(word) + "\"" +
                    (meant.empty() ? "" : ": did you mean \"" + meant + "\"?");
         }
+    }
+    // The parser's own error would repeat the value.
+    if (app.got_subcommand("secret") && app.remaining_size(true) > 0) {
+        return cli::kValueAsArgument;
     }
     return error.what();
 }

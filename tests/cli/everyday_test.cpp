@@ -170,8 +170,10 @@ TEST_F(Everyday, SecretSetRefusesWithoutAWrite) {
         EXPECT_THAT(cluster_.run({"secret", "set", "shop", argument}, "A=1\nhush").err,
                     AllOf(HasSubstr(why), Not(HasSubstr("hush"))));
     }
-    EXPECT_THAT(cluster_.run({"secret", "set", "shop", "A", "hush"}, "1").err,
-                AllOf(HasSubstr("standard input"), Not(HasSubstr("hush"))));
+    for (const auto* value : {"hush", "--value=hush", "--from-literal=A=hush"}) {
+        EXPECT_THAT(cluster_.run({"secret", "set", "shop", "A", value}, "1").err,
+                    AllOf(HasSubstr("standard input"), Not(HasSubstr("hush"))));
+    }
     cluster_.answer(
         kShopPath,
         {{200, shopWith(R"({"spec": {"envFrom": [{"secretRef": {"name": "more"}}]}})")}});

@@ -106,7 +106,7 @@ localImageValues() {
     [ -n "${kubeconfig:-}" ] || "$cluster" images | awk '{ print "--set-string=defaultImages." $1 "=" $2 }'
 }
 
-# installOperator ID [HELM_OPTION...]: with Helm, or brings it to this build. The ID makes pods start anew when only the image changed. The
+# installOperator ID [HELM_OPTION...]: installs or upgrades the chart. A new ID restarts the pods when only the image has changed. The
 # chart's resources are for a release build: a debug build needs several times the CPU.
 installOperator() {
     # shellcheck disable=SC2046  # a command of several words

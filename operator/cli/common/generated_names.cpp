@@ -1,5 +1,6 @@
 #include "cli/common/generated_names.h"
 
+#include "plan/migration/guard_login.h"
 #include "plan/plan.h"
 #include "plan/tier.h"
 
@@ -27,6 +28,10 @@ GeneratedNames generatedNamesOf(const api::ScalableApp& app) {
     out.refusals = planned.refusals;
     for (const auto& secret : planned.secrets) {
         out.secrets.insert(base::textAt(secret.object, "/metadata/name"));
+    }
+    // It is planned only while the guard is armed.
+    if (app.migration && app.migration->guard) {
+        out.secrets.insert(plan::guardedSecretName(app));
     }
     for (const auto& intent : planned.intents) {
         if (base::viewAt(intent.object, "/kind") == "Service") {

@@ -148,11 +148,8 @@ base::Result<std::string> secretToChange(const api::ScalableApp& app, const std:
     for (const auto& process : processTemplates(app)) {
         own.merge(plan::secretsOf(process.second));
     }
-    // The operator adds some, such as a guarded migration's login, that it generates only later.
-    const auto spec = app.rawSpec ? base::dumpJson(*app.rawSpec) : "";
     std::erase_if(own, [&](const std::string& one) {
-        return spec.find(one) == std::string::npos || generated.contains(one) ||
-               holdsPassphrase(app, one);
+        return generated.contains(one) || holdsPassphrase(app, one);
     });
     if (named.empty() ? own.size() == 1 : own.contains(named)) {
         return named.empty() ? *own.begin() : named;
@@ -172,10 +169,8 @@ base::Result<std::string> secretToChange(const api::ScalableApp& app, const std:
 }
 
 int secretSetCommand(const Globals& globals, const SecretFlags& flags) {
-    if (flags.hasFurtherWords || (!flags.key.empty() && !isSecretKey(flags.key))) {
-        return complain(
-            "name only the key, and give its value on standard input or with --from-file: "
-            "other users and the shell's history can see arguments (for the options, see --help)");
+    if (!flags.key.empty() && !isSecretKey(flags.key)) {
+        return complain(kValueAsArgument);
     }
     return withApp(globals, flags.name, [&](const NamedApp& named) {
         const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);

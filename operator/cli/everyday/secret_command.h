@@ -10,13 +10,16 @@
 
 namespace cli {
 
+inline constexpr const char* kValueAsArgument =
+    "name only the key, and give its value on standard input or with --from-file: other users and "
+    "the shell's history can see arguments";
+
 struct SecretFlags {
     std::string name;
     std::string key;     // empty: the input has lines of KEY=VALUE
     std::string secret;  // empty: the only one
     std::string file;    // empty: standard input
     int timeoutSeconds = kDefaultRolloutSeconds;
-    bool hasFurtherWords = false;
 };
 
 // A pure function. Error: why that Secret may not be changed, or which ones there are.

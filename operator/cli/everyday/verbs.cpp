@@ -65,9 +65,6 @@ void declareSecret(CLI::App& app, CommandLine& line) {
         ->type_name("FILE");
     command->add_option("--secret", flags->secret, "which one, if the application reads several")
         ->type_name("NAME");
-    // The parser's own error would repeat a value that was given as an argument.
-    command->allow_extras()->parse_complete_callback(
-        [verb = command, &into = *flags] { into.hasFurtherWords = verb->remaining_size() > 0; });
     addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds to wait for the new pods");
 }
 

@@ -17,11 +17,11 @@ using base::Json;
 constexpr const char* kGuardedUser = "app-migration";
 constexpr const char* kGuardedPurpose = "migration";
 
+}  // namespace
+
 std::string guardedSecretName(const ScalableApp& app) {
     return databaseSecretName(app) + "-migration";
 }
-
-}  // namespace
 
 bool isBoundToOwnDatabase(const ScalableApp& app) {
     return std::ranges::any_of(tiers(), [&](const Tier& tier) {

@@ -12,6 +12,8 @@
 
 namespace plan {
 
+std::string guardedSecretName(const api::ScalableApp& app);
+
 // False while the application uses the source of an import.
 bool isBoundToOwnDatabase(const api::ScalableApp& app);
 
