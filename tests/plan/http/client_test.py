@@ -43,6 +43,11 @@ class RateLimits(Scene):
                 self.assertEqual(self.status(spelling, "192.0.2.1"), 429, spelling)
             self.assertEqual((self.status("/login", "192.0.2.1", "GET"), self.status("/order", "192.0.2.1")), (200, 200))
 
+    def test_a_dot_segment_does_not_lead_around_the_lowest_limit(self):
+        self.start({"resilience": {"rateLimits": [{"path": "/api", "requests": 100}, {"path": "/login", "requests": 2}]}})
+        self.assertEqual([self.ask("/api/../login").status for _ in range(3)], [200, 200, 429])
+        self.assertEqual(self.ask("/api").status, 200)
+
     def test_refused_requests_are_no_load_and_no_errors(self):
         self.start({"web": {"autoscaling": {"maxReplicas": 5, "targetConcurrentRequests": 5}},
                     "resilience": {"rateLimits": [{"path": "/", "requests": 1, "perSeconds": 600}], "circuitBreaker": {}}})

@@ -1,5 +1,7 @@
 #include "plan/loadbalancer/haproxy/client.h"
 
+#include <map>
+
 #include "base/lower_case.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
@@ -34,6 +36,23 @@ std::string methodCondition(const api::RateLimit& limit) {
     return methods.empty() ? "" : " { method -i -m str" + methods + " }";
 }
 
+// A path with a dot segment could lead anywhere, so it counts against the lowest rate.
+std::string dotSegmentLimitRules(const std::vector<api::RateLimit>& limits) {
+    std::multimap<double, size_t> byRate;
+    for (size_t i = 0; i < limits.size(); ++i) {
+        byRate.emplace(
+            static_cast<double>(limits[i].requests) / static_cast<double>(limits[i].perSeconds), i);
+    }
+    std::string out;
+    for (const auto& [rate, index] : byRate) {
+        out += filled(
+            "    http-request set-var(txn.limit) int({{index}}) if !limit_chosen{{methods}} "
+            "dot_segment\n",
+            {{"index", std::to_string(index)}, {"methods", methodCondition(limits[index])}});
+    }
+    return out;
+}
+
 }  // namespace
 
 std::string clientAddressRules(const HaproxyModel& model) {
@@ -51,6 +70,7 @@ std::string rateLimitRules(const HaproxyModel& model) {
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl limit_chosen path " + asArgument(path) + "\n";
     }
+    out += dotSegmentLimitRules(limits);
     for (size_t i = 0; i < limits.size(); ++i) {
         out += filled(withoutComments(kLoadbalancerHaproxyRateLimitCfg),
                       {{"index", std::to_string(i)},
