@@ -138,7 +138,8 @@ std::string canaryFileRoute(const api::Resilience& resilience) {
 std::string canaryFileHop(int64_t requestSeconds, const std::string& routes) {
     // Longer than the queue and the pod together, so that the hop is never the one to give up.
     return filled(withoutComments(kLoadbalancerHaproxyCanaryFilesCfg),
-                  {{"patience", std::to_string(2 * requestSeconds + 10)}}) +
+                  {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
+                   {"patience", std::to_string(2 * requestSeconds + 10)}}) +
            routes + "\n";
 }
 

@@ -413,6 +413,7 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
         out += otherPodRule();
     }
     out += outlierTrialRules(model);
+    out += kLoadbalancerHaproxyStreamPauseCfg;
     out +=
         filled(withoutComments(kLoadbalancerHaproxyServersCfg),
                {{"checkPort", (model.healthPort == 0 ? "" : " port " + number(model.healthPort))},

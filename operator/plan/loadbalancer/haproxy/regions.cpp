@@ -39,7 +39,8 @@ std::string forwardingBackends(const Forwarding& forwarding) {
     const auto host = address.substr(0, address.find(':'));
     return filled((forwarding.canary ? withoutComments(kLoadbalancerHaproxyRegionsCanaryCfg) : "") +
                       withoutComments(kLoadbalancerHaproxyRegionsCfg),
-                  {{"members", forwarding.members},
+                  {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
+                   {"members", forwarding.members},
                    {"peer", address != host ? address : host + (tls ? ":443" : ":80")},
                    {"tls", tls ? " ssl verify required ca-file @system-ca sni str(" + host +
                                      ") check-sni " + host + " verifyhost " + host

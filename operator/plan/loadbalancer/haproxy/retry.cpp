@@ -54,7 +54,8 @@ std::string retryHop(const api::Retry& retry, int64_t requestSeconds, const std:
     // In the queue, at the pod, and the wait before: whoever gives up, it is not the hop.
     int64_t patience = 2 * requestSeconds + retry.maxMilliseconds / 1000 + 5;
     return filled(withoutComments(kLoadbalancerHaproxyAttemptCfg),
-                  {{"retries", std::to_string(retry.attempts)},
+                  {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
+                   {"retries", std::to_string(retry.attempts)},
                    {"patience", std::to_string(patience)},
                    {"request", std::to_string(requestSeconds * 1000)},
                    {"token", std::to_string(kWholeToken)}}) +

@@ -36,7 +36,9 @@ std::string workerBackends(const std::vector<HaproxyRoute>& routes) {
     std::string out;
     for (const auto& route : routes) {
         out += filled(withoutComments(kLoadbalancerHaproxyWorkerCfg),
-                      {{"worker", route.worker}, {"address", route.address}});
+                      {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
+                       {"worker", route.worker},
+                       {"address", route.address}});
         if (!route.path.empty()) {
             // Servlet containers drop a segment's parameters, so "..;a" leads up too.
             out += filled(withoutComments(kLoadbalancerHaproxyWorkerPathCfg),
