@@ -1,5 +1,4 @@
-# pretalx 2025.2, a Django application with Celery on Redis. It has run on the local cluster, with a patch in place of `fsGroup` and
-# without `libpqTimeouts`. No test repeats that.
+# pretalx 2025.2, a Django application with Celery on Redis. It has run on the local cluster, but no test repeats that.
 #
 # Build an image with the Python packages pretalx[postgres,redis] and gunicorn, and with the collected static files. Then create:
 # - the PVC pretalx-media, with ReadWriteMany;

@@ -86,8 +86,8 @@ class Checklist {
                 checks_.push_back(
                     {Verdict::Warning,
                      "web pods write to the PersistentVolumeClaim " + volume.claim,
-                     "pods on several nodes need ReadWriteMany, and the operator neither sets "
-                     "`fsGroup` nor backs it up: prefer `bucket` for uploads"});
+                     "pods on several nodes need ReadWriteMany and may need `spec.fsGroup`, and "
+                     "the operator does not back it up: prefer `bucket` for uploads"});
             }
         }
         const auto exposure = app_.loadBalancer.exposure;
