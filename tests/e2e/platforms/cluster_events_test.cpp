@@ -439,6 +439,11 @@ TEST_F(ClusterEvents, AVolumeThatCannotBeAttachedIsReported) {
     EXPECT_TRUE(answer(R"({"attachError":{"message":"the disk is busy"}})"));
     EXPECT_TRUE(advises("shop", "the disk is busy"));
     EXPECT_TRUE(answer(R"({"attached":true,"attachError":null})"));
+    // Until its next retry has seen that, Kubernetes would attach the volume to a second node too.
+    EXPECT_TRUE(eventually(120s, "a node has the volume", [&] {
+        return cluster({"get", "nodes", "-o", "jsonpath={.items[*].status.volumesAttached}"})
+                   .out.find(ns()) != std::string::npos;
+    }));
     change(R"({"spec":{"web":{"replicas":2}}})");
     EXPECT_TRUE(advises("shop", "delete the pod that has the volume on another node"));
     cluster({"delete", "pv", ns(), "--wait=false"});
