@@ -17,7 +17,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   maxUnavailable: 1
@@ -37,7 +37,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -50,7 +50,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -64,7 +64,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -85,7 +85,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -100,7 +100,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -146,7 +146,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -161,7 +161,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -251,7 +251,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -270,7 +270,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -289,7 +289,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -309,7 +309,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -329,7 +329,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -349,7 +349,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -369,7 +369,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -389,7 +389,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -409,7 +409,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -429,7 +429,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -448,7 +448,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -467,7 +467,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 1
@@ -483,7 +483,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: chaos
-        app.kubernetes.io/version: "0.6.0"
+        app.kubernetes.io/version: "0.7.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: chaos
@@ -499,12 +499,12 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: chaos
-          image: scalableapp-operator:0.6.0
+          image: scalableapp-operator:0.7.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-chaos]
           terminationMessagePolicy: FallbackToLogsOnError
           args:
-            - --probe-image=scalableapp-operator:0.6.0
+            - --probe-image=scalableapp-operator:0.7.0
             - --log-format=json
             - --log-level=info
             - --listen=:8080
@@ -564,7 +564,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 2
@@ -580,7 +580,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.6.0"
+        app.kubernetes.io/version: "0.7.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -596,7 +596,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: scalableapp-operator:0.6.0
+          image: scalableapp-operator:0.7.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-operator]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -605,8 +605,8 @@ spec:
             - --replicas=2
             - --gateway-http-port=80
             - --gateway-https-port=443
-            - --patroni-image=scalableapp-patroni:0.6.0
-            - --bucket-image=scalableapp-bucket:0.6.0
+            - --patroni-image=scalableapp-patroni:0.7.0
+            - --bucket-image=scalableapp-bucket:0.7.0
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json
@@ -667,7 +667,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -759,7 +759,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -786,7 +786,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -877,7 +877,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
@@ -891,7 +891,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-databases
@@ -905,7 +905,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.6.0"
+    app.kubernetes.io/version: "0.7.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-chaos
