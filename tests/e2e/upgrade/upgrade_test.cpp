@@ -505,4 +505,13 @@ TEST_F(FifthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
     upgradeEveryTier();
 }
 
+class SixthRelease : public ReleaseWithEveryTier {
+  protected:
+    SixthRelease() : ReleaseWithEveryTier("5c8bec03") {}
+};
+
+TEST_F(SixthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+    upgradeEveryTier();
+}
+
 }  // namespace

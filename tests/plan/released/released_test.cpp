@@ -122,7 +122,7 @@ TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path();
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path() << ", second reconcile";
     }
-    EXPECT_GE(examples, 48);
+    EXPECT_GE(examples, 74);
 }
 
 TEST(OperatorUpgrade, RestartsProxiesOnlyForANewRequest) {
