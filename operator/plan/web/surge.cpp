@@ -31,6 +31,25 @@ double podsThatServed(const Observed& observed) {
     return out;
 }
 
+// Only then do the requests in flight understate the need, and the responses show the pods' capacity.
+bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& rates, double pods) {
+    constexpr double kNearlyFull = 0.9;
+    constexpr double kLongestTurnoverSeconds = 3;
+    const auto& bulkhead = app.resilience.bulkhead;
+    if (!bulkhead) {
+        return false;
+    }
+    const double atPods = pods * static_cast<double>(bulkhead->maxConcurrentRequests);
+    // Requests that get a quick error from the pods are not served either, but never wait.
+    const double waitSeconds =
+        std::min(1.0, static_cast<double>(bulkhead->maxWaitMilliseconds.value_or(1000)) / 1000);
+    const double waiting = std::min(static_cast<double>(bulkhead->maxPendingRequests),
+                                    (rates.arriving - rates.served) * waitSeconds);
+    // With a slower turnover, the responses are still those of the requests before the surge.
+    return rates.pending >= kNearlyFull * atPods + waiting / 2 &&
+           atPods <= kLongestTurnoverSeconds * rates.served;
+}
+
 }  // namespace
 
 bool looksLikeSurge(const RequestRates& rates) {
@@ -57,7 +76,10 @@ std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observ
     const int64_t best =
         std::max({static_cast<int64_t>(std::lround(60 * rates.served / pods)), int64_t{1},
                   base::intAt(app.remembered.scaling, "/surge/podRequestsPerMinute").value_or(0)});
-    const double needed = 60 * rates.arriving / (kSurgeUtilization * static_cast<double>(best));
+    double needed = 60 * rates.arriving / (kSurgeUtilization * static_cast<double>(best));
+    if (!bulkheadsRejectTheExcess(app, rates, pods)) {
+        needed = std::min(needed, rates.pending / static_cast<double>(target));
+    }
     return Surge{.pods = static_cast<int64_t>(std::ceil(needed)), .podRequestsPerMinute = best};
 }
 

@@ -15,7 +15,7 @@
 namespace plan {
 
 struct Surge {
-    int64_t pods = 0;                  // enough to serve it at 70 % of their best rate
+    int64_t pods = 0;                  // at most enough to serve it at 70 % of their best rate
     int64_t podRequestsPerMinute = 0;  // that rate
 };
 

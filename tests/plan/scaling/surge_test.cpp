@@ -6,12 +6,15 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <deque>
 #include <functional>
+#include <optional>
 #include <random>
 #include <string>
 #include <vector>
 
 #include "plan/common/children.h"
+#include "plan/common/names.h"
 #include "plan/objects.h"
 #include "plan/web/floor.h"
 #include "reconcile/levels.h"
@@ -36,6 +39,7 @@ struct Conditions {
     double coldSlowdown = 1;  // of the pods that the scaler has added
     bool zoneIsLost = false;  // half of the first pods, and the second balancer
     bool balancerRestarts = false;
+    double quickErrorRate = 0;  // further requests, which the pods answer with 500 at once
 };
 
 struct Scene {
@@ -43,6 +47,10 @@ struct Scene {
     int64_t pods;
     // By the seconds since the event, which are negative before it.
     std::function<Conditions(double)> at;
+    int64_t target = 3;
+    std::optional<api::Bulkhead> bulkhead = {};
+    // Above 0, every request waits that long for an outside service, and needs no thread meanwhile.
+    int outsideSeconds = 0;
 };
 
 class SimulatedShop {
@@ -54,9 +62,12 @@ class SimulatedShop {
           random_(seed),
           app_(plan_test::app(R"({"image":"shop:1","autoscaling":{"minReplicas":)" +
                               std::to_string(scene_.pods) +
-                              R"(,"maxReplicas":400,"targetConcurrentRequests":3}})")),
+                              R"(,"maxReplicas":400,"targetConcurrentRequests":)" +
+                              std::to_string(scene_.target) + "}}")),
           readyAt_(static_cast<size_t>(scene_.pods), now_ - 1h),
-          tick_(-20 * kTicksOfASecond - static_cast<int>(seed)) {}
+          tick_(-(20 + 2 * scene_.outsideSeconds) * kTicksOfASecond - static_cast<int>(seed)) {
+        app_.resilience.bulkhead = scene_.bulkhead;
+    }
 
     // The most pods that were asked for until then.
     int64_t runUntil(int second) {
@@ -79,6 +90,28 @@ class SimulatedShop {
                !(conditions.zoneIsLost && static_cast<int64_t>(pod) < scene_.pods / 2);
     }
 
+    // The requests that the pods take at once.
+    int64_t roomOf(int64_t pods) const {
+        if (scene_.bulkhead) {
+            return pods * scene_.bulkhead->maxConcurrentRequests;
+        }
+        return scene_.outsideSeconds > 0 ? 1'000'000 : 2 * kThreads * pods;
+    }
+
+    // Returns the requests whose wait for the outside service ends in this tick.
+    int64_t waitOutside(int64_t pods) {
+        const int64_t started = std::max<int64_t>(std::min(inside_, roomOf(pods)) - outside_, 0);
+        startedOutside_.push_back(started);
+        outside_ += started;
+        if (std::ssize(startedOutside_) < scene_.outsideSeconds * kTicksOfASecond) {
+            return 0;
+        }
+        const int64_t ended = startedOutside_.front();
+        startedOutside_.pop_front();
+        outside_ -= ended;
+        return ended;
+    }
+
     void serve(const Conditions& conditions) {
         int64_t pods = 0;
         double speed = 0;
@@ -90,11 +123,16 @@ class SimulatedShop {
         }
         const double chance = speed / static_cast<double>(pods) /
                               (kServiceSeconds * conditions.slowdown * kTicksOfASecond);
-        const int64_t served = std::binomial_distribution<int64_t>(
-            std::min(inside_, pods * kThreads), chance)(random_);
-        const int64_t arrived =
+        const int64_t served = scene_.outsideSeconds > 0
+                                   ? waitOutside(pods)
+                                   : std::binomial_distribution<int64_t>(
+                                         std::min(inside_, pods * kThreads), chance)(random_);
+        int64_t arrived =
             std::poisson_distribution<int64_t>(conditions.rate / kTicksOfASecond)(random_);
-        inside_ = std::min(inside_ - served + arrived, 2 * kThreads * pods + kPending);
+        inside_ = std::min(
+            inside_ - served + arrived,
+            roomOf(pods) + (scene_.bulkhead ? scene_.bulkhead->maxPendingRequests : kPending));
+        arrived += std::lround(conditions.quickErrorRate / kTicksOfASecond);
         const double second = conditions.zoneIsLost ? 0 : 0.5;
         const plan::RequestTotals ofSecond{
             .arrived = std::binomial_distribution<int64_t>(arrived, second)(random_),
@@ -161,6 +199,8 @@ class SimulatedShop {
     std::vector<base::WallTime> readyAt_;
     int tick_;
     int64_t inside_ = 0;
+    int64_t outside_ = 0;  // of those inside
+    std::deque<int64_t> startedOutside_;
     int64_t floor_ = 0;
     std::array<plan::RequestTotals, 2> totals_;
     reconcile::LevelBook book_;
@@ -184,6 +224,62 @@ TEST(SurgeScaling, ATenfoldStepHasEnoughPodsAfterSixSecondsAndAtMostTwiceThat) {
             EXPECT_GE(shop.floor(), enough);
             EXPECT_LE(shop.runUntil(15), 2 * enough);
             EXPECT_GE(shop.floor(), enough);
+        }
+    }
+}
+
+TEST(SurgeScaling, AFullBulkheadWithAShortQueueDoesNotHideTheNeed) {
+    auto scene = tenfold(2, 20);
+    scene.bulkhead = api::Bulkhead{.maxConcurrentRequests = 2 * kThreads, .maxPendingRequests = 4};
+    const auto enough = static_cast<int64_t>(std::ceil(200 / kPodRate));
+    for (unsigned seed = 0; seed < kSeeds; ++seed) {
+        SimulatedShop shop(scene, seed, true);
+        EXPECT_GE(shop.runUntil(6), enough) << seed;
+        EXPECT_LE(shop.runUntil(15), 2 * enough) << seed;
+    }
+}
+
+TEST(SurgeScaling, LongRequestsGetEnoughPodsAndAtMostTwiceThat) {
+    constexpr int64_t kTarget = 20;
+    const api::Bulkhead twiceTheTarget{.maxConcurrentRequests = 2 * kTarget};
+    for (const auto& [seconds, rate] : {std::pair{5, 20}, {5, 60}, {30, 20}}) {
+        for (const auto& bulkhead : {std::optional<api::Bulkhead>(), {twiceTheTarget}}) {
+            const Scene scene{
+                .name = "long requests",
+                .pods = 3,
+                .at = [after = static_cast<double>(rate)](
+                          double time) { return Conditions{.rate = time < 0 ? 2 : after}; },
+                .target = kTarget,
+                .bulkhead = bulkhead,
+                .outsideSeconds = seconds};
+            const int64_t enough = seconds * rate / kTarget;
+            for (unsigned seed = 0; seed < kSeeds; ++seed) {
+                SCOPED_TRACE(testing::Message() << seconds << " s, " << rate << " a second, seed "
+                                                << seed << (bulkhead ? ", bulkhead" : ""));
+                const int64_t most = SimulatedShop(scene, seed, true).runUntil(seconds + 30);
+                EXPECT_LE(most, 2 * enough);
+                EXPECT_GE(most, enough * 9 / 10);
+            }
+        }
+    }
+}
+
+TEST(SurgeScaling, RepeatedQuickErrorsGetAtMostTwiceThePodsThatAreNeeded) {
+    const api::Bulkhead tight{.maxConcurrentRequests = 8};
+    for (const auto& bulkhead : {std::optional<api::Bulkhead>(), {tight}}) {
+        // 18 requests are in flight, so three pods are enough.
+        const Scene scene{.name = "quick errors",
+                          .pods = 3,
+                          .at =
+                              [](double time) {
+                                  return Conditions{.rate = 18,
+                                                    .quickErrorRate = time < 0 ? 0. : 600};
+                              },
+                          .target = 7,
+                          .bulkhead = bulkhead,
+                          .outsideSeconds = 1};
+        for (unsigned seed = 0; seed < kSeeds; ++seed) {
+            EXPECT_LE(SimulatedShop(scene, seed, true).runUntil(30), 6) << seed;
         }
     }
 }
