@@ -247,6 +247,11 @@ std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& obs
     return primary == nullptr ? std::nullopt : std::optional(primary->tags);
 }
 
+bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed) {
+    const auto tags = app.database ? primaryTags(clusterOf(app), observed) : std::nullopt;
+    return tags && tags->login == "TooManyConnections";
+}
+
 int64_t maxConnections(const api::Database& database) {
     for (const auto& parameter : database.parameters) {
         if (auto amount = parameterAmount(parameter);

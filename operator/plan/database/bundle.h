@@ -113,6 +113,9 @@ std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& obs
 // Empty: no primary answers.
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 
+// The primary of cluster 0 refused the last login check for lack of a connection slot.
+bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed);
+
 int64_t maxConnections(const api::Database& database);
 
 }  // namespace plan

@@ -117,8 +117,9 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
              " take more than 5 s; check its CPU and volume, and what they wait for: " + psql +
              "-d postgres -c 'select * from pg_locks where not granted'`"},
         {kTooManyConnections,
-         "PostgreSQL refuses new connections; use smaller connection pools, or "
-         "raise `max_connections` in `database.parameters`"}};
+         "PostgreSQL on " + primary->name + " refuses new connections; " +
+             (db.spec.pooler ? "use smaller connection pools" : "add `database.pooler`") +
+             ", or raise `max_connections` in `database.parameters`"}};
     if (cluster.follows && primary->tags.login == "LoginFailed") {
         return Cause{.reason = primary->tags.login,
                      .subject = "",

@@ -269,7 +269,8 @@ Tier databaseTier() {
             {"DatabaseMissing", "run the command in the message to create an empty database"},
             {"LoginFailed", "correct the Secret, or run the command in the message"},
             {"ReadOnly", "reset `default_transaction_read_only` for the role or the database"},
-            {kTooManyConnections, "raise `max_connections` in `database.parameters`"},
+            {kTooManyConnections,
+             "add `database.pooler`, or raise `max_connections` in `database.parameters`"},
             {"NoSafeStandby",
              "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
              "says how to promote a standby instead"},

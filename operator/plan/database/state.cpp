@@ -406,6 +406,10 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     out.settled = out.doing.empty();
     if (auto problem = brokenLogin(db, database.cluster)) {
         const bool fatal = problem->reason != kTooManyConnections;
+        if (!fatal) {
+            // Any unready pod outranks this cause, and full slots are what makes pods unready.
+            out.warnings.push_back({.reason = problem->reason, .message = problem->detail});
+        }
         out.cause = fatal || !out.cause ? problem : out.cause;
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;

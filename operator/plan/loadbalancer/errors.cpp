@@ -150,12 +150,11 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
                                   : " % of the responses have a 5xx status, since ") +
                    base::formatTime(errors.since)};
     const auto* release = releaseBefore(app, errors.since);
-    const auto* dependency = troubledDependency(app);
+    const auto dependency = troubledDependency(app, observed);
     if (const auto outlier = outlierCausingErrors(observed); !outlier.empty()) {
         out.reason = "ErrorsFromPod";
         out.message += "; " + outlier;
-    } else if (dependency != nullptr &&
-               (release == nullptr || beganWithErrors(*dependency, errors.since))) {
+    } else if (dependency && (release == nullptr || beganWithErrors(*dependency, errors.since))) {
         out.reason = "ErrorsFromDependency";
         out.message += "; " + dependency->message;
     } else if (release != nullptr) {

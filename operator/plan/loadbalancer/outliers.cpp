@@ -10,6 +10,7 @@
 #include "plan/common/polls.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
 #include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/pod/web_pods.h"
@@ -199,19 +200,27 @@ bool recordReplacement(const Outlier& outlier, const Observed& observed, std::ve
 
 }  // namespace
 
-const api::Condition* troubledDependency(const api::ScalableApp& app) {
+std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
+                                                 const Observed& observed) {
     for (const char* type :
          {"DatabaseReady", "PoolerReady", "CacheReady", "QueueReady", "BucketReady"}) {
         const auto* condition = api::findCondition(app.conditions, type);
         if (condition != nullptr && condition->status == api::kFalse) {
-            return condition;
+            return *condition;
         }
     }
     // A database with full connection slots stays ready, and fails only the pods without one.
     const auto* ready = api::findCondition(app.conditions, "Ready");
-    const bool full =
-        ready != nullptr && ready->message.find("TooManyConnections") != std::string::npos;
-    return full ? ready : nullptr;
+    if (ready != nullptr && ready->message.find("TooManyConnections") != std::string::npos) {
+        return *ready;
+    }
+    // An unready web pod takes the place of that message.
+    if (databaseSlotsAreFull(app, observed)) {
+        api::Condition out;
+        out.message = "database: TooManyConnections: every connection slot is taken";
+        return out;
+    }
+    return std::nullopt;
 }
 
 bool holdsOutliers(const api::ScalableApp& app, const Observed& observed) {
@@ -223,7 +232,7 @@ bool holdsOutliers(const api::ScalableApp& app, const Observed& observed) {
     const bool imports = app.database && app.database->import &&
                          app.remembered.cluster(0).database.importStep != "Done";
     return app.loadBalancer.outlierDetection &&
-           (troubledDependency(app) != nullptr || poolerIsFull(observed) || imports ||
+           (troubledDependency(app, observed) || poolerIsFull(observed) || imports ||
             countAt(findChild(observed, "Deployment", canaryName(app)), "/spec/replicas") > 0 ||
             std::ranges::any_of(childrenOf(observed, kWebTier), rollsOut));
 }

@@ -13,6 +13,7 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,9 @@ namespace plan {
 // A line of the balancers' file of web pods. They compare no pods while it is there.
 inline constexpr const char* kHoldOutliers = "hold\n";
 
-// The condition that reports a fault of a tier that the web pods use; null if there is none.
-const api::Condition* troubledDependency(const api::ScalableApp& app);
+// The condition that reports a fault of a tier that the web pods use; empty if there is none.
+std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
+                                                 const Observed& observed);
 
 // Pods are expected to differ during a rollout, a canary, or a fault of a tier that they use.
 bool holdsOutliers(const api::ScalableApp& app, const Observed& observed);

@@ -114,9 +114,4 @@ void reportConnections(const api::ScalableApp& app, const Observed& observed, Ti
     }
 }
 
-bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed) {
-    const auto tags = app.database ? primaryTags(clusterOf(app), observed) : std::nullopt;
-    return tags && tags->login == "TooManyConnections";
-}
-
 }  // namespace plan

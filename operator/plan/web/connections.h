@@ -18,7 +18,4 @@ std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Obser
 // `out`: the web tier's state, with its counts and whether it is settled.
 void reportConnections(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
-// The primary refuses the application's login for lack of a connection slot.
-bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed);
-
 }  // namespace plan

@@ -13,7 +13,6 @@
 #include "plan/loadbalancer/load_report.h"
 #include "plan/pooler/binding.h"
 #include "plan/release/migrated.h"
-#include "plan/web/connections.h"
 
 namespace plan {
 namespace {

@@ -22,6 +22,7 @@
 #include "plan/routing.h"
 #include "plan/web/connections.h"
 #include "plan/web/floor.h"
+#include "plan/web/pooler_rollout.h"
 #include "plan/web/resize.h"
 #include "plan/web/schedules.h"
 #include "plan/web/state.h"
@@ -59,15 +60,6 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const WebGroup& group) {
                      {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", "25%"}}}}},
                    {"template", *pod}};
     return out;
-}
-
-// The old pods hold every slot of the database. A new pod that needs a connection through the pooler
-// to become ready would wait for them, and they for it.
-bool oldPodMustGoFirst(const ScalableApp& app, const WebGroup& group, const Observed& observed) {
-    const auto* present = findChild(observed, "Deployment", group.name);
-    return app.database && app.database->pooler && countAt(present, "/spec/replicas") > 1 &&
-           countAt(present, "/status/updatedReplicas") < countAt(present, "/status/replicas") &&
-           databaseSlotsAreFull(app, observed);
 }
 
 Json autoscalerOf(const ScalableApp& app, const WebGroup& group, int64_t handover) {
@@ -268,9 +260,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.problem = invalidPatch(deployment.error().message);
             return out;
         }
-        if (oldPodMustGoFirst(app, group, observed)) {
-            (*deployment)["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] = 1;
-        }
+        freeSlotsForPooler(app, group, observed, *deployment, out);
         putDeployment(app, std::move(*deployment), children, observed, out);
         followConfig(app, config, findChild(observed, "Deployment", group.name), observed, out);
         putCount(app, group, handover, floor, observed, out);

@@ -1,0 +1,91 @@
+#include "plan/web/pooler_rollout.h"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/requeue.h"
+#include "plan/common/rollout.h"
+#include "plan/database/bundle.h"
+#include "plan/pod/web_pods.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+// "READY@TIME": the ready pods when the slots were first seen full in this rollout. The present
+// count cannot serve, because each pod that goes would allow the next.
+constexpr const char* kFullSlotsAnnotation = "scalableapp.dev/full-slots";
+// For a pod to drain, for the pooler to take its slots, and for a new pod's next readiness probe.
+constexpr std::chrono::seconds kBetweenOldPods{30};
+
+struct FullSlots {
+    int64_t readyPods = 0;
+    base::WallTime since;
+};
+
+std::optional<FullSlots> recordedFullSlots(const Json& deployment) {
+    const auto text = annotationOf(deployment, kFullSlotsAnnotation);
+    const auto separator = text.find('@');
+    FullSlots out;
+    if (separator == std::string::npos || !base::parseTime(text.substr(separator + 1), out.since)) {
+        return std::nullopt;
+    }
+    std::from_chars(text.data(), text.data() + separator, out.readyPods);
+    return out;
+}
+
+bool usesPooler(const api::ScalableApp& app, const Json& pod) {
+    return std::ranges::any_of(base::arrayAt(pod, "/spec/containers"), [&](const Json& container) {
+        return std::ranges::any_of(base::arrayAt(container, "/env"), [&](const Json& variable) {
+            return base::viewAt(variable, "/valueFrom/secretKeyRef/name") == poolerName(app);
+        });
+    });
+}
+
+}  // namespace
+
+void freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
+                        const Observed& observed, Json& deployment, TierIntents& out) {
+    const auto* present = findChild(observed, "Deployment", group.name);
+    if (present == nullptr || !app.database || !app.database->pooler ||
+        !usesPooler(app, deployment.at("spec").at("template"))) {
+        return;
+    }
+    auto ready = readyPodsOf(childrenOf(observed, kWebTier));
+    std::erase_if(ready, [&](const Json* pod) { return zoneOf(*pod) != group.zone; });
+    if (ready.empty() ||
+        std::ranges::any_of(ready, [&](const Json* pod) { return usesPooler(app, *pod); })) {
+        return;
+    }
+    const bool areFull = databaseSlotsAreFull(app, observed);
+    const auto recorded = recordedFullSlots(*present);
+    if (!areFull && !recorded) {
+        return;
+    }
+    const auto full = recorded.value_or(
+        FullSlots{.readyPods = std::ssize(ready),
+                  .since = std::chrono::floor<std::chrono::seconds>(observed.now)});
+    deployment["metadata"]["annotations"][kFullSlotsAnnotation] =
+        std::to_string(full.readyPods) + "@" + base::formatTime(full.since);
+    const int64_t steps = 1 + std::max<int64_t>((observed.now - full.since) / kBetweenOldPods, 0);
+    const int64_t going = std::min(steps, full.readyPods / 2);
+    if (!areFull || going <= 0) {
+        return;
+    }
+    // Kubernetes counts the pods that are missing or unready against `maxUnavailable` too.
+    const int64_t staying = full.readyPods - going;
+    deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] =
+        std::max<int64_t>(countAt(present, "/spec/replicas") - staying, 0);
+    if (going < full.readyPods / 2) {
+        sooner(out.requeueAfter, untilAfter(full.since + steps * kBetweenOldPods, observed.now));
+    }
+}
+
+}  // namespace plan
