@@ -316,6 +316,21 @@ TEST_F(EveryVerb, RestartReturnsOnceTheStatusShowsIt) {
     EXPECT_EQ(reads, kReadsWhileReady + 1);
 }
 
+TEST_F(EveryVerb, RestoreFromAFileLeadsToAManifestWithoutItsMigration) {
+    auto app = base::parseJson(kWholeApp).value();
+    app.erase("status");
+    app["spec"]["migration"] = {{"command", {"migrate"}}};
+    std::ofstream(file("gone")) << base::dumpJson(app);
+    std::vector<std::string> argv{KUBECTL_SCALABLEAPP, "restore", "shop", "-f",
+                                  file("gone"),        "--name",  "shop"};
+    EXPECT_THAT(e2e::run(argv).out,
+                testing::ContainsRegex("1\\. Save .* --name shop --swap >swap"));
+    argv.insert(argv.end(), {"--swap", "-o", "json"});
+    const auto swap = e2e::run(argv);
+    EXPECT_FALSE(base::parseJson(swap.out).value().at("spec").contains("migration"));
+    EXPECT_THAT(swap.err, testing::HasSubstr("It has no `migration`"));
+}
+
 TEST_F(EveryVerb, RestoreNamesTheCommandThatPrintsTheSwap) {
     const auto steps = e2e::run({KUBECTL_SCALABLEAPP, "restore", "shop", "--name", "new", "--time",
                                  "2027-01-01 10:00:00+00", "--kubeconfig", file("config")})

@@ -105,3 +105,7 @@ add_test(NAME e2e.Everyday.ThePageWorksAsWritten
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/page_test.py $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:shop>
                  $<TARGET_FILE:migrate> ${migration_file})
 set_tests_properties(e2e.Everyday.ThePageWorksAsWritten PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})
+add_test(NAME e2e.RestorePage.ABadMigrationIsUndoneAsWritten
+         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/restore_test.py $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:shop>
+                 $<TARGET_FILE:migrate> ${migration_file})
+set_tests_properties(e2e.RestorePage.ABadMigrationIsUndoneAsWritten PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})

@@ -10,10 +10,13 @@
 #include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/manifest.h"
+#include "cli/common/stored_release.h"
 #include "cli/common/target.h"
 #include "cli/database/backup_commands.h"
+#include "cli/database/restored_release.h"
 #include "cli/database/swap_manifest.h"
 #include "plan/backup/repository.h"
+#include "reconcile/resources.h"
 
 namespace cli {
 namespace {
@@ -172,34 +175,69 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const Re
         return "#      kubectl wait --for=condition=" + condition + " scalableapp/" + name + in +
                " --timeout=2h\n";
     };
-    const auto first = "# Restores the database" +
-                       std::string(plan::hasOwnBucket(app) ? " and the files" : "") + " of " +
-                       app.name +
-                       " into a new application, which has no web pods, workers or jobs yet.\n"
-                       "# 1. Apply this manifest, and wait:\n" +
-                       waitFor("DatabaseReady") +
-                       (plan::hasOwnBucket(app) ? waitFor(plan::kBucketCondition) : "") +
-                       "# 2. Check the data:\n"
-                       "#      kubectl scalableapp psql " +
-                       name + in + "\n";
-    if (name == app.name) {
-        return first + "# 3. Apply the original manifest, which starts the rest.\n";
+    int count = 0;
+    std::string out = "# Restores the database" +
+                      std::string(plan::hasOwnBucket(app) ? " and the files" : "") + " of " +
+                      app.name +
+                      " into a new application, which has no web pods, workers or jobs yet.\n";
+    const auto step = [&](const std::string& text) {
+        out += "# " + std::to_string(++count) + ". " + text;
+    };
+    const bool keepsName = name == app.name;
+    const auto saveSwap = "Save the complete manifest of " + name + ", before you " +
+                          (keepsName ? "delete " : "change ") + app.name + ":\n#      " +
+                          swapCommand(app, manifest, flags) + " >swap.yaml\n";
+    const bool canSwap = api::peerOf(app.geo) == nullptr;
+    if (keepsName && canSwap) {
+        step(saveSwap);
     }
-    return first + "# To copy back only some tables, use pg_dump, and then delete " + name +
-           " and its PVCs. To swap:\n"
-           "# 3. Save the complete manifest of " +
-           name + ", before you change " + app.name + ":\n#      " +
-           swapCommand(app, manifest, flags) +
-           " >swap.yaml\n"
-           "# 4. In the manifest of " +
-           app.name +
-           ", set web.replicas to 0 and remove web.autoscaling, workers, jobs and\n"
-           "#    loadBalancer. Writes to " +
-           app.name + " after the restored moment are not in " + name +
-           ".\n"
-           "# 5. Apply swap.yaml, and keep it in place of the original manifest.\n"
-           "# 6. Delete " +
-           app.name + " when you no longer need its data. Its backups are not deleted.\n";
+    step("Apply this manifest, and wait:\n" + waitFor("DatabaseReady") +
+         (plan::hasOwnBucket(app) ? waitFor(plan::kBucketCondition) : ""));
+    step("Check the data:\n#      kubectl scalableapp psql " + name + in + "\n");
+    if (keepsName) {
+        step(canSwap ? "Apply swap.yaml, which starts the rest.\n"
+                     : "Apply the manifest of the release that served at that moment, which "
+                       "starts the rest.\n");
+        return out + "# A later manifest would run its migration, workers and jobs on this data.\n";
+    }
+    out += "# To copy back only some tables, use pg_dump, and then delete " + name +
+           " and its PVCs. To swap:\n";
+    step(saveSwap);
+    step("In the manifest of " + app.name +
+         ", set web.replicas to 0 and remove web.autoscaling, migration, workers,\n"
+         "#    jobs and loadBalancer. Writes to " +
+         app.name + " after the restored moment are not in " + name + ".\n");
+    step("Apply swap.yaml, and keep it in place of the original manifest.\n");
+    step("Delete " + app.name +
+         " when you no longer need its data. Its backups are not deleted.\n");
+    return out;
+}
+
+// `named`: null if the cluster does not have the history of the restored database.
+RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, const Json& manifest) {
+    if (named == nullptr) {
+        return releaseAt(object, {}, std::nullopt);
+    }
+    const auto objectOf = [](const kube::ApiResult<kube::ObjectPtr>& found) {
+        return found ? (*found)->json() : Json::object();
+    };
+    const auto store = objectOf(readReleaseStore(named->client, named->key));
+    const auto name = textAt(manifest, "/metadata/name");
+    const auto time = textAt(manifest, "/spec/database/restore/targetTime");
+    const auto restored = time.empty() && name != named->key.name
+                              ? objectOf(named->client.get(reconcile::scalableApps(),
+                                                           {named->key.namespace_, name}, {}))
+                              : Json::object();
+    return releaseAt(object, plan::recordedReleases({&store}),
+                     restoredMoment(object, time, restored));
+}
+
+std::string asComments(const std::vector<std::string>& notes) {
+    std::string out;
+    for (const auto& note : notes) {
+        out += "# " + base::oneLine(note) + "\n";
+    }
+    return out;
 }
 
 // Null: the bucket's pod cannot be asked, which does not hinder a restore.
@@ -236,21 +274,26 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
-int printSwap(const Globals& globals, const Json& object, const api::ScalableApp& app,
-              const Json& restored) {
-    const auto manifest = swapManifest(object, app, restored);
+int printSwap(const Globals& globals, const RestoredRelease& release, const Json& restored) {
+    const auto app = api::parseScalableApp(release.object, api::UnknownFields::Ignore);
+    const auto manifest =
+        app ? swapManifest(release.object, *app, restored) : base::fail(app.error().message);
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
+    }
+    // The output usually goes into a file that nobody opens.
+    for (const auto& note : release.notes) {
+        std::cerr << base::oneLine(note) << '\n';
     }
     if (globals.output != "text") {
         std::cout << render(*manifest, globals.output);
         return kOk;
     }
-    std::cout << "# All of " << app.name << " on the restored data. Stop " << app.name
+    std::cout << "# All of " << app->name << " on the restored data. Stop " << app->name
               << " before you apply this.\n"
                  "# Generated Secrets and Services have the new name here. Change it yourself in "
                  "your own\n# ConfigMaps, Secrets, Ingresses and NetworkPolicies.\n"
-              << render(*manifest, "yaml");
+              << asComments(release.notes) << render(*manifest, "yaml");
     return kOk;
 }
 
@@ -266,11 +309,14 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
-    if (flags.swap) {
-        return printSwap(globals, object, app, *manifest);
-    }
-    const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
     const bool isOwn = app.uid == present.uid;
+    const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest);
+    if (flags.swap) {
+        return printSwap(globals, release, *manifest);
+    }
+    // No pod runs it yet, but it becomes the first release, to which a rollback could return.
+    (*manifest)["spec"]["web"]["image"] = textAt(release.object, "/spec/web/image");
+    const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
     auto notes = repositoriesNote(present, app.uid) +
                  filesNote(app, time, isOwn ? listOfCopies(globals, named, app, time) : Json());
     if (named != nullptr && !isOwn && flags.newName == app.name) {
@@ -279,7 +325,8 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     }
     if (globals.output == "text") {
         std::cout << notesFor(app, asRfc3339(flags.time)) << notes
-                  << stepsFor(app, *manifest, flags) << render(*manifest, "yaml");
+                  << stepsFor(app, *manifest, flags) << asComments(release.notes)
+                  << render(*manifest, "yaml");
     } else {
         std::cerr << notes;
         std::cout << render(*manifest, globals.output);

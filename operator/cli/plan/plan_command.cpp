@@ -24,6 +24,7 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
+#include "plan/release/restored_data.h"
 #include "plan/wiring.h"
 #include "reconcile/environment.h"
 #include "reconcile/observe.h"
@@ -356,6 +357,9 @@ void warnOfWiring(const std::vector<Manifest>& apps) {
         }
         for (const auto& warning : emptyFieldWarnings(manifest)) {
             std::cerr << "warning: " << manifest.app.name << ": " << warning << "\n";
+        }
+        if (const auto early = plan::programsOnRestoredData(manifest.app); !early.empty()) {
+            std::cerr << "warning: " << manifest.app.name << ": " << early << "\n";
         }
         if (const auto small = plan::smallBackupVolume(manifest.app); !small.empty()) {
             std::cerr << "warning: " << manifest.app.name << ": " << small << "\n";

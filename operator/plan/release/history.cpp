@@ -13,6 +13,7 @@
 #include "plan/release/migrated.h"
 #include "plan/release/outgoing.h"
 #include "plan/release/release_record.h"
+#include "plan/release/restored_data.h"
 #include "plan/release/stored.h"
 
 namespace plan {
@@ -195,6 +196,7 @@ void recordReleases(const ScalableApp& app, const Observed& observed, TierIntent
 }
 
 void reportHistory(const ScalableApp& app, const Observed& observed, TierState& out) {
+    warnOfRestoredData(app, observed, out);
     const auto deployments = liveWebDeployments(observed);
     auto history = app.remembered.release.history;
     if (deployments.empty()) {

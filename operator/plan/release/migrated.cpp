@@ -15,12 +15,6 @@ using base::Json;
 
 namespace {
 
-bool haveSameMigration(const Json& one, const Json& other) {
-    return base::viewAt(one, "/web.image") == base::viewAt(other, "/web.image") &&
-           base::arrayAt(one, "/migration.command") == base::arrayAt(other, "/migration.command") &&
-           base::arrayAt(one, "/migration.args") == base::arrayAt(other, "/migration.args");
-}
-
 // For a release of operator 0.3, only the status tells.
 bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
     return release.settings.contains(release_fact::kMigrated) ||
@@ -33,6 +27,12 @@ bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
 }
 
 }  // namespace
+
+bool haveSameMigration(const Json& one, const Json& other) {
+    return base::viewAt(one, "/web.image") == base::viewAt(other, "/web.image") &&
+           base::arrayAt(one, "/migration.command") == base::arrayAt(other, "/migration.command") &&
+           base::arrayAt(one, "/migration.args") == base::arrayAt(other, "/migration.args");
+}
 
 std::string migrationName(const api::ScalableApp& app) {
     constexpr size_t kDigits = 10;

@@ -19,6 +19,9 @@ inline constexpr const char* kMigrationTier = "migration";
 // The Job that migrates for the release that the spec asks for; each release has one of its own.
 std::string migrationName(const api::ScalableApp& app);
 
+// Of two releases' settings (release_record.h).
+bool haveSameMigration(const base::Json& one, const base::Json& other);
+
 // The release's Job has completed in this cluster.
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed);
 

@@ -1,4 +1,4 @@
-// The walkthrough of docs/backup.md against a real S3 server, and backups on a volume.
+// Backups and restores against a real S3 server, and backups on a volume.
 #include <gmock/gmock.h>
 
 #include <filesystem>

@@ -75,7 +75,7 @@ class BucketRestore : public WithBucket<BucketBackup> {
         std::istringstream lines(printed);
         for (std::string line; std::getline(lines, line);) {
             const std::string begin = "#      kubectl ";
-            if (!line.starts_with(begin)) {
+            if (!line.starts_with(begin) || line.ends_with(">swap.yaml")) {
                 continue;
             }
             std::istringstream command(line.substr(begin.size()));
