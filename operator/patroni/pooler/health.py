@@ -4,9 +4,10 @@ import contextlib
 import socket
 import threading
 import time
+from collections.abc import Callable
 
 from .. import http_api, resolver
-from . import pgbouncer
+from . import peers, pgbouncer
 from .supervisor import Supervisor
 
 ROUND_SECONDS = 2
@@ -33,22 +34,31 @@ def peer_serves(address: str) -> bool:
 class Health:
     """The endpoints only read what `follow` has found, so they never wait."""
 
-    def __init__(self, write_host: str, supervisor: Supervisor) -> None:
-        self._write_host, self._supervisor = write_host, supervisor
+    def __init__(self, write_host: str, supervisor: Supervisor, lacks_connection: Callable[[], bool]) -> None:
+        self._write_host, self._supervisor, self._lacks_connection = write_host, supervisor, lacks_connection
         self.has_served = threading.Event()
         self.peers: list[str] = []
+        self._is_ready_without_slot = False
         self._reaches_primary = True
         self._rounds_behind_a_peer = 0
 
     def serves(self) -> bool:
-        return self.has_served.is_set() and self._reaches_primary and not self._supervisor.is_hung()
+        return self.has_served.is_set() and self._reaches_primary and not self._supervisor.is_hung() and not self._lacks_connection()
+
+    def note_lack_of_slot(self, peers_host: str | None) -> None:
+        """Before the first query has passed. It looks the peers up itself, because their first poll may not have ended."""
+        others = self.peers
+        with contextlib.suppress(OSError, ValueError):
+            others = peers.find(peers_host) if peers_host else []
+        self._is_ready_without_slot = not any(map(peer_serves, others))
 
     def _is_cut_off(self) -> bool:
         return not self._reaches_primary and self._rounds_behind_a_peer >= ROUNDS_UNTIL_CUT_OFF
 
     def is_ready(self) -> bool:
-        hangs_alone = self._supervisor.is_hung() and self._rounds_behind_a_peer > 0
-        return self.has_served.is_set() and not hangs_alone and not self._is_cut_off()
+        if not self.has_served.is_set():
+            return self._is_ready_without_slot
+        return self.serves() or self._rounds_behind_a_peer < (1 if self._supervisor.is_hung() else ROUNDS_UNTIL_CUT_OFF)
 
     def findings(self) -> dict[str, bool]:
         return {"hung": self._supervisor.is_hung(), "replaced": self._supervisor.was_replaced_lately(), "cutOff": self._is_cut_off()}

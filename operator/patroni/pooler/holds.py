@@ -3,6 +3,7 @@ import contextlib
 import logging
 import threading
 import time
+from collections.abc import Iterator
 
 import psycopg2
 
@@ -18,7 +19,7 @@ class Holds:
         self._lock = threading.Condition()
         self._names: dict[str, list[str]] = {}  # by holder
         self._released_at: dict[str, float] = {}  # by name
-        self._reconnecting: set[str] = set()
+        self._logging_in: list[str] = []
 
     def hold(self, holder: str, names: list[str], seconds: float, at_once: bool = False, reads_only: bool = False) -> bool:
         """True if their open transactions have ended in time. They stay paused either way.
@@ -28,7 +29,7 @@ class Holds:
             with self._lock:
                 own = self._names[holder] = [name + suffix for name in names for suffix in suffixes]
                 deadline = time.monotonic() + (0 if at_once else LOGIN_SECONDS)
-                self._lock.wait_for(lambda: self._reconnecting.isdisjoint(own), deadline - time.monotonic())
+                self._lock.wait_for(lambda: set(own).isdisjoint(self._logging_in), deadline - time.monotonic())
                 if holder not in self._names:  # released during the wait
                     return False
                 # All at once, because PgBouncer answers only when the database is idle.
@@ -45,22 +46,27 @@ class Holds:
         with self._lock:
             return any(name in held for held in self._names.values())
 
+    @contextlib.contextmanager
+    def postponed(self, name: str) -> Iterator[bool]:
+        """For a block that causes a server login: a pause waits for it. Yields False if the database is paused already."""
+        with self._lock:
+            is_open = not self._is_held(name)
+            self._logging_in.append(name)
+        try:
+            yield is_open
+        finally:
+            with self._lock:
+                self._logging_in.remove(name)
+                self._lock.notify_all()
+
     def reconnect(self, name: str, seconds: float) -> bool:
         """Has each server connection closed when its transaction has ended. False if that has to be repeated, as during a pause,
         which would abort the login that follows."""
         if self._is_held(name):
             return False
-        with contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds):
-            with self._lock:
-                if self._is_held(name):
-                    return False
-                self._reconnecting.add(name)
-            try:
-                return pool_commands.reconnect_and_await_login(name, seconds)
-            finally:
-                with self._lock:
-                    self._reconnecting.discard(name)
-                    self._lock.notify_all()
+        with (contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds),
+              self.postponed(name) as is_open):
+            return is_open and pool_commands.reconnect_and_await_login(name, seconds)
         return False
 
     def release(self, holder: str, with_reload: bool = False) -> None:

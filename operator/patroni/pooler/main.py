@@ -10,7 +10,7 @@ import psycopg2
 
 from .. import certificates, clients, contract, http_api, login_check, logins, paths, termination, waits
 from ..shards import number_of
-from . import failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
+from . import failed_logins, failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
 from .configuration import Configuration
 
 REFRESH_EVERY_SECONDS = 3
@@ -24,9 +24,9 @@ def lacks_only_a_slot(write_host: str) -> bool:
         return login_check.classify(str(error)) == "TooManyConnections"
 
 
-def await_first_login(ready: threading.Event, shards: routes.Routes, write_host: str) -> None:
-    """A pod is not ready before a query has passed through it, unless the application's pods hold every slot of the database. They
-    release them only by moving to a pooler that is ready."""
+def await_first_login(state: health.Health, shards: routes.Routes, settings: contract.PoolerSettings) -> None:
+    """A pod is not ready before a query has passed through it, unless the application's pods hold every slot of the database and
+    no other pod serves. They release the slots only by moving to a pooler that is ready."""
     host = paths.LISTEN or "127.0.0.1"
 
     def serves() -> bool:
@@ -35,9 +35,12 @@ def await_first_login(ready: threading.Event, shards: routes.Routes, write_host:
         return any(pgbouncer.first_row("SELECT 1", 5, host=host, **{**login, "dbname": name}) is not None
                    for name in (login["dbname"], *one_of_each_cluster.values()))
 
-    while not (shards.is_known and serves()) and not lacks_only_a_slot(write_host):
+    lacked_slot = False
+    while not (shards.is_known and serves()):
+        if lacked_slot := lacked_slot or lacks_only_a_slot(settings.write_host):
+            state.note_lack_of_slot(settings.peers_host)
         time.sleep(1)
-    ready.set()
+    state.has_served.set()
 
 
 def keep_current(configuration: Configuration, own: certificates.Certificates) -> None:
@@ -65,7 +68,8 @@ def main() -> None:
     process = supervisor.Supervisor()
     signal.signal(signal.SIGTERM, lambda *_: process.stop())
     configuration, held = Configuration(settings), holds.Holds()
-    state, pooled = health.Health(settings.write_host, process), sessions.Sessions()
+    failed, database = failed_logins.FailedLogins(held), pgbouncer.client_login()["dbname"]
+    state, pooled = health.Health(settings.write_host, process, lambda: failed.cannot_connect(database)), sessions.Sessions()
     free = slots.Slots(settings.max_client_connections)
 
     def on_peers(found: list[str]) -> None:
@@ -79,11 +83,12 @@ def main() -> None:
     threading.Thread(target=shards.follow, daemon=True).start()
     threading.Thread(target=freshness.Freshness(held).follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
+    threading.Thread(target=failed.follow, daemon=True).start()
     if settings.peers_host:
         threading.Thread(target=peers.follow, args=(settings.peers_host, on_peers), daemon=True).start()
     if settings.mode == "Transaction":
         threading.Thread(target=pooled.follow, daemon=True).start()
-    threading.Thread(target=await_first_login, args=(state.has_served, shards, settings.write_host), daemon=True).start()
+    threading.Thread(target=await_first_login, args=(state, shards, settings), daemon=True).start()
     threading.Thread(target=free.follow, daemon=True).start()
     threading.Thread(target=state.follow, daemon=True).start()
     threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()

@@ -30,11 +30,15 @@ def id_of(address: str) -> int:
     return zlib.crc32(address.encode()) % HIGHEST_ID + 1
 
 
-def follow(host: str, on_answer: Callable[[list[str]], None]) -> None:
+def find(host: str) -> list[str]:
     """host: the headless Service."""
+    by_id = {id_of(address): address for address in sorted(network.addresses_of(host))}
+    by_id.pop(id_of(own_address()), None)
+    return list(by_id.values())
+
+
+def follow(host: str, on_answer: Callable[[list[str]], None]) -> None:
     while True:
         with contextlib.suppress(OSError, ValueError):  # the last answer stays in force
-            by_id = {id_of(address): address for address in sorted(network.addresses_of(host))}
-            by_id.pop(id_of(own_address()), None)
-            on_answer(list(by_id.values()))
+            on_answer(find(host))
         time.sleep(POLL_SECONDS)

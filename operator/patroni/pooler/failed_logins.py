@@ -1,0 +1,110 @@
+"""Makes PgBouncer forget a failed server login once the database works again.
+
+PgBouncer remembers the error until another login succeeds, and tries none while no client waits. If the pool has no server connection,
+the next query gets that error, however old it is ("server login has been failing, cached error").
+
+No SHOW command has that state, so each pool is checked when it has lost its last server connection, or was used and has none."""
+import collections
+import concurrent.futures
+import contextlib
+import logging
+import time
+from typing import Any
+
+import psycopg2
+
+from .. import login_check
+from . import failover, pgbouncer, pool_commands
+from .holds import Holds
+
+POLL_SECONDS = 0.25  # above server_login_retry, before which PgBouncer starts no other login
+LOGIN_SECONDS = 2
+CONNECTED = ("sv_active", "sv_idle", "sv_used", "sv_tested")
+CLOSED = ("DatabaseMissing", "LoginFailed")
+
+logger = logging.getLogger("pooler")
+
+Row = dict[str, Any]
+
+
+def pools() -> dict[str, Row]:
+    return {pool["database"]: pool for pool in pgbouncer.show("POOLS") if pool["database"] != pgbouncer.ADMIN["dbname"]}
+
+
+def uses() -> dict[str, int]:
+    """By database: a count that grows with each client that could have caused a server login."""
+    return {row["database"]: row["total_query_count"] + row.get("total_client_login_count", 0) for row in pgbouncer.show("STATS")}
+
+
+def is_logging_in(pool: Row) -> bool:
+    return bool(pool["sv_login"] or pool["cl_waiting"])
+
+
+def problem_of(database: Row) -> str | None:
+    """Logs in beside PgBouncer. A failure in the pool would make it reject the clients that it now lets wait for the server."""
+    login = {**pgbouncer.server_login(), "host": database["host"], "user": database["force_user"], "dbname": database["database"]}
+    try:
+        with pgbouncer.connected(LOGIN_SECONDS, application_name="scalableapp-pooler", **login):
+            return None
+    except (psycopg2.Error, TimeoutError) as error:
+        return login_check.classify(str(error))
+
+
+class FailedLogins:
+    def __init__(self, holds: Holds) -> None:
+        self._holds = holds
+        self._uses_when_good: dict[str, int] = {}  # by database, as are the next two
+        self._checked_at: dict[str, float] = {}
+        self._problems: dict[str, str] = {}
+
+    def cannot_connect(self, name: str) -> bool:
+        """The pool has no server connection, and the server gives it none."""
+        return name in self._problems
+
+    def _renew(self, name: str) -> None:
+        """A query that gets the old error makes PgBouncer log in again. One that succeeds leaves its transaction open, so PgBouncer
+        closes the server connection, and an unused pool holds no slot."""
+        with contextlib.suppress(psycopg2.Error, TimeoutError), self._holds.postponed(name) as is_open:
+            if not is_open:
+                return
+            with pool_commands.server_in_use(name, LOGIN_SECONDS):
+                count, pool = uses().get(name), pools().get(name)
+                if count is not None and pool and not is_logging_in(pool):
+                    self._uses_when_good[name] = count
+
+    def _check(self, databases: list[Row]) -> None:
+        """Those of one host, in turns. A round ends at the first failure, so many shards cause no flood of logins."""
+        for database in sorted(databases, key=lambda one: self._checked_at.get(one["name"], 0)):
+            name = database["name"]
+            self._checked_at[name] = time.monotonic()
+            if problem := problem_of(database):
+                if problem in CLOSED and problem != self._problems.get(name):
+                    # From now on each new client waits for a login of its own, and gets the current result.
+                    failover.reconnect_between_logins(name)
+                self._problems[name] = problem
+                return
+            self._problems.pop(name, None)
+            self._renew(name)
+
+    def poll(self, threads: concurrent.futures.Executor) -> None:
+        empty = {name: pool for name, pool in pools().items() if not any(pool[state] for state in CONNECTED)}
+        counts = uses() if empty else {}
+        self._uses_when_good = {name: count for name, count in self._uses_when_good.items() if name in empty and counts.get(name) == count}
+        doubtful = empty.keys() - self._uses_when_good.keys()
+        databases = {one["name"]: one for one in (pgbouncer.show("DATABASES") if doubtful else ())
+                     if one["name"] in doubtful and not one["paused"]}
+        self._problems = {name: problem for name, problem in self._problems.items() if name in databases}
+        by_host = collections.defaultdict(list)
+        for name, database in databases.items():
+            if not is_logging_in(empty[name]):
+                by_host[database["host"]].append(database)
+        list(threads.map(self._check, by_host.values()))
+
+    def follow(self) -> None:
+        with concurrent.futures.ThreadPoolExecutor(8) as threads:
+            while True:
+                time.sleep(POLL_SECONDS)
+                try:
+                    self.poll(threads)
+                except Exception:
+                    logger.exception("cannot look for failed logins")
