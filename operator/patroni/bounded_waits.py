@@ -2,22 +2,17 @@
 is the primary, or the only standby that can acknowledge commits."""
 import contextlib
 import logging
-import math
 import threading
-import time
 from collections.abc import Iterator
 from typing import Any
 
-import patroni.global_config as global_config
 import psutil
 
-from .patching import Method, after_start, patch
+from .patching import Method, patch
 
 ARCHIVER_SECONDS = 1  # after a clean shutdown; the member sends the rest after its next start
 REGION_ARCHIVER_SECONDS = 5  # a region that follows sends nothing
 POD_ARCHIVER_SECONDS = 30  # a terminating pod may never return
-# For archiving before a rewind. The second applies only if commits wait for this member.
-SEGMENT_SECONDS, BACKLOG_SECONDS = 10, 60
 POLL_SECONDS = 0.25
 # A source that is cut off is noticed after 20 s. A copy that makes progress may take any time.
 TO_SOURCE = {"keepalives_idle": 5, "keepalives_interval": 5, "keepalives_count": 3, "tcp_user_timeout": 20000}
@@ -74,40 +69,6 @@ def limit_shutdown(ha_class: Any, postgresql_class: Any, rewind_class: Any) -> N
     patch(postgresql_class, "restart", restart)
     # The other region streams the shutdown checkpoint, and never reads this archive.
     patch(rewind_class, "archive_shutdown_checkpoint_wal", lambda *_: None)
-
-
-def limit_backlog(ha_class: Any, rewind_class: Any, subprocess_class: Any) -> None:
-    """Patroni runs archive_command for every waiting segment, even if each attempt takes a minute to fail."""
-    archiving, started_ha = threading.local(), list[Any]()
-
-    def commits_wait() -> bool:
-        return global_config.is_synchronous_mode_strict and any(ha.cluster and len(ha.cluster.members) <= 2 for ha in started_ha)
-
-    def archive(previous: Method, rewind: Any) -> None:
-        archiving.deadline = time.monotonic() + (BACKLOG_SECONDS if commits_wait() else math.inf)
-        try:
-            previous(rewind)
-        finally:
-            del archiving.deadline
-
-    def call(previous: Method, runner: Any, *arguments: Any, **options: Any) -> Any:
-        if not hasattr(archiving, "deadline"):
-            return previous(runner, *arguments, **options)
-        started = time.monotonic()
-        if started >= archiving.deadline:
-            return None  # Patroni logs the segment as not archived
-        timer = threading.Timer(min(SEGMENT_SECONDS, archiving.deadline - started), runner._kill_process)
-        timer.start()
-        try:
-            return previous(runner, *arguments, **options)
-        finally:
-            timer.cancel()
-            if time.monotonic() - started >= SEGMENT_SECONDS:
-                archiving.deadline = started
-
-    after_start(ha_class, started_ha.append)
-    patch(rewind_class, "_archive_ready_wals", archive)
-    patch(subprocess_class, "call", call)
 
 
 def limit_silence(rewind_class: Any, config_class: Any) -> None:

@@ -11,7 +11,6 @@ from patroni.dcs.kubernetes import CoreV1ApiProxy, Kubernetes, KubernetesError, 
 from patroni.ha import Ha
 from patroni.postgresql import Postgresql
 from patroni.postgresql.bootstrap import Bootstrap
-from patroni.postgresql.cancellable import CancellableSubprocess
 from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
 from patroni.postgresql.sync import SyncHandler
@@ -21,7 +20,7 @@ from . import (agent, certificates, collation, contract, data_directory, diverge
                late_renewal, logins, missed_reload, paths, patient_streams, preparation, primary_health, primary_watch, quiet_lock, release,
                server_log, short_waits, time_zone)
 from .backup import restore
-from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
+from .bounded_waits import limit_shutdown, limit_silence
 from .patching import Method, patch
 from .pooler import member as poolers
 from .regions import hooks, routes
@@ -80,7 +79,6 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing
     handover.guard(Ha)
     limit_shutdown(Ha, Postgresql, Rewind)
-    limit_backlog(Ha, Rewind, CancellableSubprocess)
     limit_silence(Rewind, ConfigHandler)
     short_waits.install(Ha, Postgresql, ConfigHandler, PatroniRequest, CoreV1ApiProxy)
     key_gate.install(Ha, Kubernetes, duties.settings_of)
@@ -96,7 +94,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     poolers.install(Ha, Postgresql, RestApiHandler, namespace, duties.settings_of)
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
-    own_duties.leftover.install(Postgresql, Rewind)
+    own_duties.leftover.install(Ha, Postgresql, Rewind)
     checks = agent.install(Ha, RestApiHandler)
     watch = primary_watch.install(Ha, SyncHandler, checks)
     planned = preparation.install(Postgresql, RestApiHandler, watch)

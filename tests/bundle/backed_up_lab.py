@@ -43,12 +43,16 @@ class BackedUpLab(MemberLab):
         self.backup = Pod(self, "backup", HOSTS["backup"])
         self.backup.mount("encryption", {"passphrase": "of the test"})
         settings = contract.BackupSettings(repository, 14, "members", "", "", self.backup.path("repository"), ("backup",))
-        self.backup.start(self.python, "-I", "-c", BACKUP_POD, self.backup.write("settings.json", json.dumps(contract.encode(settings))))
+        self.backup.write("settings.json", json.dumps(contract.encode(settings)))
+        self.start_backup_pod()
         eventually("the repository is writable", lambda: get("backup", "/status")["writable"])
         self.configure(scalableapp=json.dumps({**json.loads(self.config()["scalableapp"]), "archive": contract.encode(repository)}))
         self.archive_after(0)
         eventually("there is a backup", lambda: get("backup", "/status").get("last"), 300)
         return members
+
+    def start_backup_pod(self) -> None:
+        self.backup_process = self.backup.start(self.python, "-I", "-c", BACKUP_POD, self.backup.path("settings.json"))
 
     def config(self) -> Any:
         return json.loads(self.annotations("endpoints/shop-pg-rw-config")["config"])

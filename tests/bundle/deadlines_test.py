@@ -10,12 +10,11 @@ from shard_lab import SmallShardLab
 SERVER = """
 from patroni.postgresql.mpp import get_mpp
 from scalableapp import bounded_waits
-from scalableapp.wiring import CancellableSubprocess, ConfigHandler, Ha, Postgresql, Rewind
+from scalableapp.wiring import ConfigHandler, Ha, Postgresql, Rewind
 
-bounded_waits.ARCHIVER_SECONDS = bounded_waits.SEGMENT_SECONDS = 1
+bounded_waits.ARCHIVER_SECONDS = 1
 bounded_waits.TO_SOURCE.update(keepalives_idle=1, keepalives_interval=1, tcp_user_timeout=2000)
 bounded_waits.limit_shutdown(Ha, Postgresql, Rewind)
-bounded_waits.limit_backlog(Ha, Rewind, CancellableSubprocess)
 bounded_waits.limit_silence(Rewind, ConfigHandler)
 data, sockets = values
 server = Postgresql({"name": "pg", "scope": "pg", "data_dir": data, "listen": "pg:5432", "retry_timeout": 10, "use_unix_socket": True,
@@ -41,19 +40,15 @@ def freeze_before(owner, name, cursor_of):
 
 
 class OfAServer(Lab):
-    def test_a_repository_that_hangs_holds_up_neither_a_restart_nor_a_rewind(self) -> None:
+    def test_a_repository_that_hangs_does_not_hold_up_a_restart(self) -> None:
         pod = Pod(self, "pg", HOSTS["pg"])
         pod.initdb()
         with open(pod.data + "/postgresql.auto.conf", "a", encoding="ascii") as file:
-            file.write(f"archive_mode = on\narchive_command = 'echo %f >>{pod.path('attempts')}; sleep 3600'\n")
+            file.write("archive_mode = on\narchive_command = 'sleep 3600'\n")
         sh("pg_ctl", "start", "-D", pod.data, "-l", pod.path("log"), "-o", f"-F -h pg -k {pod.folder}", **pod.options())
         pod.sql("SELECT pg_switch_wal()", "CREATE TABLE orders ()", "SELECT pg_switch_wal()", database="postgres")
         restart = SERVER + "server.start = lambda *_, **__: True\nserver.restart()\nresult = server.controldata()['Database cluster state']"
         self.assertEqual(pod.evaluate(restart, pod.data, pod.folder), "shut down")
-
-        os.remove(pod.path("attempts"))
-        pod.evaluate(SERVER + "Rewind(server)._archive_ready_wals()", pod.data, pod.folder)
-        self.assertLessEqual(len(pod.read("attempts").split()), 1)
         self.assertGreater(sum(name.endswith(".ready") for name in os.listdir(pod.data + "/pg_wal/archive_status")), 1)
 
 

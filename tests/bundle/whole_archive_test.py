@@ -1,20 +1,30 @@
 """The archive is whole, and belongs to one database: each event meets an archive that is behind, and a restore has to have every row."""
 import glob
+import hashlib
 import json
 import os
 import pathlib
 import shutil
 import signal
 import time
+from collections.abc import Callable
 
 from backed_up_lab import BackedUpLab
-from lab import Pod, eventually, sh
+from lab import POSTGRES, USER, Pod, eventually, sh
 from member_lab import Member, main
 from scalableapp import contract
 
 BACKLOG_SEGMENTS, UPLOAD_SECONDS = 12, 8
 RESTORE = "from scalableapp.backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)"
 ROWS = "SELECT string_agg(number::text, ',' ORDER BY number) FROM orders"
+# Kills pg_rewind while it rewrites a segment, and then the whole member.
+INTERRUPTED_REWIND = """#!/bin/sh
+[ "$1" != --help ] && [ ! -e interrupted ] || exec {programs}/pg_rewind "$@"
+strace -o strace.log -P {segment} -e trace=write -e inject=write:signal=KILL:when=2 {programs}/pg_rewind "$@"
+stat -c %s {segment} >interrupted.new
+mv interrupted.new interrupted
+sleep 3600
+"""
 
 
 class WholeArchive(BackedUpLab):
@@ -95,20 +105,159 @@ class NoSuccessor(WholeArchive):
         self.expect_every_row_in_a_restore()
 
 
-class Failover(WholeArchive):
-    def test_the_former_primary_sends_its_backlog_before_it_is_rewound(self) -> None:
-        former, successor, _ = self.begin()
-        self.fall_behind(former)
+class Failovers(WholeArchive):
+    """The former primary has to follow while the repository is still slow or down."""
+
+    def take_repository_down(self, primary: Member) -> None:
+        self.archive_all_of(primary)
+        self.end(self.backup_process)
+        for _ in range(BACKLOG_SEGMENTS):
+            self.order(primary)
+
+    def note_backlog(self, primary: Member) -> None:
+        """With the checksum that pgBackRest adds to each name."""
+        wal = pathlib.Path(primary.data, "pg_wal")
+        segments = [wal / marker.stem for marker in wal.glob(f"archive_status/{'?' * 24}.ready")]
+        self.backlog = sorted(f"{path.name}-{hashlib.sha1(path.read_bytes()).hexdigest()}" for path in segments)
+        self.assertGreater(len(self.backlog), BACKLOG_SEGMENTS / 2)
+
+    def fail_over(self, former: Member, successor: Member) -> None:
         self.crash(former)
-        self.archive_after(0)
-        former_backlog = self.waiting_on(former)
+        self.note_backlog(former)
         self.await_promotion(successor)
-        former.launch()
-        eventually("it follows", lambda: self.published(former).get("replication_state") == "streaming" and
-                   not glob.glob(former.path("unarchived-wal/*")), 300)
-        self.assertGreater(former_backlog, 0)
+
+    def await_following(self, former: Member, successor: Member) -> None:
+        query = f"SELECT FROM pg_stat_replication WHERE application_name = '{former.name}' AND state = 'streaming'"
+        eventually("it follows", lambda: successor.sql(f"SELECT EXISTS ({query})") == "t", 300)
+        self.assertNotIn("Trying to archive", former.read("log"))
+
+    def archived(self) -> set[str]:
+        return {path.stem for path in pathlib.Path(self.backup.path("repository")).glob("archive/app/*/*/*.zst")}
+
+    def let_it_send(self, former: Member, successor: Member) -> None:
+        if self.backup_process.poll() is not None:
+            kept = sorted(pathlib.Path(former.path("unarchived-wal")).glob("0*"))
+            self.assertEqual(kept[0].name, self.backlog[0][:24], "it keeps segments that are archived")
+            self.assertEqual([path for path in kept if path.stat().st_nlink > 1], [], "PostgreSQL would recycle them")
+            self.start_backup_pod()
         self.archive_all_of(successor)
+        eventually("it has sent its WAL", lambda: not glob.glob(former.path("unarchived-wal/*")))
+
+    def expect_whole_archive(self, former: Member, successor: Member) -> None:
+        self.await_following(former, successor)
+        self.let_it_send(former, successor)
+        self.assertEqual(set(self.backlog) - self.archived(), set())
         self.expect_every_row_in_a_restore()
+
+    def row(self, backlog: Callable[[Member], None], **database: object) -> None:
+        former, successor, *_ = self.begin(**database)
+        backlog(former)
+        self.fail_over(former, successor)
+        former.launch()
+        self.expect_whole_archive(former, successor)
+        self.assertIn("pg_rewind exit code=0", former.read("log"))
+
+    def leave_free(self, member: Member, mib: int) -> None:
+        """Moves a stopped member to a volume of its own."""
+        os.rename(member.folder, member.folder + ".before")
+        sh("mount", "--mkdir", "-t", "tmpfs", "-o", "size=2g", "none", member.folder)
+        self.addCleanup(sh, "umount", "--lazy", member.folder)
+        self.addCleanup(member.end)
+        sh("cp", "-a", member.folder + ".before/.", member.folder)
+        sh("mount", "-o", f"remount,size={shutil.disk_usage(member.folder).used + (mib << 20)}", member.folder)
+
+
+class Failover(Failovers):
+    def test_three_members_and_a_slow_repository(self) -> None:
+        self.row(self.fall_behind)
+
+
+class FailoverOfTwo(Failovers):
+    def test_commits_wait_for_the_former_primary_and_the_repository_is_slow(self) -> None:
+        self.row(self.fall_behind, replicas=1, durability="Synchronous")
+
+
+class RepositoryDown(Failovers):
+    def test_three_members(self) -> None:
+        self.row(self.take_repository_down)
+
+
+class RepositoryDownForTwo(Failovers):
+    def test_commits_wait_for_the_former_primary(self) -> None:
+        self.row(self.take_repository_down, replicas=1, durability="Synchronous")
+
+
+class LostLock(Failovers):
+    def test_a_primary_that_becomes_a_standby_without_a_clean_shutdown(self) -> None:
+        former, successor = self.begin(replicas=1)
+        self.take_repository_down(former)
+        self.note_backlog(former)
+
+        def is_demoted() -> bool:
+            self.call("endpoints/shop-pg-rw", {"metadata": {"annotations": {"leader": successor.name}}}, "PATCH")
+            time.sleep(1)
+            return "Demoting self (immediate-nolock)" in former.read("log")
+
+        eventually("it has lost the lock", is_demoted)
+        self.await_promotion(successor)
+        self.await_following(former, successor)
+        for member in (successor, former):  # the restartpoint deletes what is still in pg_wal
+            self.order(successor)
+            member.sql("CHECKPOINT")
+        self.expect_whole_archive(former, successor)
+
+
+class InterruptedRewind(Failovers):
+    def test_the_segment_that_it_was_rewriting_arrives_too(self) -> None:
+        former, successor = self.begin(replicas=1)
+        self.take_repository_down(former)
+        self.fail_over(former, successor)
+        programs = pathlib.Path(former.path("programs"))
+        programs.mkdir()
+        for program in pathlib.Path(POSTGRES).iterdir():
+            if program.name != "pg_rewind":
+                (programs / program.name).symlink_to(program)
+        segment = f"{former.data}/pg_wal/{self.backlog[-1][:24]}"
+        os.chmod(former.write("programs/pg_rewind", INTERRUPTED_REWIND.format(programs=POSTGRES, segment=segment)), 0o755)
+        former.environment["PATH"] = f"{programs}:/usr/bin:/bin"
+        # Without an API server's answer, the member could not tell its half rewound data from that of another cluster.
+        former.write("start.py", former.read("start.py").replace("lambda _: {}", "lambda _: {first_member.NOTE: 'recorded'}"))
+        former.launch()
+        self.assertLess(int(eventually("the rewind is interrupted", lambda: former.read("interrupted"))), 16 << 20)
+        self.crash(former)
+        former.launch()
+        self.expect_whole_archive(former, successor)
+
+
+class NearlyFull(Failovers):
+    def test_the_backlog_needs_no_room_of_its_own(self) -> None:
+        former, successor = self.begin(replicas=1)
+        self.take_repository_down(former)
+        former.sql("CHECKPOINT")
+        self.order(former)
+        self.fail_over(former, successor)
+        self.leave_free(former, BACKLOG_SEGMENTS * 16)
+        former.launch()
+        self.expect_whole_archive(former, successor)
+
+
+class NoRoom(Failovers):
+    def test_it_gives_up_its_newest_segments_to_follow_and_the_gap_is_reported(self) -> None:
+        former, successor = self.begin(replicas=1)
+        self.take_repository_down(former)
+        self.fail_over(former, successor)
+        self.leave_free(former, 48)
+        # The data grows by as much as the former primary has beside half of its backlog.
+        with open(successor.data + "/growth", "wb") as file:
+            file.truncate((len(glob.glob(former.data + "/pg_wal/0*")) - BACKLOG_SEGMENTS // 2 - 3) << 24)
+        os.chown(file.name, USER, USER)
+        former.launch()
+        self.await_following(former, successor)
+        self.let_it_send(former, successor)
+        arrived = [name for name in self.backlog if name in self.archived()]
+        self.assertIn(len(arrived), range(1, len(self.backlog)))
+        self.assertEqual(arrived, self.backlog[:len(arrived)])
+        self.assertEqual(self.backups()["gaps"][0]["missing"], self.backlog[len(arrived)][:24])
 
 
 class ScaleDown(WholeArchive):

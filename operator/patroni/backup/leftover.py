@@ -1,22 +1,29 @@
-"""Archives the WAL that a primary had not archived when it stopped or crashed, so that no start or switchover waits for the archive.
-A standby archives nothing, and its next restartpoint would delete those segments. They therefore wait beside the data directory."""
+"""Archives the WAL that a primary had not archived when it stopped or crashed, so that no start, switchover or rewind waits for the
+archive. A standby archives nothing, and a rewind or its next restartpoint would delete those segments. They therefore wait beside the
+data directory.
+
+A segment that pg_wal still needs is kept as a hard link, which takes no time and no room. But pg_rewind rewrites in place the files that
+its source has, and PostgreSQL recycles segments in place, so each link becomes a copy before that can happen."""
 import concurrent.futures
 import contextlib
 import glob
 import logging
 import math
 import os
+import re
 import shutil
 import sys
 import threading
 import time
+from collections.abc import Iterable
 from typing import Any
 
 import patroni.global_config as global_config
 import psutil
+import psycopg2
 
 from .. import contract, data_directory, sql
-from ..patching import Method, patch
+from ..patching import Method, after_start, patch
 from . import backlog, pgbackrest
 
 FOLDER = "unarchived-wal"
@@ -24,6 +31,11 @@ RETRY_SECONDS = 10
 ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
 KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
+LEAST_FREE_BYTES = 64 << 20  # a member that follows another gives up segments to keep that much
+ROOM_POLL_SECONDS = 0.05  # a clone fills the rest quickly
+STATES_OF_A_PRIMARY = ("shut down", "shutting down", "in production", "in crash recovery")
+REDO_FILE = "Latest checkpoint's REDO WAL file"
+SEGMENT = "?" * 24
 
 logger = logging.getLogger(__name__)
 
@@ -44,6 +56,31 @@ def system_identifier_of(segment: str) -> str:
         return str(int.from_bytes(file.read(32)[24:], sys.byteorder))
 
 
+def has_other_link(path: str) -> bool:
+    with contextlib.suppress(FileNotFoundError):
+        return os.stat(path).st_nlink > 1
+    return False
+
+
+def remove(*paths: str) -> None:
+    """Several threads remove segments."""
+    for path in paths:
+        with contextlib.suppress(FileNotFoundError):
+            os.remove(path)
+
+
+def wal_of_source(address: dict[str, Any]) -> set[str]:
+    """The files in its pg_wal. If it does not answer, pg_rewind will fail too, and Patroni handles that."""
+    with contextlib.suppress(psycopg2.Error), contextlib.closing(psycopg2.connect(**{**address, "connect_timeout": 10})) as connection:
+        return {name for name, in sql.rows(connection.cursor(), "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false)")}
+    return set()
+
+
+def follows_another(ha: Any) -> bool:
+    leader = ha.cluster.leader if ha.cluster else None
+    return bool(leader and leader.name and (leader.name != ha.state_handler.name or global_config.is_standby_cluster))
+
+
 class Leftover:
     def __init__(self, data: str) -> None:
         self._data, self._wal = data, os.path.join(data, "pg_wal")
@@ -53,10 +90,26 @@ class Leftover:
         self._next_attempt = 0.0
 
     def _segments(self) -> list[str]:
-        return sorted(glob.glob(os.path.join(glob.escape(self._folder), "?" * 24)))
+        return sorted(glob.glob(os.path.join(glob.escape(self._folder), SEGMENT)))
 
-    def _discard_foreign(self) -> None:
-        """After a major upgrade or a restore, the volume has another database, whose archive would refuse them."""
+    def _marker(self, name: str, state: str = "ready") -> str:
+        return os.path.join(self._wal, "archive_status", f"{name}.{state}")
+
+    def _marked(self, state: str) -> list[str]:
+        markers = glob.glob(os.path.join(glob.escape(self._wal), "archive_status", f"{SEGMENT}.{state}"))
+        return sorted(os.path.basename(marker)[:len(SEGMENT)] for marker in markers)
+
+    def _free_bytes(self) -> int:
+        return shutil.disk_usage(os.path.dirname(self._data)).free
+
+    def _discard_unusable(self) -> None:
+        """An interrupted rewind may have cut a linked segment short. After a major upgrade or a restore, the volume has another
+        database, whose archive would refuse them all."""
+        for path in self._segments():
+            with contextlib.suppress(FileNotFoundError):
+                if os.path.getsize(path) < backlog.SEGMENT_BYTES:
+                    logger.error("discarding the WAL segment %s, which is incomplete", os.path.basename(path))
+                    os.remove(path)
         own = data_directory.system_identifier(self._data)
         for path in self._segments()[:1]:
             if own and system_identifier_of(path) != own:
@@ -66,33 +119,100 @@ class Leftover:
         idle = time.monotonic() - self._advanced_at if self._segments() else math.inf
         return contract.Tags(completes_archive=idle < ADVANCING_SECONDS or None, unarchived_wal=idle < KEPT_SECONDS or None)
 
-    def set_aside(self, server: Any) -> None:
-        """Before a primary that has shut down cleanly starts as a standby. That start reads no segment before its last checkpoint."""
-        markers = backlog.measure(self._data).markers
-        if not markers or not os.path.exists(os.path.join(self._data, "standby.signal")):
+    def _keep_waiting(self) -> None:
+        """Links each segment that waits for the archive. One that is kept already stays, because a rewind may have changed the other."""
+        if not (names := self._marked("ready")):
             return
-        control = server.controldata()
-        if control.get("Database cluster state") != "shut down":
-            return
-        self._discard_foreign()
+        self._discard_unusable()
         os.makedirs(self._folder, exist_ok=True)
-        for marker in markers:
-            name = os.path.basename(marker).removesuffix(".ready")
-            if name[8:] < control["Latest checkpoint's REDO WAL file"][8:]:
-                with contextlib.suppress(FileNotFoundError):
-                    os.rename(os.path.join(self._wal, name), os.path.join(self._folder, name))
-                os.remove(marker)
+        for name in names:
+            with contextlib.suppress(FileExistsError, FileNotFoundError):
+                os.link(os.path.join(self._wal, name), os.path.join(self._folder, name))
         data_directory.sync(self._folder)
+        data_directory.sync(os.path.dirname(self._folder))
         self._advanced_at = time.monotonic()
         logger.info("%d WAL segments are not archived yet, and will be sent in the background", len(self._segments()))
 
+    def _replace_by_copies(self, paths: Iterable[str], reserved_bytes: int) -> None:
+        """The links among them, as far as there is room."""
+        copy = os.path.join(self._folder, ".copy")
+        for path in filter(has_other_link, paths):
+            if self._free_bytes() < LEAST_FREE_BYTES + reserved_bytes + backlog.SEGMENT_BYTES:
+                break
+            try:
+                data_directory.sync(shutil.copy(path, copy))
+                os.replace(copy, path)
+                data_directory.sync(self._folder)
+            except OSError as error:
+                logger.warning("cannot copy the WAL segment %s: %s", os.path.basename(path), error)
+                remove(copy)
+
+    def _rewound_to(self) -> str | None:
+        """The segment at which the next start begins, if it follows a rewind or a clone."""
+        with contextlib.suppress(FileNotFoundError), open(os.path.join(self._data, "backup_label"), encoding="latin-1") as file:
+            return "".join(re.findall(r"^START WAL LOCATION: .*\(file (\w+)\)", file.read(), re.MULTILINE))
+        return None
+
+    def before_start(self, server: Any) -> None:
+        """Takes the waiting segments from a primary that starts as a standby, and leaves none linked to pg_wal."""
+        if not self._marked("ready") and not self._segments():
+            return
+        control, rewound_to = server.controldata(), self._rewound_to()
+        was_primary = rewound_to is None and control.get("Database cluster state") in STATES_OF_A_PRIMARY
+        # The other region may still have to stream them from a region that follows.
+        if was_primary and os.path.exists(os.path.join(self._data, "standby.signal")) and not global_config.is_standby_cluster:
+            self._keep_waiting()
+        first_needed = control.get(REDO_FILE, "") if rewound_to is None else rewound_to
+        for name in map(os.path.basename, self._segments()):
+            if name[8:] < first_needed[8:]:
+                remove(os.path.join(self._wal, name), self._marker(name))
+        self._replace_by_copies(self._segments(), 0)
+        for path in filter(has_other_link, self._segments()):
+            logger.error("the volume has no room to keep the WAL segment %s for the archive", os.path.basename(path))
+            remove(path)
+
+    def before_rewind(self, source: dict[str, Any]) -> None:
+        """pg_rewind may have to read the segments that an earlier start has taken from pg_wal."""
+        self._keep_waiting()
+        self._discard_unusable()
+        if not (paths := self._segments()):
+            return
+        for path in paths:
+            with contextlib.suppress(FileExistsError, FileNotFoundError):
+                os.link(path, os.path.join(self._wal, os.path.basename(path)))
+        of_source = wal_of_source(source)
+        incoming_bytes = len(of_source - set(os.listdir(self._wal))) * backlog.SEGMENT_BYTES
+        self._replace_by_copies([path for path in paths if os.path.basename(path) in of_source], incoming_bytes + LEAST_FREE_BYTES)
+
     def put_back(self) -> None:
-        """For a member that is the primary again, whose archiver sends them, and for pg_rewind, which may have to read them."""
-        self._discard_foreign()
+        """For a member that is the primary again, whose archiver sends them."""
+        self._discard_unusable()
         for path in self._segments():
             name = os.path.basename(path)
             os.rename(path, os.path.join(self._wal, name))
-            data_directory.create_marker(os.path.join(self._wal, "archive_status", name + ".ready"))
+            data_directory.create_marker(self._marker(name))
+
+    def _make_room(self) -> None:
+        """The newest go first, because a restore ends at the first segment that is missing. Removing a link would free nothing."""
+        for path in reversed(self._segments()):
+            if self._free_bytes() >= LEAST_FREE_BYTES:
+                return
+            if not has_other_link(path):
+                logger.error("discarding the WAL segment %s, which is not archived: the volume is full", os.path.basename(path))
+                remove(path)
+
+    def keep_room(self, ha: Any) -> None:
+        """A member has to be able to follow the primary. One that may become the primary gives up nothing."""
+        while True:
+            has_segments = False
+            try:
+                with contextlib.suppress(FileNotFoundError), os.scandir(self._folder) as entries:
+                    has_segments = any(entries)
+                if has_segments and self._free_bytes() < LEAST_FREE_BYTES and follows_another(ha):
+                    self._make_room()
+            except Exception:
+                logger.exception("cannot make room on the volume")
+            time.sleep(ROOM_POLL_SECONDS if has_segments else 1)
 
     def _push(self, path: str) -> None:
         try:
@@ -101,7 +221,7 @@ class Leftover:
             if problem.code != DUPLICATE:
                 raise
             logger.error("discarding the WAL segment %s: %s", os.path.basename(path), problem)
-        os.remove(path)
+        remove(path)
         self._advanced_at = time.monotonic()
 
     def follow(self, ha: Any, settings: contract.MemberSettings) -> None:
@@ -114,7 +234,7 @@ class Leftover:
         elif server.role == "primary":
             self.put_back()
         elif is_streaming() and not is_pushing(self._configuration):
-            self._discard_foreign()
+            self._discard_unusable()
             try:
                 with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
                     list(pool.map(self._push, self._segments()[:8 * pgbackrest.PROCESSES]))
@@ -122,40 +242,46 @@ class Leftover:
                 logger.warning("cannot archive the WAL from this member's time as the primary: %s", problem)
                 self._next_attempt = time.monotonic() + RETRY_SECONDS
 
-    def install(self, postgresql_class: Any, rewind_class: Any) -> None:
-        """Both are Patroni's classes."""
-        crash = threading.local()
+    def _mark_after_crash(self, archived: set[str], redo_file: str) -> None:
+        """The recovery has marked old segments as waiting again, and a power loss can take the markers of the newest ones."""
+        for name in archived:
+            remove(self._marker(name))
+            with open(self._marker(name, "done"), "w", encoding="ascii"):
+                pass
+        for name in set(os.listdir(self._wal)) - archived - set(self._marked("ready")):
+            if len(name) == len(SEGMENT) and name[:8] == redo_file[:8] and name < redo_file:
+                data_directory.create_marker(self._marker(name))
 
-        def set_aside_and_start(start: Method, server: Any, *arguments: Any, **options: Any) -> Any:
+    def install(self, ha_class: Any, postgresql_class: Any, rewind_class: Any) -> None:
+        """All are Patroni's classes."""
+        def attempt(step: Method, *arguments: Any) -> None:
             try:
-                if not global_config.is_standby_cluster:  # the other region may still have to stream them
-                    self.set_aside(server)
-            except OSError:
+                step(*arguments)
+            except OSError:  # the member has to return all the same
                 logger.exception("cannot keep the WAL that is not archived")
+
+        def keep_and_start(start: Method, server: Any, *arguments: Any, **options: Any) -> Any:
+            if not server.is_running():
+                attempt(self.before_start, server)
             return start(server, *arguments, **options)
 
+        def keep_and_rewind(pg_rewind: Method, rewind: Any, source: dict[str, Any]) -> Any:
+            attempt(self.before_rewind, source)
+            return pg_rewind(rewind, source)
+
         def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
-            """Patroni would first archive the whole backlog, although this member may be the only one that can become the primary."""
-            crash.keeps_backlog = not global_config.is_standby_cluster
-            try:
-                return ensure_clean_shutdown(rewind)
-            finally:
-                crash.keeps_backlog = False
-
-        def put_back_and_archive(archive: Method, rewind: Any) -> None:
-            if not getattr(crash, "keeps_backlog", False):
-                self.put_back()
-                archive(rewind)
-
-        def clear_markers(clear_all: Method, rewind: Any) -> None:
             """Without its `.done` marker, a segment outlasts the recovery's checkpoint, so that pg_rewind can read it."""
-            if not getattr(crash, "keeps_backlog", False):
-                clear_all(rewind)
-                return
-            for marker in glob.glob(os.path.join(glob.escape(self._wal), "archive_status", "*.done")):
-                os.remove(marker)
+            archived = set(self._marked("done"))
+            remove(*(self._marker(name, "done") for name in archived))
+            result = ensure_clean_shutdown(rewind)
+            redo_file = rewind._postgresql.controldata().get(REDO_FILE, "") if rewind.get_archive_command() else ""
+            attempt(self._mark_after_crash, archived, redo_file)
+            return result
 
-        patch(postgresql_class, "start", set_aside_and_start)
-        patch(rewind_class, "_archive_ready_wals", put_back_and_archive)
-        patch(rewind_class, "cleanup_archive_status", clear_markers)
+        patch(postgresql_class, "start", keep_and_start)
+        patch(rewind_class, "pg_rewind", keep_and_rewind)
         patch(rewind_class, "ensure_clean_shutdown", recover)
+        # Before a crash recovery and a rewind, Patroni would wait for the archive, and then forget what it could not send.
+        patch(rewind_class, "_archive_ready_wals", lambda *_: None)
+        patch(rewind_class, "cleanup_archive_status", lambda *_: None)
+        after_start(ha_class, lambda ha: threading.Thread(target=self.keep_room, args=(ha,), name="room", daemon=True).start())

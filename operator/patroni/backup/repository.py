@@ -39,6 +39,7 @@ class Repository:
         self.members: list[dict[str, Any]] = []
         self.former_primary, self.replaced_at = "", 0.0
         self.awaited_wal = False
+        self.gap_found_at: float | None = None
         self.system: tuple[Any, ...] | None = None  # the member, timeline and major version for which the stanza was last checked
         self.writable = False
         self.credentials: str | None = None
@@ -103,7 +104,11 @@ class Repository:
 
     def former_primary_has_wal(self) -> bool:
         """Whether it may still close the gap that a switchover has left, which is far cheaper than a full backup."""
-        if any(contract.parse(contract.Tags, member.get("tags", {})).completes_archive for member in self.members):
+        tags = [contract.parse(contract.Tags, member.get("tags", {})) for member in self.members]
+        self.gap_found_at = self.gap_found_at or time.monotonic()
+        # After an outage of the repository, the primary may be the first to reach it again.
+        is_new = time.monotonic() - self.gap_found_at < AWAIT_FORMER_PRIMARY_SECONDS
+        if any(one.completes_archive or (one.unarchived_wal and is_new) for one in tags):
             return True
         is_back = any(member["name"] == self.former_primary and member["state"] == "streaming" for member in self.members)
         return bool(self.former_primary) and not is_back and time.monotonic() - self.replaced_at < AWAIT_FORMER_PRIMARY_SECONDS
@@ -225,6 +230,8 @@ class Repository:
             if self.former_primary or self.awaited_wal:  # the listing may be older than its last upload
                 self.former_primary, self.awaited_wal = "", False
                 self.list_backups()
+        else:
+            self.gap_found_at = None
         # If a new backup did not close the gap, more of them would only fill the repository.
         in_vain = self.backups and self.backups[-1].label == self.lacked_wal_at_once
         if (self.needs_full() and not in_vain) or self.requested > self.served:
