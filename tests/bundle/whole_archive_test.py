@@ -161,6 +161,7 @@ class Failovers(WholeArchive):
         """Moves a stopped member to a volume of its own."""
         os.rename(member.folder, member.folder + ".before")
         sh("mount", "--mkdir", "-t", "tmpfs", "-o", "size=2g", "none", member.folder)
+        self.addCleanup(member.write, "log", "")  # for the member's own cleanup, which comes later
         self.addCleanup(sh, "umount", "--lazy", member.folder)
         self.addCleanup(member.end)
         sh("cp", "-a", member.folder + ".before/.", member.folder)
@@ -230,13 +231,11 @@ class InterruptedRewind(Failovers):
 
 
 class NearlyFull(Failovers):
-    def test_the_backlog_needs_no_room_of_its_own(self) -> None:
+    def test_nothing_is_lost_although_a_second_copy_of_the_backlog_does_not_fit(self) -> None:
         former, successor = self.begin(replicas=1)
         self.take_repository_down(former)
-        former.sql("CHECKPOINT")
-        self.order(former)
         self.fail_over(former, successor)
-        self.leave_free(former, BACKLOG_SEGMENTS * 16)
+        self.leave_free(former, 128)
         former.launch()
         self.expect_whole_archive(former, successor)
 

@@ -15,7 +15,6 @@ import shutil
 import sys
 import threading
 import time
-from collections.abc import Iterable
 from typing import Any
 
 import patroni.global_config as global_config
@@ -88,6 +87,7 @@ class Leftover:
         self._configuration = pgbackrest.Configuration("archive")  # archiver.py writes it
         self._advanced_at = time.monotonic()
         self._next_attempt = 0.0
+        self._is_rewinding = False
 
     def _segments(self) -> list[str]:
         return sorted(glob.glob(os.path.join(glob.escape(self._folder), SEGMENT)))
@@ -103,8 +103,8 @@ class Leftover:
         return shutil.disk_usage(os.path.dirname(self._data)).free
 
     def _discard_unusable(self) -> None:
-        """An interrupted rewind may have cut a linked segment short. After a major upgrade or a restore, the volume has another
-        database, whose archive would refuse them all."""
+        """A rewind whose source could not be asked may have cut a linked segment short. After a major upgrade or a restore, the volume
+        has another database, whose archive would refuse them all."""
         for path in self._segments():
             with contextlib.suppress(FileNotFoundError):
                 if os.path.getsize(path) < backlog.SEGMENT_BYTES:
@@ -133,11 +133,11 @@ class Leftover:
         self._advanced_at = time.monotonic()
         logger.info("%d WAL segments are not archived yet, and will be sent in the background", len(self._segments()))
 
-    def _replace_by_copies(self, paths: Iterable[str], reserved_bytes: int) -> None:
+    def _replace_by_copies(self, paths: list[str]) -> None:
         """The links among them, as far as there is room."""
         copy = os.path.join(self._folder, ".copy")
         for path in filter(has_other_link, paths):
-            if self._free_bytes() < LEAST_FREE_BYTES + reserved_bytes + backlog.SEGMENT_BYTES:
+            if self._free_bytes() < LEAST_FREE_BYTES + backlog.SEGMENT_BYTES:
                 break
             try:
                 data_directory.sync(shutil.copy(path, copy))
@@ -163,16 +163,17 @@ class Leftover:
         if was_primary and os.path.exists(os.path.join(self._data, "standby.signal")) and not global_config.is_standby_cluster:
             self._keep_waiting()
         first_needed = control.get(REDO_FILE, "") if rewound_to is None else rewound_to
-        for name in map(os.path.basename, self._segments()):
+        for name in [os.path.basename(path) for path in self._segments()]:
             if name[8:] < first_needed[8:]:
                 remove(os.path.join(self._wal, name), self._marker(name))
-        self._replace_by_copies(self._segments(), 0)
+        self._replace_by_copies(self._segments())
         for path in filter(has_other_link, self._segments()):
             logger.error("the volume has no room to keep the WAL segment %s for the archive", os.path.basename(path))
             remove(path)
 
     def before_rewind(self, source: dict[str, Any]) -> None:
-        """pg_rewind may have to read the segments that an earlier start has taken from pg_wal."""
+        """pg_rewind may have to read the segments that an earlier start has taken from pg_wal. It gets no link that it would rewrite,
+        even if it then fails for lack of that segment or of room: a clone follows, and loses nothing."""
         self._keep_waiting()
         self._discard_unusable()
         if not (paths := self._segments()):
@@ -181,8 +182,9 @@ class Leftover:
             with contextlib.suppress(FileExistsError, FileNotFoundError):
                 os.link(path, os.path.join(self._wal, os.path.basename(path)))
         of_source = wal_of_source(source)
-        incoming_bytes = len(of_source - set(os.listdir(self._wal))) * backlog.SEGMENT_BYTES
-        self._replace_by_copies([path for path in paths if os.path.basename(path) in of_source], incoming_bytes + LEAST_FREE_BYTES)
+        rewritten = [path for path in paths if os.path.basename(path) in of_source]
+        self._replace_by_copies(rewritten)
+        remove(*(os.path.join(self._wal, os.path.basename(path)) for path in filter(has_other_link, rewritten)))
 
     def put_back(self) -> None:
         """For a member that is the primary again, whose archiver sends them."""
@@ -202,13 +204,14 @@ class Leftover:
                 remove(path)
 
     def keep_room(self, ha: Any) -> None:
-        """A member has to be able to follow the primary. One that may become the primary gives up nothing."""
+        """A member has to be able to follow the primary. One that may become the primary gives up nothing. Nor does a rewind that
+        does not fit, because a clone needs less room."""
         while True:
             has_segments = False
             try:
                 with contextlib.suppress(FileNotFoundError), os.scandir(self._folder) as entries:
                     has_segments = any(entries)
-                if has_segments and self._free_bytes() < LEAST_FREE_BYTES and follows_another(ha):
+                if has_segments and self._free_bytes() < LEAST_FREE_BYTES and follows_another(ha) and not self._is_rewinding:
                     self._make_room()
             except Exception:
                 logger.exception("cannot make room on the volume")
@@ -235,12 +238,13 @@ class Leftover:
             self.put_back()
         elif is_streaming() and not is_pushing(self._configuration):
             self._discard_unusable()
+            started = time.monotonic()
             try:
                 with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
                     list(pool.map(self._push, self._segments()[:8 * pgbackrest.PROCESSES]))
             except pgbackrest.Problem as problem:
                 logger.warning("cannot archive the WAL from this member's time as the primary: %s", problem)
-                self._next_attempt = time.monotonic() + RETRY_SECONDS
+                self._next_attempt = started + RETRY_SECONDS  # pgBackRest may have retried for longer than that
 
     def _mark_after_crash(self, archived: set[str], redo_file: str) -> None:
         """The recovery has marked old segments as waiting again, and a power loss can take the markers of the newest ones."""
@@ -269,6 +273,13 @@ class Leftover:
             attempt(self.before_rewind, source)
             return pg_rewind(rewind, source)
 
+        def note_rewind(execute: Method, rewind: Any, leader: Any) -> Any:
+            self._is_rewinding = True
+            try:
+                return execute(rewind, leader)
+            finally:
+                self._is_rewinding = False
+
         def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
             """Without its `.done` marker, a segment outlasts the recovery's checkpoint, so that pg_rewind can read it."""
             archived = set(self._marked("done"))
@@ -280,6 +291,7 @@ class Leftover:
 
         patch(postgresql_class, "start", keep_and_start)
         patch(rewind_class, "pg_rewind", keep_and_rewind)
+        patch(rewind_class, "execute", note_rewind)
         patch(rewind_class, "ensure_clean_shutdown", recover)
         # Before a crash recovery and a rewind, Patroni would wait for the archive, and then forget what it could not send.
         patch(rewind_class, "_archive_ready_wals", lambda *_: None)
