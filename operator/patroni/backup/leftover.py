@@ -23,10 +23,10 @@ import psycopg2
 
 from .. import contract, data_directory, sql
 from ..patching import Method, after_start, patch
-from . import backlog, pgbackrest
+from . import backlog, pgbackrest, stores
 
 FOLDER = "unarchived-wal"
-RETRY_SECONDS = 10
+RETRY_SECONDS = 3
 ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
 KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
@@ -227,6 +227,17 @@ class Leftover:
         remove(path)
         self._advanced_at = time.monotonic()
 
+    def _send(self, paths: list[str], in_bucket: bool) -> None:
+        """The server of a backup PVC admits one sender at a time and fails the others. The primary gets half of its time."""
+        if in_bucket:
+            with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
+                list(pool.map(self._push, paths))
+            return
+        for path in paths:
+            started = time.monotonic()
+            self._push(path)
+            time.sleep(min(time.monotonic() - started, 1))
+
     def follow(self, ha: Any, settings: contract.MemberSettings) -> None:
         """Sends a few segments. A standby does so once it streams, because it then needs no rewind."""
         server = ha.state_handler
@@ -240,8 +251,7 @@ class Leftover:
             self._discard_unusable()
             started = time.monotonic()
             try:
-                with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
-                    list(pool.map(self._push, self._segments()[:8 * pgbackrest.PROCESSES]))
+                self._send(self._segments()[:8 * pgbackrest.PROCESSES], bool(stores.kind_of(settings.archive)))
             except pgbackrest.Problem as problem:
                 logger.warning("cannot archive the WAL from this member's time as the primary: %s", problem)
                 self._next_attempt = started + RETRY_SECONDS  # pgBackRest may have retried for longer than that
