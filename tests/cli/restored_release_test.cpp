@@ -139,5 +139,23 @@ TEST_F(ReleaseAtMoment, WithoutATimeItIsTheEndOfTheArchiveWhenTheRestoreBegan) {
     EXPECT_EQ(moment({{"metadata", {{"creationTimestamp", minute(15)}}}}), minute(15));
 }
 
+TEST_F(ReleaseAtMoment, ARestoreThatHasRunDecidesTheMoment) {
+    release(kGood, 10, 12, kMigrated);
+    release(kBad, 20, 22, kMigrated);
+    const auto codeAfter = [&](const std::string& time, const char* field, int number) {
+        auto restored = Json::object();
+        restored["metadata"]["creationTimestamp"] = minute(30);
+        restored["status"]["database"]["restored"][field] = minute(number);
+        return codeOf(cli::releaseAt(app_, records_, cli::restoredMoment(app_, time, restored)));
+    };
+    app_["status"]["backup"]["latest"] = minute(40);
+    EXPECT_EQ(codeAfter("", "targetTime", 15), "shop:1 create") << "--time was forgotten";
+    EXPECT_EQ(codeAfter(minute(25), "targetTime", 15), "shop:1 create") << "it was corrected";
+    EXPECT_EQ(codeAfter("", "lastTransactionAt", 15), "shop:1 create") << "the archive was behind";
+    EXPECT_EQ(codeAfter("", "lastTransactionAt", 21), "shop:2 delete");
+    app_["status"]["backup"]["latest"] = minute(18);
+    EXPECT_EQ(codeAfter("", "lastTransactionAt", 25), "shop:2 delete") << "the status is behind";
+}
+
 }  // namespace
 }  // namespace restored_release_test

@@ -214,7 +214,8 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const Re
 }
 
 // `named`: null if the cluster does not have the history of the restored database.
-RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, const Json& manifest) {
+RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, const Json& manifest,
+                                  bool isSwap) {
     if (named == nullptr) {
         return releaseAt(object, {}, std::nullopt);
     }
@@ -224,7 +225,7 @@ RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, con
     const auto store = objectOf(readReleaseStore(named->client, named->key));
     const auto name = textAt(manifest, "/metadata/name");
     const auto time = textAt(manifest, "/spec/database/restore/targetTime");
-    const auto restored = time.empty() && name != named->key.name
+    const auto restored = isSwap && name != named->key.name
                               ? objectOf(named->client.get(reconcile::scalableApps(),
                                                            {named->key.namespace_, name}, {}))
                               : Json::object();
@@ -310,7 +311,7 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
         return complain(manifest.error().message, kFailed);
     }
     const bool isOwn = app.uid == present.uid;
-    const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest);
+    const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest, flags.swap);
     if (flags.swap) {
         return printSwap(globals, release, *manifest);
     }

@@ -132,13 +132,31 @@ RestoredRelease withUnknownRelease(const Json& app, const std::string& why) {
 
 std::optional<base::WallTime> restoredMoment(const Json& app, const std::string& targetTime,
                                              const Json& restored) {
-    if (base::WallTime target; base::parseTime(targetTime, target)) {
-        return target;
+    // A restore that has run may have had another time than this command.
+    const auto time = base::at(restored, "/status/database/restored") == nullptr
+                          ? targetTime
+                          : textAt(restored, "/status/database/restored/targetTime");
+    if (!time.empty()) {
+        base::WallTime target;
+        return base::parseTime(time, target) ? std::optional(target) : std::nullopt;
     }
     const auto latest = timeInField(app, "/status/backup/latest");
     // The archive has grown since that restore began.
     const auto began = timeInField(restored, "/metadata/creationTimestamp");
-    return latest && began ? std::min(latest, began) : latest;
+    const auto end = latest && began ? std::min(latest, began) : latest;
+    const auto lastCommit = timeInField(restored, "/status/database/restored/lastTransactionAt");
+    if (!end || !lastCommit) {
+        return end;
+    }
+    // The archive may have been behind: a migration that began after the last commit is not in it.
+    for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
+        const auto started = timeInField(entry, "/startedAt");
+        if (entry.contains("migration") && started && *started >= *lastCommit && *started < *end) {
+            return started;
+        }
+    }
+    // The status's `latest` may be five minutes old.
+    return std::max(*end, *lastCommit);
 }
 
 RestoredRelease releaseAt(const Json& app, const std::vector<plan::RecordedRelease>& records,
