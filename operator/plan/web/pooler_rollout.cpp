@@ -81,8 +81,11 @@ void freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
     }
     // Kubernetes counts the pods that are missing or unready against `maxUnavailable` too.
     const int64_t staying = full.readyPods - going;
+    // A count that this plan lowers would otherwise take the pods that have to stay.
+    const int64_t replicas =
+        std::min<int64_t>(countAt(present, "/spec/replicas"), std::max(group.most, group.count));
     deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] =
-        std::max<int64_t>(countAt(present, "/spec/replicas") - staying, 0);
+        std::max<int64_t>(replicas - staying, 0);
     if (going < full.readyPods / 2) {
         sooner(out.requeueAfter, untilAfter(full.since + steps * kBetweenOldPods, observed.now));
     }

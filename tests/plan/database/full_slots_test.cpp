@@ -47,6 +47,7 @@ class RolloutToAPooler : public testing::Test {
         int64_t wanted = 0;
         int readyAndDirect = 0;
         int readyAndPooled = 0;
+        int64_t removedFromSpec = 0;
     };
 
     // Keeps the Deployment's annotations from one call to the next, as the cluster would.
@@ -62,7 +63,9 @@ class RolloutToAPooler : public testing::Test {
         web["metadata"]["annotations"] = annotations_;
         addReadyPods(direct_, pods.readyAndDirect, seen);
         addReadyPods(pooled_, pods.readyAndPooled, seen);
-        const auto planned = plan::planApp(pooled_, seen);
+        auto shop = pooled_;
+        shop.web.replicas = pods.wanted - pods.removedFromSpec;
+        const auto planned = plan::planApp(shop, seen);
         const auto& deployment = *find(planned, "Deployment", "shop-web");
         annotations_ = deployment.at("metadata").value("annotations", base::Json::object());
         return base::intAt(deployment, "/spec/strategy/rollingUpdate/maxUnavailable").value();
@@ -90,6 +93,10 @@ TEST_F(RolloutToAPooler, OneReadyPodGoesFirstHoweverManyAreUnready) {
     EXPECT_EQ(mostUnavailable({.wanted = 4, .readyAndDirect = 3}), 2);
     EXPECT_EQ(mostUnavailable({.wanted = 10, .readyAndDirect = 3}), 8);
     EXPECT_EQ(mostUnavailable({.wanted = 10, .readyAndDirect = 2}), 8) << "no second one follows";
+}
+
+TEST_F(RolloutToAPooler, ALowerCountTakesNoneOfThoseThatStay) {
+    EXPECT_EQ(mostUnavailable({.wanted = 10, .readyAndDirect = 3, .removedFromSpec = 7}), 1);
 }
 
 TEST_F(RolloutToAPooler, AnotherGoesEveryHalfMinuteUntilHalfAreLeft) {
