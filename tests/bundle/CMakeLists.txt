@@ -80,7 +80,7 @@ foreach(class Archive Switchover Drain StandbyRestart DeadPrimary LostPackets Ne
   bundle_test(Backlogs.${class} backlogs CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 foreach(class OnlyMember NoSuccessor Failover FailoverOfTwo RepositoryDown RepositoryDownForTwo LostLock InterruptedRewind NearlyFull
-              NoRoom ScaleDown OlderSnapshot)
+              NoRoom FailedLink ScaleDown OlderSnapshot)
   bundle_test(WholeArchive.${class} whole_archive CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 bundle_test(ShortWaits short_waits CLASSES InASwitchover InAnElection ENVIRONMENT ${whole_members})

@@ -25,6 +25,32 @@ stat -c %s {segment} >interrupted.new
 mv interrupted.new interrupted
 sleep 3600
 """
+# Three segments wait, and only the first gets a link. The result has the link count of each kept one after the step.
+FAILED_LINK = """
+import errno, os, pathlib, types
+from scalableapp.backup import leftover
+data, step = pathlib.Path(values[0]), values[1]
+names = [f"{1:08X}{number:016X}" for number in (1, 2, 3)]
+(data / "pg_wal/archive_status").mkdir(parents=True)
+(data / "standby.signal").touch()
+for name in names:
+    (data / "pg_wal/archive_status" / (name + ".ready")).touch()
+    (data / "pg_wal" / name).write_bytes(bytes(16 << 20))
+real_link = os.link
+
+def link(source, target):
+    if not source.endswith(names[0]):
+        raise OSError(errno.ENOSPC, "No space left on device")
+    real_link(source, target)
+
+os.link, leftover.wal_of_source = link, lambda _: set(names)
+control = {"Database cluster state": "shut down", leftover.REDO_FILE: names[-1]}
+try:
+    getattr(leftover.Leftover(str(data)), step)(types.SimpleNamespace(controldata=lambda: control))
+except OSError:
+    pass  # the member logs it, and goes on
+result = [path.stat().st_nlink for path in data.parent.glob("unarchived-wal/0*")]
+"""
 
 
 class WholeArchive(BackedUpLab):
@@ -257,6 +283,14 @@ class NoRoom(Failovers):
         self.assertIn(len(arrived), range(1, len(self.backlog)))
         self.assertEqual(arrived, self.backlog[:len(arrived)])
         self.assertEqual(self.backups()["gaps"][0]["missing"], self.backlog[len(arrived)][:24])
+
+
+class FailedLink(WholeArchive):
+    def test_no_kept_segment_stays_linked_to_a_file_that_is_overwritten(self) -> None:
+        pod = Pod(self, "restore")
+        for step in ("before_start", "before_rewind"):
+            with self.subTest(step):
+                self.assertEqual(pod.evaluate(FAILED_LINK, pod.path(step + "/pgdata"), step), [1])
 
 
 class ScaleDown(WholeArchive):

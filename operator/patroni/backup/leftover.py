@@ -124,12 +124,15 @@ class Leftover:
         if not (names := self._marked("ready")):
             return
         self._discard_unusable()
-        os.makedirs(self._folder, exist_ok=True)
-        for name in names:
-            with contextlib.suppress(FileExistsError, FileNotFoundError):
-                os.link(os.path.join(self._wal, name), os.path.join(self._folder, name))
-        data_directory.sync(self._folder)
-        data_directory.sync(os.path.dirname(self._folder))
+        try:
+            os.makedirs(self._folder, exist_ok=True)
+            for name in names:
+                with contextlib.suppress(FileExistsError, FileNotFoundError):
+                    os.link(os.path.join(self._wal, name), os.path.join(self._folder, name))
+            data_directory.sync(self._folder)
+            data_directory.sync(os.path.dirname(self._folder))
+        except OSError:  # the caller still has to separate the links that exist from pg_wal
+            logger.exception("cannot keep all WAL that is not archived")
         self._advanced_at = time.monotonic()
         logger.info("%d WAL segments are not archived yet, and will be sent in the background", len(self._segments()))
 
