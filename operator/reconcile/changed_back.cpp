@@ -32,7 +32,7 @@ std::string changedBackText(const std::string& object, const kube::ObjectKey& ap
     std::string end = app.name + " -n " + app.namespace_;
     return object +
            " was changed directly and has been reverted: change the ScalableApp instead; for an "
-           "earlier release: kubectl scalableapp rollback " +
+           "earlier release: kubectl scalableapp release rollback " +
            end + ", for new pods: kubectl scalableapp restart " + end;
 }
 

@@ -14,3 +14,12 @@ add_test(NAME unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp
          COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/unshared python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/geo_dns_test.py
                  $<TARGET_FILE:kubectl-scalableapp> ${PROJECT_SOURCE_DIR}/examples/regions)
 set_tests_properties(unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
+
+foreach(group Table Stories)
+  string(TOLOWER ${group} word)
+  add_test(NAME unit.Deploy.${group}
+           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/deploy/deploy_test.py $<TARGET_FILE:kubectl-scalableapp>
+                   $<TARGET_FILE:scalableapp-operator> $<TARGET_FILE:test-apiserver> ${word})
+  set_tests_properties(unit.Deploy.${group} PROPERTIES LABELS unit TIMEOUT 600)
+endforeach()
+add_dependencies(cli_test test-apiserver)

@@ -41,7 +41,7 @@ class PluginCauses : public testing::Test {
     void expectCommandsFor(const std::string& pod) const {
         const auto view = cli::viewOf(app_, {.pods = pods_});
         EXPECT_EQ(view.whatToDo, "see why: kubectl -n ns logs " + pod + " -c proxy --previous");
-        EXPECT_EQ(view.rollback, "kubectl scalableapp rollback shop -n ns");
+        EXPECT_EQ(view.rollback, "kubectl scalableapp release rollback shop -n ns");
         const auto program = cli::failingProgram(app_, pods_).value_or(cli::Program{});
         EXPECT_EQ(program.pod, pod);
         EXPECT_EQ(program.container, "proxy");

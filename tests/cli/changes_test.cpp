@@ -169,10 +169,10 @@ TEST(Change, IsToldInALineAndItsFields) {
               "shop in ns\n"
               "  ~ change Deployment shop-web: restarts 3 pods, a few at a time\n"
               "      spec.template.spec.containers[web].image: \"shop:1\" -> \"shop:2\"\n"
-              "  + make Service shop, as soon as what takes over serves\n");
+              "  + make Service shop (later)\n");
     EXPECT_EQ(cli::text("shop in ns", {cli::changeOf(live, &live, Action::Keep), changes[1]}),
               "shop in ns\n"
-              "  + make Service shop, as soon as what takes over serves\n"
+              "  + make Service shop (later)\n"
               "  = keep Deployment shop-web\n");
     auto json = cli::json("shop", changes);
     EXPECT_EQ(base::stringAt(json, "/changes/1/action"), "make");

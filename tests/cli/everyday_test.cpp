@@ -111,8 +111,8 @@ TEST_F(Everyday, DeployFailsAsSoonAsTheReleaseCannotServe) {
              "False")}) {
         const auto result = follow({state, state});
         EXPECT_EQ(result.exitCode, 1);
-        EXPECT_THAT(result.err,
-                    AllOf(HasSubstr("the cause; for more: kubectl"), Not(HasSubstr("--timeout"))));
+        EXPECT_THAT(result.err, AllOf(HasSubstr("for more: kubectl"), Not(HasSubstr("--timeout"))));
+        EXPECT_THAT(result.out + result.err, HasSubstr("the cause"));
     }
 }
 

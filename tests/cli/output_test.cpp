@@ -28,7 +28,8 @@ constexpr const char* kWholeApp = R"({"apiVersion":"scalableapp.dev/v1alpha1","k
                    "providers":[{"name":"main","type":"CloudFront","weight":80,"domain":"d1.cdn.example"}]}},
     "status":{"observedGeneration":1,"database":{"primary":"shop-pg-0"},"cdn":{"epoch":"e1","edgesOnEpoch":"2/2"},
               "conditions":[{"type":"CDNReady","status":"True","reason":"Serving","message":"",
-                             "lastTransitionTime":"2026-01-01T00:00:00Z"}]}})";
+                             "lastTransitionTime":"2026-01-01T00:00:00Z"},
+                            {"type":"Ready","status":"True","observedGeneration":1}]}})";
 
 constexpr const char* kRun = R"({"apiVersion":"scalableapp.dev/v1alpha1","kind":"ChaosRun",
     "metadata":{"name":"run","namespace":"ns","uid":"r","generation":1,"resourceVersion":"1",

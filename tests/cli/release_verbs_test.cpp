@@ -78,7 +78,8 @@ class ReleaseVerbs : public testing::Test {
     Json shop_ = base::parseJson(R"({"apiVersion":"scalableapp.dev/v1alpha1","kind":"ScalableApp",
         "metadata":{"name":"shop","namespace":"ns","uid":"u","generation":4},
         "spec":{"maintenance":{},"web":{"image":"shop:2","env":[{"name":"TOKEN","value":"hunter2"}]}},
-        "status":{"observedGeneration":4,"conditions":[{"type":"InMaintenance","status":"True"}],
+        "status":{"observedGeneration":4,
+          "conditions":[{"type":"InMaintenance","status":"True"},{"type":"Ready","status":"True","observedGeneration":4}],
           "web":{"releases":[{"number":1,"outcome":"Released"},
             {"number":2,"outcome":"RollingOut","changes":["web.env.TOKEN","web.image"]}]}}})")
                      .value();
@@ -92,6 +93,20 @@ TEST_F(ReleaseVerbs, RollbackSaysWhatItChangesAndADryRunChangesNothing) {
     EXPECT_THAT(patches(), IsEmpty());
     EXPECT_TRUE(run({"release", "rollback", "shop"}).ok());
     EXPECT_THAT(patches(), AllOf(HasSubstr("/metadata/generation"), HasSubstr("shop:1")));
+}
+
+TEST_F(ReleaseVerbs, RollbackFailsIfAnotherToolUndoesIt) {
+    auto edited = shop_;
+    edited["spec"]["web"].erase("env");
+    edited["metadata"]["generation"] = 3;
+    cluster_.answer(kShopPath, {{200, shop_}, {200, edited}, {200, shop_}});
+    const auto undone = cluster_.run({"release", "rollback", "shop"});
+    EXPECT_EQ(undone.exitCode, 1);
+    EXPECT_THAT(undone.err, HasSubstr("another deployment has changed web.env.TOKEN"));
+}
+
+TEST_F(ReleaseVerbs, ARollbackWarnsOfWhatVisitorsDoNotGet) {
+    EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("warning: InMaintenance"));
 }
 
 TEST_F(ReleaseVerbs, RollbackBehindABreakingMigrationNeedsForce) {
@@ -172,7 +187,6 @@ TEST_F(ReleaseVerbs, AMaintenancePageMustBeShortUtf8) {
 }
 
 TEST_F(ReleaseVerbs, EachPrintsOneJsonDocument) {
-    shop_["status"]["conditions"].push_back({{"type", "Ready"}, {"status", "True"}});
     for (const auto& [group, verb] : {std::pair{"release", "list"},
                                       {"release", "rollback"},
                                       {"maintenance", "on"},

@@ -40,6 +40,25 @@ TEST(Rollback, GoesToTheReleaseBefore) {
     EXPECT_EQ(cli::earlierRelease(shopWith({{"image", "shop:4"}}), kKept, 0)->revision, 3);
 }
 
+TEST(Rollback, SkipsReleasesThatNeverServed) {
+    auto shop = shopWith({{"image", "shop:3"}});
+    shop["status"]["web"]["releases"] = Json::parse(R"([
+        {"number": 1, "image": "shop:1", "outcome": "Released"},
+        {"number": 2, "image": "shop:2", "outcome": "Superseded"}])");
+    EXPECT_EQ(cli::earlierRelease(shop, kKept, 0)->image, "shop:1");
+    EXPECT_EQ(cli::earlierRelease(shop, kKept, 2)->image, "shop:2");
+
+    auto kept = kKept;
+    kept.push_back(replicaSet("shop-web-z1", "4", {{"image", "shop:1"}, {"args", {"-typo"}}}));
+    const plan::RecordedRelease first{.number = 1, .settings = {{"web.args", {"-v"}}}};
+    EXPECT_EQ(cli::earlierRelease(shop, kept, 0, {first})->revision, 1);
+
+    shop["status"]["web"]["releases"].erase(0);
+    EXPECT_FALSE(cli::earlierRelease(shop, kept, 0));
+    kept[2]["status"]["availableReplicas"] = 2;
+    EXPECT_EQ(cli::earlierRelease(shop, kept, 0)->revision, 1);
+}
+
 TEST(Rollback, GoesToARevision) {
     auto earlier = cli::earlierRelease(shopWith({{"image", "shop:3"}}), kKept, 1);
     ASSERT_TRUE(earlier);

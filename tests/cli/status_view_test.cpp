@@ -112,7 +112,7 @@ TEST(StatusView, OffersARollbackWhereAnEarlierImageStillServes) {
         return cli::text(cli::viewOf(app(Json::array({ready})), {.pods = pods}), now(), false);
     };
     EXPECT_THAT(shown("shop:0"),
-                HasSubstr("or roll back: kubectl scalableapp rollback shop -n ns\n"));
+                HasSubstr("or roll back: kubectl scalableapp release rollback shop -n ns\n"));
     EXPECT_THAT(shown("shop:1"), Not(HasSubstr("rollback")));
 }
 

@@ -50,26 +50,24 @@ TEST(Steps, AServiceThatMovesLaterIsTold) {
     cluster.settle();
     EXPECT_THAT(toldOf(cluster, app(kFour, kBalancerField)),
                 Contains("~ change Service shop: moves requests from tier \"web\" to tier "
-                         "\"loadBalancer\", as soon as what takes over serves"));
+                         "\"loadBalancer\" (later)"));
     EXPECT_THAT(toldOf(cluster, app(kFour, kEdges)),
                 Contains("~ change Service shop: moves requests from tier \"web\" to tier "
-                         "\"cdn\", as soon as what takes over serves"));
+                         "\"cdn\" (later)"));
 }
 
 TEST(Steps, WhatGoesWithATierIsListed) {
     Simulation cluster(app(kFour, kBalancerField));
     cluster.settle();
     EXPECT_THAT(toldOf(cluster, app(kFour)),
-                Contains("- remove Deployment shop-lb: stops 2 pods, as soon as what takes over "
-                         "serves"));
+                Contains("- remove Deployment shop-lb: stops 2 pods (later)"));
 }
 
 TEST(Steps, WhatGoesWithAZoneIsListed) {
     Simulation cluster(app(kFour, kTwoZones));
     cluster.settle();
     auto lines = toldOf(cluster, app(kFour, kOneDrained));
-    EXPECT_THAT(lines, Contains("- remove Deployment shop-web-z2: stops 2 pods, as soon as what "
-                                "takes over serves"));
+    EXPECT_THAT(lines, Contains("- remove Deployment shop-web-z2: stops 2 pods (later)"));
     EXPECT_THAT(lines, Contains("~ change Deployment shop-web-z1: starts 2 pods"));
 }
 
@@ -79,6 +77,16 @@ TEST(Steps, WhatStaysAsItIsIsNoChange) {
         cluster.settle();
         EXPECT_THAT(toldOf(cluster, app(kFour, spec)), testing::IsEmpty()) << spec;
     }
+}
+
+TEST(Steps, WhatWaitsForItsServersOrTheMigrationIsListed) {
+    const auto first = app(kFour, R"({"database":{},"migration":{"args":["up"],"guard":{}},
+                                      "workers":[{"name":"mail"}]})");
+    Simulation cluster(first);
+    const auto lines = toldOf(cluster, first);
+    EXPECT_THAT(
+        lines, Contains(testing::MatchesRegex(". make Job shop-migration-.*: runs the migration")));
+    EXPECT_THAT(lines, Contains("+ make Deployment shop-worker-mail: starts pods (later)"));
 }
 
 TEST(Steps, WhatBelongsToOthersIsRefused) {

@@ -242,7 +242,7 @@ TEST(Obstacles, WhoChangesADeploymentIsToldWhatToDoInstead) {
     ASSERT_EQ(told(), 1);
     auto event = std::find_if(world.events.begin(), world.events.end(),
                               [](const auto& one) { return one.reason == "ChangedBack"; });
-    EXPECT_THAT(event->note, HasSubstr("kubectl scalableapp rollback shop -n ns"));
+    EXPECT_THAT(event->note, HasSubstr("kubectl scalableapp release rollback shop -n ns"));
 }
 
 TEST(Obstacles, AServerErrorIsToldButNotCalledStalled) {

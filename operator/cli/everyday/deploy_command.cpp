@@ -1,15 +1,24 @@
 #include "cli/everyday/deploy_command.h"
 
-#include <unistd.h>
-#include <cstdio>
-#include <memory>
+#include <algorithm>
+#include <iostream>
+#include <vector>
 
-#include "cli/common/kubectl.h"
+#include "api/labels.h"
+#include "api/object.h"
 #include "cli/common/manifest.h"
+#include "cli/everyday/config_changes.h"
+#include "cli/everyday/documents.h"
 #include "cli/plan/plan_command.h"
+#include "plan/common/job_runs.h"
+#include "plan/release/migrated.h"
+#include "reconcile/resources.h"
 
 namespace cli {
 namespace {
+
+using base::Json;
+using base::textAt;
 
 base::Status useImage(const std::string& image, Manifest& manifest) {
     manifest.object["spec"]["web"]["image"] = image;
@@ -21,71 +30,170 @@ base::Status useImage(const std::string& image, Manifest& manifest) {
     return {};
 }
 
-// Through kubectl, whose annotation removes the fields that a manifest has dropped.
-int applyDocuments(const Kubectl& kubectl, const std::vector<base::Json>& documents) {
-    const auto text =
-        base::dumpJson({{"apiVersion", "v1"}, {"kind", "List"}, {"items", documents}});
-    const std::unique_ptr<FILE, int (*)(FILE*)> file(std::tmpfile(), std::fclose);
-    if (!file || std::fputs(text.c_str(), file.get()) < 0 || std::fflush(file.get()) != 0 ||
-        lseek(fileno(file.get()), 0, SEEK_SET) != 0) {
-        return complain("cannot write a temporary file for kubectl", kFailed);
+// An application of the file, with what the cluster had before the file was applied.
+struct DeployedApp {
+    kube::ObjectKey key;
+    std::string image;
+    Json before;
+    ConfigChanges config;
+};
+
+// The remedy of a failed migration may be a Secret or the data, which the operator does not see. So
+// a new deployment of the same release is a new attempt. Returns whether a Job was deleted.
+bool repeatFailedMigration(const NamedApp& app, const Json& before) {
+    const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
+    if (!spec || !spec->migration || spec->management == api::Management::Observe ||
+        base::viewAt(before, "/status/rootCause/tier") != "migration" ||
+        !api::hasCondition(before, "Stalled") ||
+        base::viewAt(before, "/status/migration/job") != plan::migrationName(*spec)) {
+        return false;
     }
-    const auto child =
-        kubectl.start({"apply", "-f", "-"}, Streams::Inherited, {.input = fileno(file.get())});
-    return child->wait() == 0 ? kOk : kFailed;
+    const auto& type = *reconcile::childType("batch/v1", "Job");
+    const auto jobs =
+        app.client.list(type,
+                        {.namespace_ = app.key.namespace_,
+                         .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
+                                          api::kTierLabel + "=migration"},
+                        {});
+    bool any = false;
+    for (const auto& job : jobs ? jobs->items : std::vector<kube::ObjectPtr>()) {
+        const auto& meta = job->meta();
+        // The cause names the Job, which may be that of a shard.
+        if (plan::endedAs(job->json(), "Failed") != nullptr &&
+            textAt(before, "/status/rootCause/message").find('"' + meta.key.name + '"') !=
+                std::string::npos &&
+            app.client.remove(type, meta.key, meta.uid, {})) {
+            std::cout << "Running the failed migration again (Job " << meta.key.name << ")\n";
+            any = true;
+        }
+    }
+    return any;
 }
 
-int previewAndApply(const Globals& globals, const Manifests& manifests) {
-    const auto session = connect(globals);
-    if (!session) {
-        return complain(session.error().message);
+int followDeployed(Globals globals, DeployedApp& deployed, int timeoutSeconds) {
+    globals.namespace_ = deployed.key.namespace_;
+    const int code = withApp(globals, deployed.key.name, [&](const NamedApp& app) {
+        return followRollout(app,
+                             {.image = deployed.image,
+                              .timeoutSeconds = timeoutSeconds,
+                              .before = std::make_optional<Json>(deployed.before),
+                              .written = std::make_optional<Json>(app.json),
+                              .config = &deployed.config,
+                              .repeatsMigration = repeatFailedMigration(app, deployed.before)});
+    });
+    if (code == kFailed && deployed.config.anyWasReplaced()) {
+        std::cerr
+            << "  no rollback restores the file's ConfigMaps and Secrets, which any pod reads "
+               "at its next start: deploy the earlier file for that\n";
     }
-    const auto kubectl = Kubectl::find(globals, *session);
+    return code;
+}
+
+int applyAndFollow(const Globals& globals, const Session& session, const Manifests& manifests,
+                   int timeoutSeconds) {
+    const auto kubectl = Kubectl::find(globals, session);
     if (!kubectl) {
         return complain(kubectl.error().message);
     }
-    int code = previewChanges(globals, manifests.apps.front());
-    // The release may need the file's ConfigMaps and Secrets, so it does not start without them.
-    if (code == kOk && !manifests.others.empty()) {
-        code = applyDocuments(*kubectl, manifests.others);
+    std::vector<DeployedApp> deployed;
+    std::vector<Json> objects;
+    for (const auto& manifest : manifests.apps) {
+        const kube::ObjectKey key{textAt(manifest.object, "/metadata/namespace"),
+                                  manifest.app.name};
+        const auto live = session.client->get(reconcile::scalableApps(), key, {});
+        deployed.push_back({.key = key,
+                            .image = manifest.app.web.image,
+                            .before = live ? (*live)->json() : Json::object(),
+                            .config = ConfigChanges(*session.client, key, manifests.others)});
+        objects.push_back(manifest.object);
     }
-    return code == kOk ? applyDocuments(*kubectl, std::vector(1, manifests.apps.front().object))
-                       : code;
+    // The release may need the file's ConfigMaps and Secrets, so it does not start without them.
+    if (const int code = applyDocuments(*kubectl, manifests.others); code != kOk) {
+        return code;
+    }
+    if (const int code = applyDocuments(*kubectl, objects); code != kOk) {
+        return code;
+    }
+    int outcome = kOk;
+    for (auto& app : deployed) {
+        outcome = std::max(outcome, followDeployed(globals, app, timeoutSeconds));
+        if (outcome > kFailed) {
+            break;
+        }
+    }
+    return outcome;
 }
 
-int followImage(const Globals& globals, const std::string& name, const std::string& image,
-                int timeoutSeconds) {
-    return withApp(globals, name, [&](const NamedApp& app) {
-        return followRollout(app, {.image = image, .timeoutSeconds = timeoutSeconds});
-    });
+// Gives each ScalableApp its namespace. The other documents belong beside the first one.
+base::Status settleNamespaces(const Globals& globals, const Session& session,
+                              Manifests& manifests) {
+    const auto differs = [&](const Json& document) {
+        return !globals.namespace_.empty() &&
+               textAt(document, "/metadata/namespace", globals.namespace_) != globals.namespace_;
+    };
+    const auto refusal = [&](const std::string& origin, const Json& document) {
+        return base::fail(origin + ": its namespace is " + textAt(document, "/metadata/namespace") +
+                          ", not " + globals.namespace_ + ": remove -n");
+    };
+    for (auto& manifest : manifests.apps) {
+        if (differs(manifest.object)) {
+            return refusal(manifest.origin, manifest.object);
+        }
+        manifest.app.namespace_ =
+            textAt(manifest.object, "/metadata/namespace", session.namespace_);
+        manifest.object["metadata"]["namespace"] = manifest.app.namespace_;
+    }
+    for (size_t i = 0; i < manifests.others.size(); ++i) {
+        auto& document = manifests.others[i];
+        if (differs(document)) {
+            return refusal(manifests.skipped[i], document);
+        }
+        if (configTypeOf(textAt(document, "/kind")) != nullptr &&
+            base::stringAt(document, "/metadata/name")) {
+            document["metadata"]["namespace"] =
+                textAt(document, "/metadata/namespace", manifests.apps.front().app.namespace_);
+        }
+    }
+    return {};
 }
 
-int deployFile(Globals globals, const DeployFlags& flags) {
+int deployFile(const Globals& globals, const DeployFlags& flags) {
     auto manifests = readEveryDocument({flags.file}, globals.namespace_);
     if (const int code = checkManifests(manifests); code != kOk) {
         return code;
     }
-    if (manifests.apps.size() > 1) {
-        return complain(
-            manifests.apps[1].origin + ": a second ScalableApp: deploy each from its own file",
-            kFailed);
+    if (!flags.image.empty() && manifests.apps.size() > 1) {
+        return complain(manifests.apps[1].origin +
+                            ": a second ScalableApp: with --image, deploy each from its own file",
+                        kFailed);
     }
-    auto& manifest = manifests.apps.front();
-    if (const auto used = flags.image.empty() ? base::Status() : useImage(flags.image, manifest);
+    if (const auto used =
+            flags.image.empty() ? base::Status() : useImage(flags.image, manifests.apps.front());
         !used) {
         return complain(used.error().message, kFailed);
     }
-    const auto own = base::textAt(manifest.object, "/metadata/namespace");
-    if (!globals.namespace_.empty() && own != globals.namespace_) {
-        return complain(manifest.origin + ": its namespace is " + own + ", not " +
-                            globals.namespace_ + ": remove -n",
-                        kFailed);
+    auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
     }
-    globals.namespace_ = own;
-    const int code = previewAndApply(globals, manifests);
-    return code == kOk ? followImage(globals, manifest.app.name, manifest.app.web.image,
-                                     flags.timeoutSeconds)
-                       : code;
+    if (const auto settled = settleNamespaces(globals, *session, manifests); !settled) {
+        return complain(settled.error().message, kFailed);
+    }
+    session->namespace_ = manifests.apps.front().app.namespace_;
+    const int code =
+        previewChanges(globals, manifests,
+                       changesOfDocuments(*session->client, session->namespace_, manifests.others),
+                       flags.showValues);
+    return code == kOk ? applyAndFollow(globals, *session, manifests, flags.timeoutSeconds) : code;
+}
+
+// Another tool applies the manifest, and may have changed a ConfigMap that the operator follows.
+int followImage(const Globals& globals, const DeployFlags& flags) {
+    return withApp(globals, flags.name, [&](const NamedApp& app) {
+        ConfigChanges config(app.client, app.key, {});
+        return followRollout(
+            app, {.image = flags.image, .timeoutSeconds = flags.timeoutSeconds, .config = &config});
+    });
 }
 
 }  // namespace
@@ -96,8 +204,7 @@ int deployCommand(const Globals& globals, const DeployFlags& flags) {
             "use `deploy -f FILE`, or `deploy NAME --image IMAGE` to follow what another tool "
             "applies");
     }
-    return flags.file.empty() ? followImage(globals, flags.name, flags.image, flags.timeoutSeconds)
-                              : deployFile(globals, flags);
+    return flags.file.empty() ? followImage(globals, flags) : deployFile(globals, flags);
 }
 
 }  // namespace cli

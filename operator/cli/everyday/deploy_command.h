@@ -13,6 +13,7 @@ struct DeployFlags {
     std::string file;
     std::string image;
     int timeoutSeconds = kDefaultRolloutSeconds;
+    bool showValues = false;
 };
 
 int deployCommand(const Globals& globals, const DeployFlags& flags);

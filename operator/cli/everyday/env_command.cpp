@@ -1,14 +1,12 @@
 #include "cli/everyday/env_command.h"
 
-#include <algorithm>
-#include <array>
 #include <iostream>
 
 #include "api/pod.h"
 #include "base/lower_case.h"
-#include "base/redact.h"
 #include "base/text.h"
 #include "cli/common/lookup.h"
+#include "cli/common/shown_value.h"
 #include "cli/common/stored_release.h"
 #include "cli/common/table.h"
 #include "cli/common/target.h"
@@ -19,15 +17,6 @@ namespace {
 
 using base::Json;
 using base::textAt;
-
-// People also write secrets into manifests and ConfigMaps.
-std::optional<std::string> valueToShow(const std::string& name, const std::string& value) {
-    const auto lower = base::lowerCase(name);
-    const bool looksSecret = std::ranges::any_of(
-        std::array{"secret", "pass", "token", "key", "credential", "dsn"},
-        [&](const char* word) { return lower.find(word) != std::string::npos; });
-    return looksSecret ? std::nullopt : std::optional(base::withoutPasswords(value));
-}
 
 void addVariablesOfSource(const Json& source, const ReadData& read,
                           std::map<std::string, ListedVariable>& out) {
@@ -87,7 +76,7 @@ void printVariables(const std::map<std::string, ListedVariable>& variables,
     std::vector<std::vector<std::string>> rows{{"NAME", "SOURCE", "VALUE"}};
     for (const auto& [name, variable] : variables) {
         rows.push_back(
-            {name, variable.source, base::oneLine(variable.value.value_or("(not shown)"))});
+            {name, variable.source, base::oneLine(variable.value.value_or(kValueNotShown))});
         list.push_back({{"name", name}, {"source", variable.source}});
         if (variable.value) {
             list.back()["value"] = *variable.value;

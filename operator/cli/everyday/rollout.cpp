@@ -1,18 +1,23 @@
 #include "cli/everyday/rollout.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <iostream>
 #include <map>
-#include <optional>
+#include <utility>
 
 #include "api/object.h"
 #include "api/pod.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/target.h"
+#include "cli/everyday/rollout_report.h"
 #include "cli/pods/logs_command.h"
-#include "cli/status/status_reader.h"
+#include "cli/status/causes.h"
+#include "plan/common/children.h"
 #include "plan/common/rollout.h"
+#include "plan/release/candidate.h"
+#include "plan/release/release_record.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -21,28 +26,73 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Of the web pods, the workers or the migration.
-bool causeIsInRelease(const Json& app) {
-    const auto tier = base::viewAt(app, "/status/rootCause/tier");
-    return tier == "web" || tier == "canary" || tier == "workers" || tier == "migration";
+bool isCrash(const plan::Told& cause) {
+    return cause.reason == "CrashLoopBackOff" || cause.reason == "OOMKilled" ||
+           cause.reason == "RunContainerError";
 }
 
-// The operator waits for its deadline, because the image may still be pushed.
-bool imageIsRefused(const Json& app) {
-    const auto message = base::viewAt(app, "/status/rootCause/message");
-    return causeIsInRelease(app) &&
-           base::viewAt(app, "/status/rootCause/reason") == "ImagePullBackOff" &&
-           (message.find("not found") != std::string::npos ||
-            message.find("access denied") != std::string::npos);
+// Of the web pods, the workers or the migration.
+bool isInRelease(const plan::Told& cause) {
+    return cause.tier == "web" || cause.tier == "canary" || cause.tier == "workers" ||
+           cause.tier == "migration";
+}
+
+// The operator waits for its deadline, because the image may still be pushed. The words are those of
+// plan/failures.cpp, without the failures that pass by themselves.
+bool imageIsRefused(const plan::Told& cause) {
+    return cause.reason == "ImagePullBackOff" &&
+           std::ranges::any_of(
+               std::array{"not found", "access denied", "cannot be found", "no variant",
+                          "not accepted", "not trusted", "HTTP only"},
+               [&](const char* words) { return cause.cause.find(words) != std::string::npos; });
+}
+
+bool releaseIsHeld(const Json& app) {
+    const auto step = base::viewAt(app, "/status/canary/step");
+    return (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
+           (base::at(app, "/spec/web/canary") != nullptr && !step.empty() &&
+            step != plan::canary_step::kIdle && !plan::canary_step::isAccepted(step));
+}
+
+// A cause without a pod has the time when it began in its text.
+bool isSameCause(const plan::Told& one, const plan::Told& other) {
+    return !one.reason.empty() && one.reason == other.reason && one.tier == other.tier &&
+           one.pod == other.pod && (!one.pod.empty() || one.cause == other.cause);
+}
+
+// A restart leaves the generation, so a deadline that has passed stays in the status until Ready.
+bool deadlinePassedBefore(const Json& before, const Json& now) {
+    const auto* then = api::conditionOf(before, "Stalled");
+    const auto* stalled = api::conditionOf(now, "Stalled");
+    return then != nullptr && stalled != nullptr &&
+           base::viewAt(*stalled, "/reason") == "ProgressDeadlineExceeded" &&
+           base::viewAt(*stalled, "/lastTransitionTime") ==
+               base::viewAt(*then, "/lastTransitionTime");
+}
+
+// The names of the settings, and no values.
+std::string settingsChangedSince(const Json& written, const Json& now) {
+    if (base::intAt(written, "/metadata/generation") == base::intAt(now, "/metadata/generation")) {
+        return "";
+    }
+    const auto ours = api::parseScalableApp(written, api::UnknownFields::Ignore);
+    const auto theirs = api::parseScalableApp(now, api::UnknownFields::Ignore);
+    std::string out;
+    if (ours && theirs) {
+        for (const auto& name :
+             plan::changedSettings(plan::releaseSettings(*ours), plan::releaseSettings(*theirs))) {
+            out += (out.empty() ? "" : ", ") + name;
+        }
+    }
+    return out;
 }
 
 class RolloutFollower {
   public:
-    RolloutFollower(const NamedApp& app, const RolloutGoal& goal) : app_(app), goal_(goal) {}
+    RolloutFollower(const NamedApp& app, const RolloutGoal& goal)
+        : app_(app), goal_(goal), before_(goal.before ? *goal.before : app.json) {}
 
     int follow() {
-        const auto until =
-            std::chrono::steady_clock::now() + std::chrono::seconds(goal_.timeoutSeconds);
         do {
             const auto now = app_.again();
             if (!now && !now.error().transient()) {
@@ -53,12 +103,16 @@ class RolloutFollower {
             } else if (const auto code = judge((*now)->json())) {
                 return *code;
             }
-            if (std::chrono::steady_clock::now() >= until) {
-                return fail("not done after " + std::to_string(goal_.timeoutSeconds) +
-                            " s (--timeout): " + shown_);
+            if (waited() >= std::chrono::seconds(goal_.timeoutSeconds)) {
+                last_.prefix =
+                    "not done after " + std::to_string(goal_.timeoutSeconds) + " s (--timeout): ";
+                return fail();
             }
         } while (sleepUnlessInterrupted(std::chrono::seconds(1)));
-        return complain("the rollout goes on; to watch it: " + statusCommandLine() + " -w",
+        return complain(hadImage_
+                            ? "the rollout goes on; to watch it: kubectl scalableapp status " +
+                                  app_.key.name + " -n " + app_.key.namespace_ + " -w"
+                            : "nothing was applied, and nothing is rolling out",
                         exitCodeOfInterrupt());
     }
 
@@ -68,33 +122,154 @@ class RolloutFollower {
     // The status may describe the pods from before a restart for a moment.
     static constexpr int kPollsUntilFailure = 3;
     static constexpr int64_t kMostRestarts = 2;
+    // The kubelet looks for a missing Secret every 10 to 15 s.
+    static constexpr std::chrono::seconds kShortestRetry{20};
+    static constexpr std::chrono::seconds kLongestBackOff{320};
 
     std::optional<int> judge(const Json& now) {
         const auto state = rolloutStateOf(now, goal_.image);
-        if (state.step == Step::AwaitsImage && hadImage_) {
-            return fail("another deployment has changed the image to " +
-                        textAt(now, "/spec/web/image"));
+        if (const auto why = whyOvertaken(now, state); !why.empty()) {
+            return complain(why, kFailed);
         }
         hadImage_ = state.step != Step::AwaitsImage;
-        const bool isCurrent = hadImage_ && state.step != Step::AwaitsOperator;
-        if (isCurrent) {
-            showMigration(now);
+        if (!hadImage_ || state.step == Step::AwaitsOperator) {
+            last_ = {.message = state.message};
+            show(state.message);
+            return std::nullopt;
         }
-        if (state.step == Step::Serves) {
-            if (!deploymentsHaveRolledOut()) {
-                return std::nullopt;
-            }
-            std::cout << app_.key.name << " is Ready with " << textAt(now, "/spec/web/image")
-                      << " (" << state.message << ")\n";
+        showMigration(now);
+        if (const auto restarted = restartOnceApplied(now); !restarted) {
+            return complain(restarted.error().message, kFailed);
+        }
+        const auto cause = rootCauseOf(now);
+        const bool isOthers =
+            goal_.image.empty() && state.step != Step::Serves &&
+            (releaseIsHeld(now) || isSameCause(cause, earlier_) || cause.reason == "Paused");
+        if (state.step != Step::Serves && !isOthers) {
+            return judgeCause(now, {.message = state.message, .cause = cause},
+                              state.step == Step::Failed);
+        }
+        const auto unfinished = unfinishedDeployment();
+        if (!unfinished && !awaitsConfig_) {
+            reportRollout(app_, before_, now);
             return kOk;
         }
-        if (state.step == Step::Failed) {
-            return ++failedPolls_ < kPollsUntilFailure ? std::nullopt
-                                                       : std::optional(fail(state.message));
+        return unfinished ? judgePods(now, *unfinished)
+                          : judgeCause(now, {.message = "waiting for the operator to restart pods"},
+                                       false);
+    }
+
+    std::string whyOvertaken(const Json& now, const RolloutState& state) const {
+        if (api::isDeleting(now)) {
+            return app_.key.name + " is being deleted";
+        }
+        if (state.step == Step::AwaitsImage && (hadImage_ || goal_.written)) {
+            return "another deployment has changed the image to " + textAt(now, "/spec/web/image");
+        }
+        const auto changed = goal_.written ? settingsChangedSince(*goal_.written, now) : "";
+        return changed.empty() ? "" : "another deployment has changed " + changed;
+    }
+
+    // When a hold ends, the Deployments get the release one plan after the status says so.
+    base::Status restartOnceApplied(const Json& now) {
+        const bool wasHeld = std::exchange(held_, releaseIsHeld(now));
+        if (!awaitsConfig_ || held_ || wasHeld || goal_.config->awaitsOperator(now)) {
+            return {};
+        }
+        awaitsConfig_ = false;
+        const auto more = goal_.config->restartReaders(now);
+        if (!more) {
+            return base::failWith(more.error());
+        }
+        deployments_.insert(deployments_.end(), more->begin(), more->end());
+        return {};
+    }
+
+    // The status names one cause, which may be another one or older than the restart.
+    std::optional<int> judgePods(const Json& now, const Json& deployment) {
+        const auto selector = selectorOfPods(deployment);
+        const auto pods = selector.empty() ? std::vector<Json>()
+                                           : podsOf(app_.client, app_.key, selector).valueOr({});
+        const std::string tier(plan::tierOf(deployment));
+        for (const auto& pod : pods) {
+            auto cause = api::isDeleting(pod) ? std::nullopt : plan::causeOfPod(pod);
+            if (cause && !cause->starting) {
+                cause->pod = textAt(pod, "/metadata/name");
+                const auto told = cause->told(tier);
+                return judgeCause(now, {.message = cause->text(tier), .cause = told},
+                                  cause->needsHelp || imageIsRefused(told));
+            }
+        }
+        return judgeCause(
+            now, {.message = "waiting for the new pods of " + textAt(deployment, "/metadata/name")},
+            hasMissedDeadline(deployment));
+    }
+
+    bool hasMissedDeadline(const Json& deployment) const {
+        const auto* progress = api::conditionOf(deployment, "Progressing");
+        return progress != nullptr &&
+               base::viewAt(*progress, "/reason") == "ProgressDeadlineExceeded" &&
+               waited() >= kShortestRetry;
+    }
+
+    std::optional<int> judgeCause(const Json& now, RolloutFailure seen, bool hasFailed) {
+        last_ = std::move(seen);
+        const auto& cause = last_.cause;
+        last_.isEarlier = isSameCause(cause, earlier_);
+        if (keepsCrashing(cause, last_.isEarlier)) {
+            last_.isEarlier = false;
+            return fail();
+        }
+        if (hasFailed && waited() >= patience(now)) {
+            last_.isEarlier = last_.isEarlier && cause.pod.empty();
+            return ++failedPolls_ < kPollsUntilFailure ? std::nullopt : std::optional(fail());
         }
         failedPolls_ = 0;
-        show(state.message);
-        return isCurrent && keepsCrashing(now) ? std::optional(fail(state.message)) : std::nullopt;
+        // The whole cause is printed once, at the end.
+        if (last_.isEarlier && (hasFailed || isCrash(cause))) {
+            show(cause.tier + ": had failed before this command; waiting for the next attempt");
+        } else if (isCrash(cause) && isInRelease(cause)) {
+            show(cause.tier + ": a container has ended; waiting for its restart");
+        } else {
+            show(last_.message);
+        }
+        return std::nullopt;
+    }
+
+    // A failure from before the command may have had its remedy, which shows only at the next attempt.
+    std::chrono::seconds patience(const Json& now) const {
+        const auto& cause = last_.cause;
+        const std::chrono::seconds deadline(
+            base::intAt(now, "/spec/progressDeadlineSeconds")
+                .value_or(api::ScalableApp().progressDeadlineSeconds));
+        if (!last_.isEarlier) {
+            return deadlinePassedBefore(before_, now) && !imageIsRefused(cause)
+                       ? deadline
+                       : std::chrono::seconds(0);
+        }
+        if (cause.pod.empty()) {
+            const bool changed = goal_.repeatsMigration || !deployments_.empty() ||
+                                 base::intAt(before_, "/metadata/generation") !=
+                                     base::intAt(now, "/metadata/generation");
+            return changed ? kShortestRetry : std::chrono::seconds(0);
+        }
+        if (isCrash(cause)) {
+            return std::max(deadline, kLongestBackOff);
+        }
+        return cause.reason == "CreateContainerConfigError" ? kShortestRetry : backOffOf(cause.pod);
+    }
+
+    // The kubelet doubles its pause, which therefore is about as long as the pod has failed.
+    std::chrono::seconds backOffOf(const std::string& name) const {
+        const auto pod = app_.client.get(podType(), {app_.key.namespace_, name}, {});
+        base::WallTime created;
+        if (!pod ||
+            !base::parseTime(textAt((*pod)->json(), "/metadata/creationTimestamp"), created)) {
+            return kShortestRetry;
+        }
+        const auto age = std::chrono::duration_cast<std::chrono::seconds>(
+            base::systemClock().wall() - created - waited());
+        return std::clamp(age + kShortestRetry, kShortestRetry, kLongestBackOff);
     }
 
     void show(const std::string& message) {
@@ -105,62 +280,93 @@ class RolloutFollower {
         std::cout << std::flush;
     }
 
-    // Not the log of a migration that had ended before.
+    // Only the log of a migration that this command has seen unfinished, or that is newer than it.
     void showMigration(const Json& now) {
         const auto job = textAt(now, "/status/migration/job");
+        const auto* migrated = api::conditionOf(now, "Migrated");
+        if (goal_.image.empty() || job.empty() || migrated == nullptr ||
+            isSameCause(rootCauseOf(now), earlier_)) {
+            return;
+        }
         const bool runs = !api::hasCondition(now, "Migrated");
-        if (!job.empty() && (runs || migrationRan_ || job != job_)) {
+        if (runs || migrationRan_ || (job != job_ && hasEndedSinceStart(job))) {
             printNewLogLines(app_, "batch.kubernetes.io/job-name=" + job, printed_);
         }
         migrationRan_ = runs;
         job_ = job;
     }
 
-    // Restarts count only while the pod is the root cause: before that it may have lacked its database.
-    bool keepsCrashing(const Json& now) {
-        const auto name = textAt(now, "/status/rootCause/pod");
-        if (!causeIsInRelease(now)) {
-            restarts_.clear();
-        } else if (!name.empty()) {
-            if (const auto pod = app_.client.get(podType(), {app_.key.namespace_, name}, {})) {
-                const auto count = api::mainContainerStatus((*pod)->json()).restarts;
-                return count - restarts_.try_emplace(name, count).first->second >= kMostRestarts;
-            }
-        }
-        return false;
+    // A return to an earlier release finds that release's completed Job.
+    bool hasEndedSinceStart(const std::string& name) const {
+        const auto job = app_.client.get(*reconcile::childType("batch/v1", "Job"),
+                                         {app_.key.namespace_, name}, {});
+        base::WallTime ended;
+        return job && base::parseTime(textAt((*job)->json(), "/status/completionTime"), ended) &&
+               ended + waited() + std::chrono::seconds(2) >= base::systemClock().wall();
     }
 
-    bool deploymentsHaveRolledOut() const {
-        return std::ranges::all_of(goal_.deployments, [&](const std::string& name) {
+    // Restarts count only while the pod is the cause: before that it may have lacked its database.
+    bool keepsCrashing(const plan::Told& cause, bool isEarlier) {
+        if (!isInRelease(cause)) {
+            restarts_.clear();
+            return false;
+        }
+        if (cause.pod.empty()) {
+            return false;
+        }
+        const auto found = app_.client.get(podType(), {app_.key.namespace_, cause.pod}, {});
+        if (!found) {
+            return false;
+        }
+        const auto pod = (*found)->json();
+        const auto status = cause.container.empty() ? api::mainContainerStatus(pod)
+                                                    : api::containerStatus(pod, cause.container);
+        const auto more =
+            status.restarts - restarts_.try_emplace(cause.pod, status.restarts).first->second;
+        // The pause of a pod that has failed for long is five minutes, so one attempt has to do.
+        return more >= kMostRestarts || (isEarlier && more > 0 && !status.running);
+    }
+
+    // One that cannot be read counts as unfinished, and has only its name.
+    std::optional<Json> unfinishedDeployment() const {
+        for (const auto& name : deployments_) {
             const auto found = app_.client.get(*reconcile::childType("apps/v1", "Deployment"),
                                                {app_.key.namespace_, name}, {});
-            if (!found) {
-                return found.error().is(kube::ErrorKind::NotFound);
+            if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
+                return Json{{"metadata", {{"name", name + " (" + found.error().str() + ")"}}}};
             }
-            const auto deployment = (*found)->json();
-            return plan::hasRolledOutTo(deployment, plan::countAt(&deployment, "/spec/replicas"));
-        });
-    }
-
-    std::string statusCommandLine() const {
-        return "kubectl scalableapp status " + app_.key.name + " -n " + app_.key.namespace_;
-    }
-
-    // The first paragraph of `status` has the root cause, the last log line and the next command.
-    int fail(const std::string& message) const {
-        if (const auto seen = StatusReader(app_.client, app_.key).read()) {
-            const auto status = text(seen->view, base::systemClock().wall(), false);
-            std::cout << '\n' << status.substr(0, status.find("\n\n")) << '\n' << std::flush;
+            if (auto one = found ? (*found)->json() : Json();
+                found && !plan::hasRolledOutTo(one, plan::countAt(&one, "/spec/replicas"))) {
+                return one;
+            }
         }
-        return complain(message + "; for more: " + statusCommandLine(), kFailed);
+        return std::nullopt;
+    }
+
+    std::chrono::seconds waited() const {
+        return std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - began_);
+    }
+
+    int fail() {
+        last_.wasShown = last_.message == shown_;
+        last_.migrationLogWasShown = std::ranges::any_of(
+            printed_, [](const auto& container) { return container.second != base::WallTime(); });
+        return reportRolloutFailure(app_, last_);
     }
 
     const NamedApp& app_;
     const RolloutGoal& goal_;
+    const Json& before_;
+    const plan::Told earlier_ = rootCauseOf(before_);
+    const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
+    std::vector<std::string> deployments_ = goal_.deployments;
     bool hadImage_ = false;
+    bool held_ = false;
+    bool awaitsConfig_ = goal_.config != nullptr;
     int failedPolls_ = 0;
+    RolloutFailure last_;
     std::string shown_;
-    std::string job_ = textAt(app_.json, "/status/migration/job");
+    std::string job_;
     bool migrationRan_ = false;
     std::map<std::string, base::WallTime> printed_;
     std::map<std::string, int64_t> restarts_;
@@ -171,7 +377,8 @@ class RolloutFollower {
 RolloutState rolloutStateOf(const Json& app, const std::string& image) {
     using Step = RolloutState::Step;
     if (!image.empty() && base::viewAt(app, "/spec/web/image") != image) {
-        return {Step::AwaitsImage, "waiting until `web.image` is " + image};
+        return {Step::AwaitsImage,
+                "without -f, nothing is applied: waiting until `web.image` is " + image};
     }
     const auto* ready = api::conditionOf(app, "Ready");
     if (ready == nullptr ||
@@ -183,13 +390,28 @@ RolloutState rolloutStateOf(const Json& app, const std::string& image) {
         return {Step::Serves, message};
     }
     const bool hasFailed = api::hasCondition(app, "Stalled") ||
-                           base::viewAt(*ready, "/reason") == "Paused" || imageIsRefused(app);
+                           base::viewAt(*ready, "/reason") == "Paused" ||
+                           imageIsRefused(rootCauseOf(app));
     return {hasFailed ? Step::Failed : Step::Running, message};
 }
 
 int followRollout(const NamedApp& app, const RolloutGoal& goal) {
     catchInterrupts();
     return RolloutFollower(app, goal).follow();
+}
+
+int followEdit(const Globals& globals, const NamedApp& app, const Json& written,
+               int timeoutSeconds) {
+    std::cout.flush();
+    auto* const standardOutput = std::cout.rdbuf();
+    if (globals.output != "text") {
+        std::cout.rdbuf(std::cerr.rdbuf());
+    }
+    const int code = followRollout(app, {.image = textAt(written, "/spec/web/image"),
+                                         .timeoutSeconds = timeoutSeconds,
+                                         .written = std::make_optional<Json>(written)});
+    std::cout.rdbuf(standardOutput);
+    return code;
 }
 
 }  // namespace cli

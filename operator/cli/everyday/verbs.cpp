@@ -38,6 +38,8 @@ void declareDeploy(CLI::App& app, CommandLine& line) {
     command->add_option("--image", flags->image, "replaces web.image of the manifest")
         ->type_name("IMAGE");
     addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds to wait for the release");
+    command->add_flag("--show-values", flags->showValues,
+                      "in the preview, print the values that `env` hides");
 }
 
 void declareEnv(CLI::App& app, CommandLine& line) {

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "base/text.h"
+#include "cli/common/shown_value.h"
 #include "plan/common/children.h"
 #include "plan/diff.h"
 #include "plan/web/resize.h"
@@ -51,6 +52,34 @@ FieldChange changedValue(const std::string& path, const base::Json& live,
     return {path, shown(live), shown(intent)};
 }
 
+// In "env[TOKEN].value", the name is only in the path.
+base::Json hiddenAt(const std::string& path, const base::Json& value) {
+    const auto open = path.rfind('[');
+    if (value.is_string() && path.ends_with("].value") && !valueToShow(path.substr(open), "")) {
+        return kValueNotShown;
+    }
+    return withoutSecretValues(value);
+}
+
+// Null: it is not there.
+FieldChange changedField(const std::string& path, const base::Json* live,
+                         const base::Json* intent) {
+    FieldChange out{.path = path, .from = "", .to = ""};
+    if (live != nullptr && intent != nullptr) {
+        const auto plain = changedValue(path, *live, *intent);
+        out = changedValue(path, hiddenAt(path, *live), hiddenAt(path, *intent));
+        out.plainFrom = plain.from;
+        out.plainTo = plain.to;
+    } else if (live != nullptr) {
+        out.from = shown(hiddenAt(path, *live));
+        out.plainFrom = shown(*live);
+    } else if (intent != nullptr) {
+        out.to = shown(hiddenAt(path, *intent));
+        out.plainTo = shown(*intent);
+    }
+    return out;
+}
+
 // What tells the entries of a list apart: the merge keys of the kinds that the operator makes, or
 // an object's own name (the volume claims of a StatefulSet).
 std::string entryKey(const base::Json& entry) {
@@ -89,7 +118,7 @@ void compareLists(const std::string& path, const base::Json& intent, const base:
     bool keyed = !intent.empty() && std::none_of(intent.begin(), intent.end(),
                                                  [](const auto& e) { return entryKey(e).empty(); });
     if (!keyed) {
-        out.push_back({path, shown(live), shown(intent)});
+        out.push_back(changedField(path, &live, &intent));
         return;
     }
     for (const auto& entry : intent) {
@@ -99,7 +128,7 @@ void compareLists(const std::string& path, const base::Json& intent, const base:
     for (const auto& entry : live) {
         auto key = entryKey(entry);
         if (!key.empty() && entryWith(intent, key) == nullptr) {
-            out.push_back({path + "[" + key + "]", shown(entry), ""});
+            out.push_back(changedField(path + "[" + key + "]", &entry, nullptr));
         }
     }
 }
@@ -107,7 +136,7 @@ void compareLists(const std::string& path, const base::Json& intent, const base:
 void compare(const std::string& path, const base::Json& intent, const base::Json* live,
              std::vector<FieldChange>& out) {
     if (live == nullptr) {
-        out.push_back({path, "", shown(intent)});
+        out.push_back(changedField(path, nullptr, &intent));
     } else if (nlohmann::json(intent) == nlohmann::json(*live)) {
         return;
     } else if (intent.is_object() && live->is_object()) {
@@ -115,7 +144,7 @@ void compare(const std::string& path, const base::Json& intent, const base::Json
     } else if (intent.is_array() && live->is_array()) {
         compareLists(path, intent, *live, out);
     } else {
-        out.push_back(changedValue(path, *live, intent));
+        out.push_back(changedField(path, live, &intent));
     }
 }
 
@@ -152,6 +181,9 @@ std::string effectOfMaking(const Change& change, const base::Json& object) {
     }
     if (change.kind == "Ingress" || change.kind == "HTTPRoute") {
         return "exposes the application outside the cluster";
+    }
+    if (change.kind == "Job" && plan::tierOf(object) == "migration") {
+        return "runs the migration";
     }
     return "";
 }
@@ -209,6 +241,8 @@ ActionWords wordsOf(Action action) {
             return {"-", "remove"};
         case Action::Refuse:
             return {"!", "refuse"};
+        case Action::Apply:
+            return {"*", "apply"};
     }
     return {"?", ""};
 }
@@ -263,6 +297,15 @@ Change refusalOf(const std::string& app, const std::string& why) {
         .action = Action::Refuse, .kind = "ScalableApp", .name = app, .fields = {}, .effect = why};
 }
 
+void revealValues(std::vector<Change>& changes) {
+    for (auto& change : changes) {
+        for (auto& field : change.fields) {
+            field.from = field.plainFrom.empty() ? field.from : field.plainFrom;
+            field.to = field.plainTo.empty() ? field.to : field.plainTo;
+        }
+    }
+}
+
 std::string text(const std::string& app, const std::vector<Change>& changes) {
     auto keptLast = changes;
     std::stable_partition(keptLast.begin(), keptLast.end(),
@@ -272,7 +315,7 @@ std::string text(const std::string& app, const std::vector<Change>& changes) {
         auto words = wordsOf(change.action);
         out += std::string("  ") + words.sign + " " + words.word + " " + change.kind + " " +
                change.name + (change.effect.empty() ? "" : ": " + change.effect) +
-               (change.later ? ", as soon as what takes over serves\n" : "\n");
+               (change.later ? " (later)\n" : "\n");
         for (const auto& field : change.fields) {
             out += "      " + field.path + ": " + (field.from.empty() ? "nothing" : field.from) +
                    " -> " + (field.to.empty() ? "nothing" : field.to) + "\n";

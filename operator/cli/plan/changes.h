@@ -15,12 +15,15 @@
 
 namespace cli {
 
-enum class Action { Make, Change, Keep, Remove, Refuse };
+enum class Action { Make, Change, Keep, Remove, Refuse, Apply };  // Apply: it was not compared
 
 struct FieldChange {
     std::string path;  // "spec.template.spec.containers[web].image"
     std::string from;  // compact JSON; empty: not there
     std::string to;
+    // The same with the values that may be secret. Only `revealValues` gets them into any output.
+    std::string plainFrom = {};
+    std::string plainTo = {};
 };
 
 struct Change {
@@ -29,7 +32,7 @@ struct Change {
     std::string name;
     std::vector<FieldChange> fields;
     std::string effect;  // empty: none worth a word
-    bool later = false;  // only when what takes over serves
+    bool later = false;  // after a migration, or when what takes over serves
 };
 
 // The number of pods that the spec fixes is no part of an object's intent: it is added here.
@@ -43,6 +46,8 @@ Change changeOf(const base::Json& object, const base::Json* live, Action action)
 
 // The whole application, and why.
 Change refusalOf(const std::string& app, const std::string& why);
+
+void revealValues(std::vector<Change>& changes);
 
 std::string text(const std::string& app, const std::vector<Change>& changes);
 base::Json json(const std::string& app, const std::vector<Change>& changes);

@@ -281,7 +281,33 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
     return changes;
 }
 
-int printDifferences(const Globals& globals, const std::vector<Manifest>& apps, bool isPreview) {
+// A dry run cannot create the namespace that the file begins with.
+void allowForNewNamespaces(const Manifests& manifests, std::vector<Change>& changes) {
+    for (const auto& document : manifests.others) {
+        const auto missing =
+            "namespaces \"" + base::textAt(document, "/metadata/name") + "\" not found";
+        std::erase_if(changes, [&](const Change& one) {
+            return base::viewAt(document, "/kind") == "Namespace" && one.kind == api::kKind &&
+                   one.effect == missing;
+        });
+    }
+}
+
+std::string previewText(const std::string& title, std::vector<Change> changes) {
+    for (auto& change : changes) {
+        if (change.effect == kFailedMigrationStays) {
+            change.action = Action::Make;
+            change.effect = "runs the migration again";
+        }
+    }
+    std::erase_if(changes, [](const Change& one) { return one.action == Action::Keep; });
+    return text(title, changes) + (changes.empty() ? "  no object changes\n" : "");
+}
+
+// `ofOthers`: null for `plan --diff`.
+int printDifferences(const Globals& globals, const Manifests& manifests,
+                     const std::vector<Change>* ofOthers, bool showValues) {
+    const bool isPreview = ofOthers != nullptr;
     auto session = connect(globals);
     auto dryRun = connectToTry(globals);
     if (!session || !dryRun) {
@@ -289,26 +315,33 @@ int printDifferences(const Globals& globals, const std::vector<Manifest>& apps, 
     }
     base::Json all = base::Json::array();
     int outcome = kOk;
-    for (auto manifest : apps) {
+    auto others = isPreview ? *ofOthers : std::vector<Change>();
+    for (auto manifest : manifests.apps) {
         if (base::at(manifest.object, "/metadata/namespace") == nullptr) {
             manifest.app.namespace_ = session->namespace_;
         }
         auto changes = compareAll(*session->client, *dryRun->client, manifest);
         if (!changes && isPreview && changes.error().is(kube::ErrorKind::Forbidden)) {
-            return complain("the changes cannot be shown: " + changes.error().str(), kOk);
+            complain("the changes cannot be shown: " + changes.error().str());
+            continue;
         }
         if (!changes) {
             return complain(changes.error().str(), kFailed);
         }
+        allowForNewNamespaces(manifests, *changes);
         bool refused = std::any_of(changes->begin(), changes->end(), [](const Change& change) {
             return change.action == Action::Refuse;
         });
         outcome = refused ? kFailed : outcome;
-        if (isPreview) {
-            std::erase_if(*changes, [](const Change& one) { return one.action == Action::Keep; });
+        if (showValues) {
+            revealValues(*changes);
         }
         std::string title = manifest.app.name + " in " + manifest.app.namespace_;
-        if (globals.output == "text") {
+        if (isPreview) {
+            changes->insert(changes->begin(), others.begin(), others.end());
+            others.clear();
+            std::cout << previewText(title, *changes) << std::flush;
+        } else if (globals.output == "text") {
             std::cout << text(title, *changes);
         } else {
             all.push_back(json(title, *changes));
@@ -405,8 +438,9 @@ int checkManifests(const Manifests& manifests) {
     return kOk;
 }
 
-int previewChanges(const Globals& globals, const Manifest& manifest) {
-    return printDifferences(globals, {manifest}, true);
+int previewChanges(const Globals& globals, const Manifests& manifests,
+                   const std::vector<Change>& ofOthers, bool showValues) {
+    return printDifferences(globals, manifests, &ofOthers, showValues);
 }
 
 int planCommand(const Globals& globals, const PlanFlags& flags) {
@@ -415,7 +449,7 @@ int planCommand(const Globals& globals, const PlanFlags& flags) {
         return code;
     }
     if (flags.diff) {
-        return printDifferences(globals, manifests.apps, false);
+        return printDifferences(globals, manifests, nullptr, flags.showValues);
     }
     return printObjects(manifests.apps, globals.output);
 }

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/diff.h"
 #include "plan/plan.h"
+#include "plan/release/migrated.h"
 #include "plan/stateful/retention.h"
 
 namespace cli {
@@ -59,11 +61,21 @@ Change changeIn(const plan::Plan& plan, const std::string& identity, const Live*
     return out;
 }
 
-// A tier that cannot be built has no intents, and keeps what there is of it.
+// A tier that cannot be built has no intents, and keeps what there is of it. One that only waits for
+// its servers or for the migration has none either.
 bool isRefused(const plan::Plan& now, const std::string& tier) {
-    return std::none_of(now.intents.begin(), now.intents.end(), [&](const plan::Intent& intent) {
-        return plan::tierOf(intent.object) == tier;
-    });
+    return std::ranges::any_of(now.refusals,
+                               [&](const std::string& refusal) {
+                                   return refusal.starts_with(tier + ":") ||
+                                          refusal.starts_with(tier + "/");
+                               }) &&
+           std::ranges::none_of(now.intents, [&](const plan::Intent& intent) {
+               return plan::tierOf(intent.object) == tier;
+           });
+}
+
+bool isMigrationJob(const Json& object) {
+    return base::viewAt(object, "/kind") == "Job" && plan::tierOf(object) == "migration";
 }
 
 bool isRemoved(const plan::Plan& plan, const std::string& uid) {
@@ -130,6 +142,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
         const auto* there = found == live.end() ? nullptr : &found->second;
         auto change = changeIn(steps.end, identity, there);
         change.later = change.action != Action::Keep && change.action != Action::Refuse &&
+                       !isMigrationJob(intent.object) &&
                        changeIn(steps.now, identity, there).action == Action::Keep;
         if (there != nullptr) {
             addClaimsOfLeavingMembers(steps, seen, there->object, change);
@@ -138,7 +151,17 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
     }
     for (const auto& child : seen.children) {
         auto uid = base::stringAt(child, "/metadata/uid").value_or("");
-        if (isRemoved(steps.end, uid)) {
+        // A finished Job is only a record, and a migration that runs is never cut off.
+        const bool isRecord = base::viewAt(child, "/kind") == "Job" &&
+                              (plan::isFinished(child) || isMigrationJob(child));
+        if (isMigrationJob(child) && plan::endedAs(child, "Failed") != nullptr && app.migration &&
+            base::viewAt(child, "/metadata/name") == plan::migrationName(app)) {
+            auto& again = out.emplace_back(changeOf(child, nullptr, Action::Make));
+            if (!isRemoved(steps.now, uid)) {
+                again.action = Action::Keep;
+                again.effect = kFailedMigrationStays;
+            }
+        } else if (isRemoved(steps.end, uid) && !isRecord) {
             auto removal = changeOf(child, &child, Action::Remove);
             removal.later =
                 !isRemoved(steps.now, uid) && plan::retentionPatches(app, child, seen).empty();

@@ -18,6 +18,10 @@
 
 namespace cli {
 
+// The effect of a Job that is kept.
+inline constexpr const char* kFailedMigrationStays =
+    "the migration has failed; `deploy` runs it again";
+
 struct Steps {
     plan::Plan now;
     plan::Plan end;

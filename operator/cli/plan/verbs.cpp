@@ -15,6 +15,8 @@ void declarePlan(CLI::App& app, CommandLine& line) {
         ->take_all();
     command->add_flag("--diff", flags->diff,
                       "compare with the cluster: what changes, what restarts");
+    command->add_flag("--show-values", flags->showValues,
+                      "with --diff, print the values that `env` hides");
     addOutput(*command, line.globals);
 }
 

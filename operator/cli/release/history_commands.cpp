@@ -27,8 +27,22 @@ std::string changesOfRelease(const Json& release) {
     return out.empty() ? "-" : out;
 }
 
-kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& app,
-                                                               const Json& store) {
+void announceRollback(const std::string& name, const SettingsRollback& rollback) {
+    for (const auto& note : rollback.notes) {
+        std::cout << "Note: " << note << '\n';
+    }
+    std::cout << "Rolling " << name << " back to release " << rollback.number << " ("
+              << rollback.image << ") changes:\n";
+    for (const auto& change : rollback.changes) {
+        std::cout << "  " << change << '\n';
+    }
+    std::cout.flush();
+}
+
+}  // namespace
+
+kube::ApiResult<std::vector<plan::RecordedRelease>> readReleaseRecord(const NamedApp& app,
+                                                                      const Json& store) {
     if (auto releases = plan::recordedReleases({&store}); !releases.empty()) {
         return releases;
     }
@@ -50,20 +64,6 @@ kube::ApiResult<std::vector<plan::RecordedRelease>> readRecord(const NamedApp& a
     }
     return plan::recordedReleases(pointers);
 }
-
-void announceRollback(const std::string& name, const SettingsRollback& rollback) {
-    for (const auto& note : rollback.notes) {
-        std::cout << "Note: " << note << '\n';
-    }
-    std::cout << "Rolling " << name << " back to release " << rollback.number << " ("
-              << rollback.image << ") changes:\n";
-    for (const auto& change : rollback.changes) {
-        std::cout << "  " << change << '\n';
-    }
-    std::cout.flush();
-}
-
-}  // namespace
 
 std::string releasesTable(const Json& app) {
     std::vector<std::vector<std::string>> rows{
@@ -93,7 +93,7 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         const auto found = readReleaseStore(app.client, app.key);
         const auto store = found ? (*found)->json() : Json::object();
-        const auto record = readRecord(app, store);
+        const auto record = readReleaseRecord(app, store);
         if (!record) {
             return complain(record.error().str(), kFailed);
         }
@@ -118,11 +118,13 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
                                 "or add --force to run without it",
                             kFailed);
         }
+        Json written;
         if (!flags.dryRun) {
             const auto patched = app.edit(kube::PatchType::JsonPatch, rollback->patch);
             if (!patched) {
                 return complainOfApp(app.key, patched.error());
             }
+            written = (*patched)->json();
         }
         if (text) {
             std::cout << (flags.dryRun ? "Nothing was changed (--dry-run).\n"
@@ -136,7 +138,7 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
                                  {"applied", !flags.dryRun}},
                                 globals.output);
         }
-        return kOk;
+        return flags.dryRun ? kOk : followEdit(globals, app, written, flags.timeoutSeconds);
     });
 }
 

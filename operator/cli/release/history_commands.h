@@ -3,9 +3,12 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "base/json_fwd.h"
 #include "cli/common/command.h"
+#include "cli/everyday/rollout.h"
+#include "plan/release/release_record.h"
 
 namespace cli {
 
@@ -14,7 +17,12 @@ struct HistoryFlags {
     int64_t to = 0;
     bool dryRun = false;
     bool force = false;
+    int timeoutSeconds = kDefaultRolloutSeconds;
 };
+
+// `store`: of plan/release/stored.h, or an empty object.
+kube::ApiResult<std::vector<plan::RecordedRelease>> readReleaseRecord(const NamedApp& app,
+                                                                      const base::Json& store);
 
 // `status.web.releases` as a table.
 std::string releasesTable(const base::Json& app);

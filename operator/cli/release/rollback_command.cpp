@@ -7,6 +7,8 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "cli/common/lookup.h"
+#include "cli/common/stored_release.h"
+#include "cli/release/history_commands.h"
 
 namespace cli {
 namespace {
@@ -29,6 +31,7 @@ EarlierRelease releaseOf(const Json& replicaSet) {
     auto revision =
         notes == nullptr ? "" : notes->value("deployment.kubernetes.io/revision", std::string());
     out.revision = std::strtoll(revision.c_str(), nullptr, 10);
+    out.hasAvailablePods = base::intAt(replicaSet, "/status/availableReplicas").value_or(0) > 0;
     for (const auto& container : base::arrayAt(replicaSet, "/spec/template/spec/containers")) {
         if (textAt(container, "/name") != "web") {
             continue;
@@ -70,6 +73,34 @@ bool isPresent(const Json& app, const EarlierRelease& release) {
     });
 }
 
+bool isRecordedAs(const EarlierRelease& release, const Json& entry,
+                  const std::vector<plan::RecordedRelease>& record) {
+    const auto found = std::ranges::find(record, base::intAt(entry, "/number").value_or(0),
+                                         &plan::RecordedRelease::number);
+    const auto same = [&](const std::string& field) {
+        return base::arrayAt(found->settings, "/web." + field) ==
+               base::arrayAt(release.patch, "/spec/web/" + field);
+    };
+    return base::viewAt(entry, "/image") == release.image &&
+           (found == record.end() || (same("command") && same("args")));
+}
+
+// Operators before 0.3 list no releases. After ten failures, the list has lost the one that serves.
+bool hasServed(const Json& app, const EarlierRelease& release,
+               const std::vector<plan::RecordedRelease>& record) {
+    const auto& entries = base::arrayAt(app, "/status/web/releases");
+    bool anyReleased = false;
+    for (const auto& entry : entries) {
+        if (base::viewAt(entry, "/outcome") == "Released") {
+            anyReleased = true;
+            if (isRecordedAs(release, entry, record)) {
+                return true;
+            }
+        }
+    }
+    return entries.empty() || (!anyReleased && release.hasAvailablePods);
+}
+
 std::string listed(const std::vector<EarlierRelease>& releases) {
     std::string out;
     for (const auto& release : releases) {
@@ -103,16 +134,18 @@ void warnOfOtherChanges(const NamedApp& app) {
 }  // namespace
 
 base::Result<EarlierRelease> earlierRelease(const Json& app, const std::vector<Json>& replicaSets,
-                                            int64_t revision) {
+                                            int64_t revision,
+                                            const std::vector<plan::RecordedRelease>& record) {
     auto releases = releasesIn(replicaSets);
     auto found = std::find_if(releases.begin(), releases.end(), [&](const EarlierRelease& release) {
-        return revision == 0 ? !isPresent(app, release) : release.revision == revision;
+        return revision == 0 ? !isPresent(app, release) && hasServed(app, release, record)
+                             : release.revision == revision;
     });
     if (found != releases.end()) {
         return *found;
     }
     return base::fail(textAt(app, "/metadata/name") +
-                      (revision == 0 ? " has run no other release that is still known"
+                      (revision == 0 ? " has no other release that served and is still known"
                                      : " has no revision " + std::to_string(revision)) +
                       "; known are: " + listed(releases));
 }
@@ -132,7 +165,9 @@ int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
         for (const auto& one : found->items) {
             replicaSets.push_back(one->json());
         }
-        auto earlier = earlierRelease(app.json, replicaSets, flags.revision);
+        const auto store = readReleaseStore(app.client, app.key);
+        const auto record = readReleaseRecord(app, store ? (*store)->json() : Json::object());
+        auto earlier = earlierRelease(app.json, replicaSets, flags.revision, record.valueOr({}));
         if (!earlier) {
             return complain(earlier.error().message, kFailed);
         }
@@ -145,7 +180,7 @@ int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
                                 std::to_string(earlier->revision) +
                                 "); put it into the manifest too, or the next apply undoes it\n"
                           : render((*patched)->json(), globals.output));
-        return kOk;
+        return followEdit(globals, app, (*patched)->json(), flags.timeoutSeconds);
     });
 }
 

@@ -1,6 +1,6 @@
 // `kubectl scalableapp rollback NAME [--to REVISION]`: an earlier release runs again.
 //
-//   auto earlier = cli::earlierRelease(app, replicaSets, 0);   // 0: the one before
+//   auto earlier = cli::earlierRelease(app, replicaSets, 0);   // 0: the last one that served
 //   app.merge(earlier->patch);                                 // of `web.image`, `command` and `args`
 //
 // What ran is read from the ReplicaSets that the cluster keeps, three beside the present one. The
@@ -15,24 +15,30 @@
 #include "base/json.h"
 #include "base/result.h"
 #include "cli/common/command.h"
+#include "cli/everyday/rollout.h"
+#include "plan/release/release_record.h"
 
 namespace cli {
 
 struct RollbackFlags {
     std::string name;
     int64_t revision = 0;
+    int timeoutSeconds = kDefaultRolloutSeconds;
 };
 
 struct EarlierRelease {
     int64_t revision = 0;
     std::string image;
     base::Json patch;
+    bool hasAvailablePods = false;
 };
 
-// Error: there is none, or not that one; it lists those that there are.
+// Error: there is none, or not that one; it lists those that there are. `record` tells releases of
+// the same image apart.
 base::Result<EarlierRelease> earlierRelease(const base::Json& app,
                                             const std::vector<base::Json>& replicaSets,
-                                            int64_t revision);
+                                            int64_t revision,
+                                            const std::vector<plan::RecordedRelease>& record = {});
 
 int rollbackCommand(const Globals& globals, const RollbackFlags& flags);
 

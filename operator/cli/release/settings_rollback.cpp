@@ -289,8 +289,7 @@ base::Result<SettingsRollback> planRollback(const Json& app,
     }
     if (releases.size() < 2) {
         return base::fail("no earlier release of " + parsed->name +
-                          " is recorded; `kubectl scalableapp rollback` can restore an image from "
-                          "the ReplicaSets");
+                          " is recorded: deploy the earlier manifest");
     }
     return base::fail((number == 0 ? parsed->name + " has no other release that was rolled out"
                                    : "release " + std::to_string(number) + " is not recorded") +

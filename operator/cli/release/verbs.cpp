@@ -30,6 +30,7 @@ void declareReleaseGroup(CLI::App& app, CommandLine& line) {
     back->add_flag("--dry-run", flags->dryRun, "only say what would change");
     back->add_flag("--force", flags->force,
                    "even after a breaking migration, or without a data tier");
+    addSeconds(*back, "--timeout", flags->timeoutSeconds, "seconds to wait for the release");
     addOutput(*back, line.globals);
     declareCanaryVerbs(*group, line);
 }
@@ -74,9 +75,12 @@ void declareReleases(CLI::App& app, CommandLine& line) {
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
         app, line, "rollback", "an earlier release of the web tier runs again", rollbackCommand);
     addName(*rollback, rollbackFlags->name);
-    rollback->add_option("--to", rollbackFlags->revision, "its revision; default: the one before")
+    rollback
+        ->add_option("--to", rollbackFlags->revision, "its revision; default: the last that served")
         ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
         ->type_name("REVISION");
+    addSeconds(*rollback, "--timeout", rollbackFlags->timeoutSeconds,
+               "seconds to wait for the release");
     addOutput(*rollback, line.globals);
     declareReleaseGroup(app, line);
     declareMaintenance(app, line);

@@ -222,7 +222,8 @@ std::string rollbackOf(const AppView& view, const plan::Told& told, const base::
     };
     bool helps =
         !view.rootCause.empty() && told.tier == "web" && runs(false, true) && runs(true, false);
-    return helps ? "kubectl scalableapp rollback " + view.name + " -n " + view.namespace_ : "";
+    return helps ? "kubectl scalableapp release rollback " + view.name + " -n " + view.namespace_
+                 : "";
 }
 
 std::optional<Hop> hopOf(const plan::Tier& tier, const base::Json& app, const AppView& view,

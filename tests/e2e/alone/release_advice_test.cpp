@@ -27,7 +27,7 @@ class ReleaseAdvice : public VisitedTest {
     }
 
     void rollBack() const {
-        const auto done = plugin({"release", "rollback", "shop"});
+        const auto done = plugin({"release", "rollback", "shop"}, 180s);
         ASSERT_TRUE(done.ok()) << done.err;
         ASSERT_TRUE(isSeen());
         ASSERT_TRUE(becomesReady("shop"));

@@ -15,8 +15,9 @@ NAMESPACE = "e2e-everyday"
 MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)",
               2: "ALTER TABLE notes ADD IF NOT EXISTS body text",
               3: "ALTER TABLE products DROP cents"}
+PAGE = (ROOT / "docs/everyday.md").read_text().replace("REGISTRY", "everyday")
 SECTIONS = [(text.split("\n")[0], "".join(re.findall(r"```sh\n(.*?)```", text, re.DOTALL)).splitlines())
-            for text in (ROOT / "docs/everyday.md").read_text().replace("REGISTRY", "everyday").split("\n## ")[1:]]
+            for text in PAGE.split("\n## ")[1:]]
 
 
 def shell(line, code=0):
@@ -61,32 +62,51 @@ def load_images():
 
 
 def follow_the_page():
-    follow("Write the manifest")
-    shell("sed -i 's/# libpqTimeouts/libpqTimeouts/' shop.yaml")
-    _, second, _ = follow("Deploy")
+    Path(".env").write_bytes(b'# Secrets\r\nexport SECRET_KEY="first key"  # keep it\r\nOLD_KEY=unused\r\n')
+    stored, _ = follow("Write the manifest")
+    assert secret_key() == "first key" and "first key" not in stored
+    shell("sed -i 's/# libpqTimeouts/libpqTimeouts/; s/# migration:/migration:/; s,bin/migrate,migrate,' shop.yaml")
+    first, second, _ = follow("Deploy")
+    assert "runs the migration" in first and "runs the migration" in second and "remove Job" not in second
     assert "migration applied" in second and "change Deployment" in second and "= keep" not in second
+    assert second.endswith(f"shop is Ready with everyday/shop:2 at http://shop.{NAMESPACE}.svc (inside the cluster)\n")
     expect_serving(2)
 
+    shell("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=www.example.com -keyout tls.key -out tls.crt")
+    follow("A domain with HTTPS")
+    follow("Scale")
+    domain, = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
+    manifest = Path("shop.yaml").read_text().replace("  loadBalancer:\n", "  loadBalancer:\n" + domain)
+    Path("shop.yaml").write_text(re.sub("autoscaling: .*", "replicas: 3", manifest))
+    assert shell("kubectl scalableapp deploy -f shop.yaml --image everyday/shop:2").endswith(" at https://www.example.com\n")
+    assert len(web_pods()) == 3
+    shell("kubectl scale scalableapp/shop --replicas=1")
+
     old_pods, old_key = web_pods(), secret_key()
-    changed, variables = follow("Change a secret")
+    changed, _, variables = follow("Change a secret")
     key = secret_key()
     assert key != old_key and len(key) == 48 and key not in changed + variables
-    assert "SECRET_KEY" in variables and "DATABASE_URL" in variables
+    assert "SECRET_KEY" in variables and "DATABASE_URL" in variables and "OLD_KEY" not in variables
     assert not old_pods.keys() & web_pods().keys()
     expect_serving(2)
 
     ran, products = follow("Run a command")
     assert MIGRATIONS[2] in ran and "TCP_USER_TIMEOUT 15000" in ran and " 4\n" in products
+    follow("Download a dump")
+    assert "COPY public.products" in Path("shop.sql").read_text()
     refusal, = follow("When a migration is refused", code=1)
-    assert "the running release would fail" in refusal and "cents" in refusal
+    assert refusal.count("the running release would fail") == 1 and "cents" in refusal
     expect_serving(2)
 
     lines, _ = follow("Read the logs")
     assert lines and all("ERROR" in line for line in lines.splitlines())
-    follow("Roll back")
+    assert "shop is Ready with everyday/shop:2" in follow("Roll back")[-1]
     assert shell("kubectl get scalableapp shop -o 'jsonpath={.spec.web.image}'") == "everyday/shop:2"
     expect_serving(2)
     assert follow("Restore")[-1] == products
+    follow("Delete an application")
+    assert "shop-restored" not in shell("kubectl get scalableapps,pvc,secrets -o name")
+    assert shell("kubectl scalableapp psql shop -- -c 'select count(*) from products'") == products
     assert not SECTIONS
 
 

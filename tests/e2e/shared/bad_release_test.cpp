@@ -32,7 +32,7 @@ TEST_F(BadRelease, IsReportedAndRolledBackExactly) {
     EXPECT_THAT(plugin({"status", "shop"}).out,
                 AllOf(HasSubstr("; release 2 ("), HasSubstr("release rollback shop")));
 
-    const auto back = plugin({"release", "rollback", "shop"});
+    const auto back = plugin({"release", "rollback", "shop"}, std::chrono::seconds(180));
     ASSERT_TRUE(back.ok()) << back.err;
     EXPECT_EQ(get("scalableapp", "shop").value()["spec"], good) << back.out;
     EXPECT_TRUE(eventually(90s, "the errors have ended", [&] {

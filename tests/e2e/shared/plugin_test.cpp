@@ -51,7 +51,7 @@ TEST_F(Plugin, ForetellsWhatAChangeMovesAndTakesAwayInTheEnd) {
     EXPECT_THAT(planned(""), Not(HasSubstr("change")));
     EXPECT_THAT(planned(balancer),
                 HasSubstr("change Service shop: moves requests from tier \"web\" to tier "
-                          "\"loadBalancer\", as soon as"));
+                          "\"loadBalancer\" (later)"));
     apply(appYaml("shop", "replicas: 2") + balancer);
     ASSERT_TRUE(eventually(120s, "the load balancer is the entry", [&] {
         return field("service", "shop", "/spec/selector/scalableapp.dev~1tier") == "loadBalancer";

@@ -66,7 +66,7 @@ TEST_F(Release, AfterARollbackHelmDeploysWithTheAdvisedFlag) {
     ASSERT_TRUE(deploy("install", shopImage()).ok());
     ASSERT_TRUE(deploy("upgrade", "registry.invalid/shop:8", "--wait=hookOnly").ok());
     ASSERT_TRUE(isSeen());
-    const auto back = plugin({"release", "rollback", "shop"});
+    const auto back = plugin({"release", "rollback", "shop"}, std::chrono::seconds(180));
     ASSERT_TRUE(back.ok()) << back.err;
     EXPECT_NE((back.out + back.err).find("--force-conflicts"), std::string::npos) << back.out;
     const auto next = deploy("upgrade", "registry.invalid/shop:9", "--force-conflicts");

@@ -95,11 +95,11 @@ TEST_F(Service, GoesBackByTheSpecOnly) {
     ASSERT_TRUE(kubectl({"rollout", "undo", "deployment/shop-web"}).ok());
     EXPECT_TRUE(eventually(30s, "it is told what to do instead", [&] {
         return kubectl({"get", "events", "--field-selector=reason=ChangedBack"})
-                   .out.find("scalableapp rollback") != std::string::npos;
+                   .out.find("scalableapp release rollback") != std::string::npos;
     }));
     EXPECT_TRUE(eventually(10s, "it is changed back", [&] { return args() == "--allow-trouble"; }));
 
-    auto back = plugin({"rollback", "shop"});
+    auto back = plugin({"rollback", "shop"}, 180s);
     ASSERT_TRUE(back.ok()) << back.err;
     EXPECT_TRUE(becomesReady("shop"));
     EXPECT_EQ(args(), "");

@@ -409,7 +409,7 @@ TEST_F(ThirdRelease, KeepsItsFilesAndItsWithdrawnCanaryThroughAnUpgrade) {
                            [&] { return exists("deployment", "shop-web"); }));
     EXPECT_THAT(field("deployment", "shop-web", "/spec/template"), HasSubstr("\"serving\""));
 
-    const auto back = plugin({"release", "rollback", "shop"});
+    const auto back = plugin({"release", "rollback", "shop"}, 240s);
     ASSERT_TRUE(back.ok()) << back.err;
     ASSERT_TRUE(isSeen());
     ASSERT_TRUE(becomesReady("shop", 180s));

@@ -1,0 +1,59 @@
+#include "cli/common/shown_value.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/json.h"
+#include "base/lower_case.h"
+#include "base/redact.h"
+
+namespace cli {
+namespace {
+
+bool suggestsSecret(const std::string& name) {
+    const auto lower = base::lowerCase(name);
+    return std::ranges::any_of(
+        std::array{"secret", "pass", "token", "key", "credential", "dsn", "authorization"},
+        [&](const char* word) { return lower.find(word) != std::string::npos; });
+}
+
+// A word may be a whole shell command, where nothing says how far a value goes.
+void hideSecretArguments(base::Json& words) {
+    bool followsSecretOption = false;
+    for (auto& item : words) {
+        const auto word = base::textAt(item, "");
+        const auto equals = word.find('=');
+        const bool isSecret = suggestsSecret(word.substr(0, equals));
+        if (followsSecretOption && !word.starts_with("--")) {
+            item = kValueNotShown;
+        } else if (isSecret && equals != std::string::npos) {
+            item = word.substr(0, equals + 1) + kValueNotShown;
+        }
+        followsSecretOption = isSecret && equals == std::string::npos && word.starts_with('-');
+    }
+}
+
+}  // namespace
+
+std::optional<std::string> valueToShow(const std::string& name, const std::string& value) {
+    return suggestsSecret(name) ? std::nullopt : std::optional(base::withoutPasswords(value));
+}
+
+base::Json withoutSecretValues(base::Json part) {
+    if (part.is_string()) {
+        return base::withoutPasswords(part.get<std::string>());
+    }
+    if (part.is_array()) {
+        hideSecretArguments(part);
+    } else if (base::stringAt(part, "/value") && suggestsSecret(base::textAt(part, "/name"))) {
+        part["value"] = kValueNotShown;
+    }
+    if (part.is_structured()) {
+        for (auto& item : part) {
+            item = withoutSecretValues(std::move(item));
+        }
+    }
+    return part;
+}
+
+}  // namespace cli

@@ -1,0 +1,234 @@
+#include "cli/everyday/config_changes.h"
+
+#include <algorithm>
+#include <iostream>
+#include <set>
+#include <sstream>
+#include <utility>
+
+#include "api/labels.h"
+#include "cli/common/target.h"
+#include "cli/common/tier_lists.h"
+#include "cli/release/restart_command.h"
+#include "cli/status/stale_secrets.h"
+#include "plan/common/annotations.h"
+#include "plan/common/rollout.h"
+#include "plan/pod/bindings.h"
+#include "plan/pod/config.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+const kube::ResourceType& programDeploymentType() {
+    return *reconcile::childType("apps/v1", "Deployment");
+}
+
+std::set<std::string> configReadBy(const Json& deployment) {
+    std::set<std::string> out;
+    const auto pod = deployment.at("spec").value("template", Json::object());
+    for (const auto& name : plan::secretsOf(pod)) {
+        out.insert("Secret/" + name);
+    }
+    const Json leaves = pod.flatten();
+    for (const auto& leaf : leaves.items()) {
+        for (const char* end : {"/configMap/name", "/configMapRef/name", "/configMapKeyRef/name"}) {
+            if (leaf.key().ends_with(end)) {
+                out.insert("ConfigMap/" + textAt(leaf.value(), ""));
+            }
+        }
+    }
+    return out;
+}
+
+// Those that the operator follows, and that the pods were started with.
+ConfigVersions versionsNotedOn(const Json& deployment) {
+    ConfigVersions out;
+    std::istringstream words(plan::annotationOf(deployment, plan::kConfigAnnotation));
+    for (std::string word; words >> word;) {
+        if (const auto equals = word.find('='); equals != std::string::npos) {
+            out[word.substr(0, equals)] = word.substr(equals + 1);
+        }
+    }
+    return out;
+}
+
+bool followsConfig(const Json& app) {
+    return base::viewAt(app, "/spec/management") != "Observe" &&
+           base::boolAt(app, "/spec/web/restartOnConfigChange") != false;
+}
+
+std::string objectsIn(const ConfigVersions& versions) {
+    std::string out;
+    for (const auto& entry : versions) {
+        out += (out.empty() ? "" : ", ") + entry.first;
+    }
+    return out;
+}
+
+}  // namespace
+
+const kube::ResourceType* configTypeOf(const std::string& kind) {
+    static const kube::ResourceType kConfigMapType{"", "v1", "configmaps", "ConfigMap", true};
+    if (kind == "ConfigMap") {
+        return &kConfigMapType;
+    }
+    return kind == "Secret" ? &secretType() : nullptr;
+}
+
+std::string selectorOfPods(const Json& deployment) {
+    std::string out;
+    if (const auto* labels = base::at(deployment, "/spec/selector/matchLabels")) {
+        for (const auto& label : labels->items()) {
+            out += (out.empty() ? "" : ",") + label.key() + "=" + textAt(label.value(), "");
+        }
+    }
+    return out;
+}
+
+Json restartWithVersions(const Json& deployment, const ConfigVersions& versions) {
+    auto out = restartPatch("");
+    std::string note;
+    for (const auto& [object, version] : versionsNotedOn(deployment)) {
+        const auto newer = versions.find(object);
+        note += (note.empty() ? "" : " ") + object + "=" +
+                (newer == versions.end() ? version : newer->second);
+    }
+    if (!note.empty()) {
+        out["metadata"]["annotations"][plan::kConfigAnnotation] = note;
+    }
+    return out;
+}
+
+ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
+                             const std::vector<Json>& documents)
+    : client_(client), app_(std::move(app)) {
+    for (const auto& document : documents) {
+        const auto kind = textAt(document, "/kind");
+        if (configTypeOf(kind) != nullptr &&
+            textAt(document, "/metadata/namespace", app_.namespace_) == app_.namespace_) {
+            const auto object = kind + "/" + textAt(document, "/metadata/name");
+            before_[object] = textAt(read(object), "/metadata/resourceVersion");
+        }
+    }
+    for (const auto& deployment : deployments().valueOr({})) {
+        templates_[textAt(deployment, "/metadata/name")] =
+            deployment.at("spec").value("template", Json());
+    }
+}
+
+base::Result<std::vector<Json>> ConfigChanges::deployments() const {
+    const auto found =
+        client_.list(programDeploymentType(),
+                     {.namespace_ = app_.namespace_,
+                      .labelSelector = std::string(api::kAppLabel) + "=" + app_.name + "," +
+                                       selectorOfTiers(programTiers())},
+                     {});
+    if (!found) {
+        return base::fail(found.error().str());
+    }
+    std::vector<Json> out;
+    out.reserve(found->items.size());
+    for (const auto& item : found->items) {
+        out.push_back(item->json());
+    }
+    return out;
+}
+
+// As text, because the client drops `managedFields`, which have the time of the last write.
+Json ConfigChanges::read(const std::string& object) const {
+    const auto slash = object.find('/');
+    const auto* type = configTypeOf(object.substr(0, slash));
+    const auto text = client_.getRaw(type->path({app_.namespace_, object.substr(slash + 1)}), {});
+    return base::parseJson(text.valueOr("")).valueOr(Json());
+}
+
+bool ConfigChanges::anyWasReplaced() const {
+    return std::ranges::any_of(before_, [&](const auto& entry) {
+        return !entry.second.empty() &&
+               entry.second != base::viewAt(read(entry.first), "/metadata/resourceVersion");
+    });
+}
+
+// The times also tell of a change whose command was interrupted, or failed before the restart.
+bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& object,
+                                 const Json& content) const {
+    const auto then = templates_.find(textAt(deployment, "/metadata/name"));
+    if (then == templates_.end() ||
+        !base::sameJson(then->second, deployment.at("spec").value("template", Json()))) {
+        return false;  // it gets new pods anyway
+    }
+    return before_.at(object) != base::viewAt(content, "/metadata/resourceVersion") ||
+           (object.starts_with("Secret/") &&
+            hasChangedSinceStart(content,
+                                 podsOf(client_, app_, selectorOfPods(deployment)).valueOr({})));
+}
+
+ConfigVersions ConfigChanges::outdatedIn(const Json& deployment, const Json& app) const {
+    const auto noted = followsConfig(app) ? versionsNotedOn(deployment) : ConfigVersions();
+    ConfigVersions out;
+    for (const auto& object : configReadBy(deployment)) {
+        const auto content =
+            before_.contains(object) || noted.contains(object) ? read(object) : Json();
+        const auto version = textAt(content, "/metadata/resourceVersion");
+        if (!version.empty() &&
+            (noted.contains(object) ? noted.at(object) != version
+                                    : isOutdatedIn(deployment, object, content))) {
+            out[object] = version;
+        }
+    }
+    return out;
+}
+
+bool ConfigChanges::awaitsOperator(const Json& app) {
+    constexpr std::chrono::seconds kLongestWait{20};
+    const auto now = std::chrono::steady_clock::now();
+    operatorDeadline_ = operatorDeadline_.value_or(now + kLongestWait);
+    return now < *operatorDeadline_ && followsConfig(app) &&
+           std::ranges::any_of(deployments().valueOr({}), [&](const Json& deployment) {
+               const auto outdated = outdatedIn(deployment, app);
+               return std::ranges::any_of(versionsNotedOn(deployment), [&](const auto& noted) {
+                   return outdated.contains(noted.first);
+               });
+           });
+}
+
+base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json& app) {
+    const auto all = deployments();
+    const auto byHand = "kubectl scalableapp restart " + app_.name + " -n " + app_.namespace_;
+    if (!all && !before_.empty()) {
+        std::cerr << "warning: pods may still have the earlier content of " << objectsIn(before_)
+                  << " (" << all.error().message << "); to restart them: " << byHand << '\n';
+    }
+    std::vector<std::string> out;
+    for (const auto& deployment : all.valueOr({})) {
+        const auto name = textAt(deployment, "/metadata/name");
+        const auto outdated = outdatedIn(deployment, app);
+        if (!outdated.empty() && !followsConfig(app)) {
+            std::cerr << "warning: " << name << " keeps the earlier content of "
+                      << objectsIn(outdated) << ", because "
+                      << (base::viewAt(app, "/spec/management") == "Observe"
+                              ? "`management` is Observe"
+                              : "`web.restartOnConfigChange` is false")
+                      << "; to restart it: " << byHand << '\n';
+        } else if (!outdated.empty()) {
+            const auto done = client_.patch(programDeploymentType(), {app_.namespace_, name},
+                                            kube::PatchType::MergePatch,
+                                            restartWithVersions(deployment, outdated), {});
+            if (!done) {
+                return base::fail(name + " still has the earlier content of " +
+                                  objectsIn(outdated) + " (" + done.error().str() + "): " + byHand);
+            }
+            std::cout << "Restarting " << name << " for " << objectsIn(outdated) << '\n';
+            out.push_back(name);
+        } else if (!plan::hasOnlyCurrentPods(deployment)) {
+            out.push_back(name);  // the status may not know yet that the operator has restarted it
+        }
+    }
+    return out;
+}
+
+}  // namespace cli

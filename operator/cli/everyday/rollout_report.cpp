@@ -1,0 +1,199 @@
+#include "cli/everyday/rollout_report.h"
+
+#include <algorithm>
+#include <iostream>
+#include <vector>
+
+#include "api/object.h"
+#include "api/pod.h"
+#include "cli/common/target.h"
+#include "cli/common/tier_lists.h"
+#include "cli/status/causes.h"
+#include "cli/status/status_reader.h"
+#include "plan/common/log_excerpt.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+// What the spec asks for, or visitors need, and `Ready` does not wait for.
+std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
+    std::vector<std::string> out;
+    const auto add = [&](const char* type, std::string_view status) {
+        const auto* condition = api::conditionOf(now, type);
+        if (condition != nullptr && base::viewAt(*condition, "/status") == status) {
+            out.push_back(type + std::string(status == api::kTrue ? ": " : " is False: ") +
+                          textAt(*condition, "/message"));
+        }
+    };
+    for (const char* type : {"Paused", "InMaintenance", "HighErrorRate", "PartiallyEnforced",
+                             "RestartPending", "Expired"}) {
+        add(type, api::kTrue);
+    }
+    for (const char* type : {"Exposed", "ZonesSatisfied", "ShardsPlaced", "DatabaseImported"}) {
+        add(type, api::kFalse);
+    }
+    if (const auto* ready = api::conditionOf(now, "Ready");
+        ready != nullptr && base::viewAt(*ready, "/reason") == plan::kScaledToZero) {
+        out.push_back(textAt(*ready, "/message"));
+    }
+    const auto& known = base::arrayAt(before, "/status/warnings");
+    for (const auto& warning : base::arrayAt(now, "/status/warnings")) {
+        const auto isSame = [&](const Json& one) {
+            return base::viewAt(one, "/tier") == base::viewAt(warning, "/tier") &&
+                   base::viewAt(one, "/reason") == base::viewAt(warning, "/reason");
+        };
+        if (base::viewAt(warning, "/reason") == "PartiallyEnforced" ||
+            std::ranges::none_of(known, isSame)) {
+            out.push_back(textAt(warning, "/tier") + ": " + textAt(warning, "/message"));
+        }
+    }
+    return out;
+}
+
+// A worker may finish its work for a long time, with the earlier image and secrets.
+void tellOfEarlierPods(const NamedApp& app) {
+    const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
+    const auto stopping = std::ranges::count_if(pods, [](const Json& pod) {
+        return api::isDeleting(pod) && api::mainContainerStatus(pod).running;
+    });
+    if (stopping > 0) {
+        std::cout << stopping << (stopping == 1 ? " earlier pod is" : " earlier pods are")
+                  << " still stopping\n";
+    }
+    for (const auto& pod : podsOf(app.client, app.key, selectorOfTiers({"jobs"})).valueOr({})) {
+        if (api::mainContainerStatus(pod).running) {
+            std::cout << "the job in pod " << textAt(pod, "/metadata/name")
+                      << " keeps the image and the variables that it started with\n";
+        }
+    }
+}
+
+std::string addressOfSite(const Json& app) {
+    std::string out;
+    for (const auto& endpoint : base::arrayAt(app, "/status/endpoints")) {
+        if (base::viewAt(endpoint, "/name") == "public") {
+            return " at " + textAt(endpoint, "/address");
+        }
+        if (base::viewAt(endpoint, "/name") == "web") {
+            out = " at " + textAt(endpoint, "/address") + " (inside the cluster)";
+        }
+    }
+    return out;
+}
+
+void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
+    const kube::ObjectKey key{app.key.namespace_, cause.pod};
+    const auto found = app.client.get(podType(), key, {});
+    const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
+    if (!found || !spec) {
+        return;
+    }
+    const auto pod = (*found)->json();
+    const auto status = cause.container.empty() ? api::mainContainerStatus(pod)
+                                                : api::containerStatus(pod, cause.container);
+    if (!status.exit && !status.lastExit) {
+        return;
+    }
+    // One more than are shown, because the excerpt of a long log drops its first line.
+    const auto log =
+        app.client.getRaw(podType().path(key) + "/log?tailLines=21&container=" + status.name +
+                              (status.exit ? "" : "&previous=true"),
+                          {});
+    if (!log || log->starts_with("unable to retrieve container logs")) {
+        std::cout << "The log of " << cause.pod << " cannot be read\n";
+        return;
+    }
+    const auto lines = plan::logExcerpt(*spec, *log);
+    std::cout << (lines.empty() ? "There is no log line of " : "The last log lines of ")
+              << cause.pod << (lines.empty() ? "\n" : ":\n");
+    for (const auto& line : lines) {
+        std::cout << "  " << line << '\n';
+    }
+}
+
+// The status quotes a line of the log, for those who have not seen it.
+std::string withoutMigrationLog(std::string text, const Json& app) {
+    for (const auto& line : base::arrayAt(app, "/status/migration/lastLogLines")) {
+        const auto quoted = ": " + textAt(line, "") + ";";
+        if (const auto at = text.find(quoted); at != std::string::npos) {
+            return text.erase(at, quoted.size() - 1);
+        }
+    }
+    return text;
+}
+
+std::string adviceForMissingSecret(const NamedApp& app, const plan::Told& cause) {
+    const std::string opening = "secret \"";
+    const auto at = cause.cause.find(opening);
+    if (cause.reason != "CreateContainerConfigError" || at == std::string::npos ||
+        std::ranges::count(applicationTiers(), cause.tier) == 0) {
+        return "";
+    }
+    const auto begin = at + opening.size();
+    return "correct its name in `env` or `envFrom`, or create it: kubectl scalableapp secret set " +
+           app.key.name + " -n " + app.key.namespace_ + " --secret " +
+           cause.cause.substr(begin, cause.cause.find('"', begin) - begin) + " --from-file .env";
+}
+
+}  // namespace
+
+void reportRollout(const NamedApp& app, const Json& before, const Json& now) {
+    std::cout.flush();
+    for (const auto& gap : gapsInStatus(before, now)) {
+        std::cerr << "warning: " << gap << '\n';
+    }
+    tellOfEarlierPods(app);
+    if (api::hasCondition(now, "Ready")) {
+        std::cout << app.key.name << " is Ready with " << textAt(now, "/spec/web/image")
+                  << addressOfSite(now) << '\n';
+    } else {
+        std::cout.flush();
+        std::cerr << "warning: " << app.key.name
+                  << " is not Ready for another reason: " << rootCauseOf(now).cause << '\n';
+        std::cout << "The restarted pods of " << app.key.name << " are ready\n";
+    }
+    std::cout.flush();
+}
+
+int reportRolloutFailure(const NamedApp& app, const RolloutFailure& failure) {
+    const auto& cause = failure.cause;
+    if (!cause.pod.empty() && !(cause.tier == "migration" && failure.migrationLogWasShown)) {
+        printLogOfCrash(app, cause);
+    }
+    std::cout.flush();
+    const auto seen = StatusReader(app.client, app.key).read();
+    const bool isRootCause = seen && rootCauseOf(seen->app).tier == cause.tier &&
+                             rootCauseOf(seen->app).reason == cause.reason;
+    auto advice = adviceForMissingSecret(app, cause);
+    const bool replacesFix = !advice.empty();
+    if (advice.empty() && isRootCause) {
+        advice = seen->view.whatToDo;
+    }
+    const bool repeatsFix = !cause.fix.empty() && advice.find(cause.fix) != std::string::npos;
+    auto text = replacesFix || repeatsFix ? cause.cause : failure.message;
+    if (seen && failure.migrationLogWasShown) {
+        text = withoutMigrationLog(std::move(text), seen->app);
+    }
+    if (failure.wasShown && !cause.reason.empty()) {
+        text = cause.tier + ": " + cause.reason + ", as above";
+    }
+    complain(failure.prefix + (failure.isEarlier ? "unchanged since before this command: " : "") +
+             text);
+    if (seen && seen->view.operator_.missing) {
+        std::cerr << "  no operator is running: " << seen->view.operator_.remedy << '\n';
+    }
+    if (!advice.empty()) {
+        std::cerr << "  what to do: " << advice << '\n';
+    }
+    if (isRootCause && !seen->view.rollback.empty()) {
+        std::cerr << "  or roll back: " << seen->view.rollback << '\n';
+    }
+    std::cerr << "  for more: kubectl scalableapp status " << app.key.name << " -n "
+              << app.key.namespace_ << '\n';
+    return kFailed;
+}
+
+}  // namespace cli

@@ -1,0 +1,321 @@
+"""deploy_test.py PLUGIN OPERATOR API_SERVER GROUP [REGEX]: exit 0 means in force, and exit 1 has this attempt's cause.
+
+GROUP is `table` (what changed, against what happens) or `stories`. Each case has its own namespace, and they run side by side.
+"""
+import base64
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from typing import Any, Callable
+
+from model_cluster import Json, ModelCluster
+
+PLUGIN, OPERATOR, API_SERVER, GROUP = sys.argv[1:5]
+CAUSE = "ValueError: the cause"
+
+
+class Shop:
+    """A file with a ConfigMap, a Secret and an application. The worker has its own image, so a new `web.image` leaves its pods."""
+
+    def __init__(self, cluster: ModelCluster, namespace: str) -> None:
+        self.cluster, self.namespace = cluster, namespace
+        self.transcript = ""
+        self.settings = {"MODE": "first"}
+        self.keys = {"API_KEY": "hush-first"}
+        self.spec: Json = {"envFrom": [{"configMapRef": {"name": "settings"}}, {"secretRef": {"name": "keys"}}],
+                           "web": {"image": "shop:1", "replicas": 1},
+                           "workers": [{"name": "mail", "image": "mail:1", "health": {"minReadySeconds": 0}}]}
+        self.more: list[Json] = []
+
+    def run(self, *words: str, code: int = 0, stdin: str = "") -> str:
+        environment = {"PATH": f"{Path(__file__).resolve().parent}:{os.environ['PATH']}", "API_URL": self.cluster.api.url,
+                       "KUBECONFIG": str(self.cluster.kubeconfig)}
+        done = subprocess.run([PLUGIN, *words, *([] if words[:2] == ("deploy", "-f") else ["-n", self.namespace])], input=stdin, text=True,
+                              env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=200)
+        self.transcript += f"$ {' '.join(words)}\n{done.stdout}"
+        assert done.returncode == code, f"exit code {done.returncode}"
+        assert "--timeout" not in done.stdout
+        assert "--show-values" in words or "hush" not in done.stdout
+        return done.stdout
+
+    def file(self) -> str:
+        def named(kind: str, name: str, **rest: Any) -> Json:
+            return {"apiVersion": "v1", "kind": kind, "metadata": {"name": name, "namespace": self.namespace}, **rest}
+        documents = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}},
+                     named("ScalableApp", "shop", apiVersion="scalableapp.dev/v1alpha1", spec=self.spec),
+                     named("ConfigMap", "settings", data=self.settings), *self.more]
+        return json.dumps({"apiVersion": "v1", "kind": "List",
+                           "items": documents + ([named("Secret", "keys", stringData=self.keys)] if self.keys else [])})
+
+    def deploy(self, *flags: str, code: int = 0) -> str:
+        return self.run("deploy", "-f", "-", "--timeout", "150", *flags, code=code, stdin=self.file())
+
+    def app(self) -> Json:
+        return self.cluster.api.call("GET", "scalableapps", self.namespace, "shop")
+
+    def await_status(self, text: str) -> None:
+        deadline = time.monotonic() + 120
+        while text not in json.dumps(self.app().get("status")):
+            assert time.monotonic() < deadline, f"the status lacks {text}"
+            time.sleep(0.3)
+
+    def pods(self, *tiers: str) -> list[Json]:
+        return [pod for pod in self.cluster.api.all("pods", self.namespace) if pod["metadata"]["labels"]["scalableapp.dev/tier"] in tiers]
+
+    def running(self, field: str, *tiers: str) -> set[str | None]:
+        """What the processes have read at their start. None stands for a pod that does not run."""
+        return {self.cluster.controllers.started.get(pod["metadata"]["uid"], {}).get(field) for pod in self.pods(*tiers)}
+
+    def revisions(self) -> list[int]:
+        return [int(one["metadata"]["annotations"]["deployment.kubernetes.io/revision"])
+                for one in self.cluster.api.all("deployments", self.namespace)]
+
+    def change(self, what: str, word: str) -> Callable[[], bool]:
+        """Returns the check that the change is in force."""
+        if what == "image":
+            self.spec["web"]["image"] = "shop:" + word
+            return lambda: self.running("image", "web") == {"shop:" + word}
+        if what == "variable":
+            self.spec["env"] = [{"name": "API_TOKEN", "value": "hush-" + word}]
+            return lambda: self.running("API_TOKEN", "web", "workers") == {"hush-" + word}
+        if what == "configmap":
+            self.settings["MODE"] = word
+            return lambda: self.running("MODE", "web", "workers") == {word}
+        if what == "secret":
+            self.keys["API_KEY"] = "hush-" + word
+            return lambda: self.running("API_KEY", "web", "workers") == {"hush-" + word}
+        if what == "migration":
+            self.spec["migration"] = {"args": [word], "overrides": {"podTemplatePatch": {"spec": {"containers": [
+                {"name": "task", "image": "tools:" + word}]}}}}
+            return lambda: any(pod["spec"]["containers"][0]["args"] == [word] and pod["status"]["phase"] == "Succeeded"
+                               for pod in self.pods("migration"))
+        if what == "tier":
+            # The bucket is the data tier whose readiness needs no answer of a server. The chart, not the spec, has its image.
+            self.spec["bucket"] = {"resources": {"requests": {"cpu": f"{len(word)}00m"}},
+                                   "storage": {"storageClassName": "refused" if word == "refused" else "fast"}}
+            self.cluster.controllers.server_images[self.namespace] = "s3:" + word
+            return lambda: self.running("image", "bucket") == {"s3:" + word}
+        before = self.revisions()
+        return lambda: self.revisions() == before
+
+
+def serves(what: str, shop: Shop) -> None:
+    shop.deploy()
+    in_force = shop.change(what, "second")
+    said = shop.deploy()
+    assert in_force()
+    assert said.endswith(f"shop is Ready with {shop.spec['web']['image']} at http://shop.{shop.namespace}.svc (inside the cluster)\n")
+    assert max(shop.revisions()) <= 2, "pods were restarted twice"
+    assert {"configmap": "change ConfigMap settings: sets MODE", "secret": "change Secret keys: sets API_KEY",
+            "migration": ": runs the migration\n", "tier": "make StatefulSet"}.get(what, "") in said
+    assert "remove Job" not in shop.deploy()
+
+
+def crashes(what: str, shop: Shop) -> None:
+    if what == "tier":
+        shop.spec["progressDeadlineSeconds"] = 30  # a server may crash while it recovers, so only the deadline ends the wait
+    shop.deploy()
+    shop.change(what, "crash")
+    said = shop.deploy(code=1)
+    assert said.count(CAUSE) == 1 and said.count("exit code 3") == 1
+    assert ("no rollback restores" in said) == (what in ("configmap", "secret"))
+
+
+def cannot_be_pulled(what: str, shop: Shop) -> None:
+    shop.deploy()
+    shop.change(what, "missing")
+    assert shop.deploy(code=1).count("not found") == 1
+    shop.change(what, "missing-host")
+    assert shop.deploy(code=1).count("the registry cannot be found") == 1
+
+
+def is_refused(what: str, shop: Shop) -> None:
+    shop.deploy()
+    unchanged = shop.change("nothing", "")
+    shop.change(what, "refused")
+    assert shop.deploy(code=1).count("a policy denied the request") == 1
+    assert unchanged() and shop.app()["metadata"]["generation"] == 1
+
+
+def is_withdrawn(what: str, shop: Shop) -> None:
+    shop.spec["web"]["canary"] = {}
+    shop.spec["loadBalancer"] = {"algorithm": "RoundRobin", "replicas": 1}
+    shop.deploy()
+    shop.change("image", "second")
+    shop.change(what, "second")
+    with ThreadPoolExecutor() as beside:
+        deploying = beside.submit(shop.deploy, code=1)
+        shop.await_status('"step": "Starting"')
+        shop.run("release", "abort", "shop")
+        said = deploying.result()
+    assert said.count("ReleaseWithdrawn") == 1 and "release retry" in said and "before this command" not in said
+    assert shop.running("image", "web") == {"shop:1"} and shop.running("API_KEY", "web", "workers") == {"hush-first"}
+    assert "unchanged since before this command" in shop.deploy(code=1)
+
+
+def follows_a_failure(what: str, shop: Shop) -> None:
+    shop.spec["progressDeadlineSeconds"] = 30
+    shop.deploy()
+    shop.change("image" if what == "nothing" else what, "crash")
+    shop.deploy(code=1)
+    shop.await_status('"Stalled"')
+    if what == "nothing":
+        assert shop.deploy(code=1).count(CAUSE) == 1
+        return
+    in_force = shop.change(what, "second")
+    assert CAUSE not in shop.deploy()
+    assert in_force()
+
+
+CHANGES = ["image", "variable", "configmap", "secret", "migration", "tier", "nothing"]
+# Only what has an image can fail to be pulled. Only a release has a canary, so the other changes come with a new image there.
+TABLE = {serves: CHANGES, crashes: CHANGES[:-1], cannot_be_pulled: ["image", "migration", "tier"], is_refused: CHANGES[:-1],
+         is_withdrawn: CHANGES[:-2], follows_a_failure: CHANGES}
+
+
+def a_secret_comes_with_an_image(shop: Shop) -> None:
+    shop.change("migration", "first")
+    shop.deploy()
+    checks = [shop.change(what, "second") for what in ("image", "secret", "configmap")]
+    shop.deploy()
+    assert all(check() for check in checks)
+
+
+def restarts_are_turned_off(shop: Shop) -> None:
+    shop.spec["web"]["restartOnConfigChange"] = False
+    shop.deploy()
+    unchanged = shop.change("nothing", "")
+    shop.change("secret", "second")
+    shop.change("configmap", "second")
+    assert "shop-web keeps the earlier content of ConfigMap/settings, Secret/keys" in shop.deploy()
+    assert unchanged()
+
+
+def a_secret_was_applied_by_an_interrupted_deploy(shop: Shop) -> None:
+    shop.deploy()
+    time.sleep(1.1)  # the times of Kubernetes have whole seconds
+    in_force = shop.change("secret", "second")
+    shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"data": {"API_KEY": base64.b64encode(b"hush-second").decode()}})
+    shop.deploy()
+    assert in_force()
+
+
+def another_tool_has_changed_a_configmap(shop: Shop) -> None:
+    shop.deploy()
+    shop.cluster.api.call("PATCH", "configmaps", shop.namespace, "settings", {"data": {"MODE": "second"}})
+    shop.run("deploy", "shop", "--image", "shop:1")
+    assert shop.running("MODE", "web", "workers") == {"second"}
+
+
+def a_missing_secret_is_created(shop: Shop) -> None:
+    shop.keys = {}
+    assert f"secret set shop -n {shop.namespace} --secret keys" in shop.deploy(code=1)
+    shop.cluster.api.call("POST", "secrets", shop.namespace, body={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "keys"},
+                                                                   "data": {"A": "MQ=="}})
+    assert "not found" not in shop.deploy()
+
+
+def a_secret_is_set_while_a_migration_has_failed(shop: Shop) -> None:
+    shop.deploy()
+    shop.keys = {}
+    shop.cluster.api.call("POST", "secrets", shop.namespace, body={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "owner"},
+                                                                   "data": {"B": base64.b64encode(b"crash").decode()}})
+    shop.spec["migration"] = {"args": ["up"], "envFrom": [{"secretRef": {"name": "owner"}}]}
+    shop.change("image", "second")
+    shop.deploy(code=1)
+    said = shop.run("secret", "set", "shop", "API_KEY", "--secret", "keys", stdin="hush-second")
+    assert "not Ready for another reason" in said and "failed to boot" not in said
+    assert shop.running("API_KEY", "web", "workers") == {"hush-second"}
+    said = shop.run("secret", "set", "shop", "API_KEY", "--secret", "keys", stdin="crash", code=1)
+    assert said.count(CAUSE) == 1 and "MigrationFailed" not in said
+    shop.run("secret", "set", "shop", "API_KEY", "--secret", "keys", stdin="hush-third")
+    shop.run("secret", "set", "shop", "B", "--secret", "owner", stdin="hush")
+    said = shop.deploy()
+    assert "runs the migration again" in said and CAUSE not in said
+    assert shop.running("image", "web") == {"shop:second"}
+
+
+def an_earlier_migration_is_not_shown_again(shop: Shop) -> None:
+    shop.spec["migration"] = {"args": ["up"]}
+    shop.deploy()
+    assert "all is well" in shop.deploy("--image", "shop:2")
+    assert "all is well" not in shop.run("release", "rollback", "shop")
+    assert "all is well" not in shop.deploy("--image", "shop:2")
+
+
+def rolls_back_after_two_failures(words: list[str], shop: Shop) -> None:
+    shop.deploy()
+    shop.deploy("--image", "shop:crash1", code=1)
+    assert f"kubectl scalableapp release rollback shop -n {shop.namespace}" in shop.deploy("--image", "shop:crash2", code=1)
+    shop.run(*words, "shop")
+    assert shop.running("image", "web") == {"shop:1"}
+
+
+def a_rollback_crashes(words: list[str], shop: Shop) -> None:
+    shop.deploy()
+    shop.deploy("--image", "shop:2")
+    shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"data": {"API_KEY": base64.b64encode(b"crash").decode()}})
+    assert shop.run(*words, "shop", code=1).count(CAUSE) == 1
+
+
+def values_are_hidden_unless_asked_for(shop: Shop) -> None:
+    shop.change("variable", "first")
+    shop.deploy()
+    shop.change("variable", "second")
+    shop.spec["web"] |= {"env": [{"name": "MAIL_URL", "value": "smtp://me:hush@mail"}], "args": ["--token", "hush", "--api-key=hush"]}
+    for output in ("text", "json"):
+        assert "API_TOKEN" in shop.run("plan", "--diff", "-f", "-", "-o", output, stdin=shop.file())
+    assert '"hush-first" -> "hush-second"' in shop.run("plan", "--diff", "-f", "-", "--show-values", stdin=shop.file())
+    assert '"hush-first" -> "hush-second"' in shop.deploy("--show-values")
+
+
+def a_file_has_two_applications_and_namespaces(shop: Shop) -> None:
+    other = shop.namespace + "-2"
+    shop.more = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": other}},
+                 {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "extra", "namespace": other}},
+                 {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": "blog", "namespace": other},
+                  "spec": {"web": {"image": "blog:1", "replicas": 1}}}]
+    assert "a second ScalableApp" in shop.deploy("--image", "shop:2", code=1)
+    said = shop.deploy()
+    assert "apply Service extra" in said and "shop is Ready" in said and "blog is Ready" in said
+
+
+def cases() -> dict[str, Callable[[Shop], None]]:
+    if GROUP == "table":
+        return {f"{what} {outcome.__name__}": partial(outcome, what) for outcome, changes in TABLE.items() for what in changes}
+    stories = [a_secret_comes_with_an_image, restarts_are_turned_off, a_secret_was_applied_by_an_interrupted_deploy,
+               another_tool_has_changed_a_configmap, a_missing_secret_is_created, a_secret_is_set_while_a_migration_has_failed,
+               an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces]
+    return {story.__name__: story for story in stories} | {
+        f"{story.__name__} ({' '.join(words)})": partial(story, words)
+        for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}
+
+
+def passes(cluster: ModelCluster, number: int, name: str, case: Callable[[Shop], None]) -> bool:
+    shop = Shop(cluster, f"case-{number}")
+    try:
+        case(shop)
+    except Exception:
+        print(f"FAILED {name}\n{shop.transcript}{traceback.format_exc()}", flush=True)
+        return False
+    print(f"passed {name}\n{shop.transcript if len(sys.argv) > 5 else ''}", end="", flush=True)
+    return True
+
+
+with tempfile.TemporaryDirectory() as folder:
+    model = ModelCluster(Path(folder), API_SERVER, OPERATOR)
+    try:
+        with ThreadPoolExecutor(12) as pool:
+            results = [pool.submit(passes, model, number, name, case) for number, (name, case) in enumerate(cases().items())
+                       if re.search("".join(sys.argv[5:]), name)]
+    finally:
+        model.close()
+sys.exit(0 if results and all(result.result() for result in results) else 1)
