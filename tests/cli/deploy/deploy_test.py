@@ -147,7 +147,7 @@ def is_refused(what: str, shop: Shop) -> None:
 
 def is_withdrawn(what: str, shop: Shop) -> None:
     shop.spec["web"]["canary"] = {}
-    shop.spec["loadBalancer"] = {"algorithm": "RoundRobin", "replicas": 1}
+    shop.spec["loadBalancer"] = {"algorithm": "RoundRobin"}
     shop.deploy()
     shop.change("image", "second")
     shop.change(what, "second")
