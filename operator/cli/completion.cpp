@@ -34,10 +34,17 @@ std::vector<const CLI::App*> commandsOf(const CLI::App& app) {
     return app.get_subcommands([](const CLI::App*) { return true; });
 }
 
-std::string namesOf(const std::vector<const CLI::App*>& commands) {
+// A verb that --help hides is not offered, but its flags are completed.
+bool isOffered(const CLI::App& command) {
+    return !command.get_group().empty();
+}
+
+std::string namesOf(const std::vector<const CLI::App*>& commands, bool withHidden = false) {
     std::vector<std::string> names;
     for (const auto* command : commands) {
-        names.push_back(command->get_name());
+        if (withHidden || isOffered(*command)) {
+            names.push_back(command->get_name());
+        }
     }
     return joined(names);
 }
@@ -102,7 +109,7 @@ std::string bashFunction(const CLI::App& app) {
            "    case $verb:$previous in\n" +
            choiceCasesOf(app, "") +
            "        /logs:-f) ;;\n"
-           "        *:-f|*:--filename|*:--kubeconfig)\n"
+           "        *:-f|*:--filename|*:--from-file|*:--kubeconfig)\n"
            "            COMPREPLY=($(compgen -f -- \"$current\")); return ;;\n"
            "        *:-o|*:--output) words=\"text json yaml\" ;;\n"
            "        *:completion) words=\"bash zsh fish kubectl\" ;;\n"
@@ -123,7 +130,7 @@ std::string kubectlScript(const CLI::App& app) {
            "[ ${#COMPREPLY[@]} = 0 ] || printf '%s\\n' \"${COMPREPLY[@]}\"\n"
            "case $1:${COMP_WORDS[COMP_CWORD-1]} in\n"
            "    logs:-f) echo :4 ;;\n"
-           "    *:-f|*:--filename|*:--kubeconfig) echo :0 ;;\n"
+           "    *:-f|*:--filename|*:--from-file|*:--kubeconfig) echo :0 ;;\n"
            "    *) echo :4 ;;\n"
            "esac\n";
 }
@@ -151,7 +158,8 @@ std::string fishOptions(const CLI::App& command, const std::string& when) {
         }
         for (const auto& name : option->get_lnames()) {
             names += " -l " + name;
-            names += name == "filename" || name == "kubeconfig" ? " -r -F" : "";
+            names +=
+                name == "filename" || name == "from-file" || name == "kubeconfig" ? " -r -F" : "";
         }
         if (!choicesOf(*option).empty() && !option->check_sname("o")) {
             names += (names.empty() ? " -a " : " -x -a ") + quoted(choicesOf(*option));
@@ -181,11 +189,13 @@ std::string fishCommands(const CLI::App& app, const std::string& when) {
     std::string seen = "__fish_seen_subcommand_from ";
     std::string out = fishOptions(app, when);
     for (const auto* command : commands) {
-        out +=
-            fishLine(before + "not " + seen + namesOf(commands),
-                     " -a " + command->get_name() + " -d " + quoted(command->get_description())) +
-            fishCommands(*command,
-                         before + seen + command->get_name() + unlessNested(app, *command));
+        if (isOffered(*command)) {
+            out += fishLine(
+                before + "not " + seen + namesOf(commands, true),
+                " -a " + command->get_name() + " -d " + quoted(command->get_description()));
+        }
+        out += fishCommands(*command,
+                            before + seen + command->get_name() + unlessNested(app, *command));
     }
     return out;
 }

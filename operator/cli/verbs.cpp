@@ -33,7 +33,7 @@ namespace {
 
 void declareCompletion(CLI::App& app, CommandLine& line) {
     auto shell = std::make_shared<std::string>();
-    auto* command = app.add_subcommand("completion", "a script that completes commands");
+    auto* command = app.add_subcommand("completion", "print a script that completes commands");
     command
         ->add_option(
             "shell", *shell,
@@ -56,7 +56,7 @@ void declareCompletion(CLI::App& app, CommandLine& line) {
 }
 
 void declareVersion(CLI::App& app, CommandLine& line) {
-    auto* command = app.add_subcommand("version", "the version of this program");
+    auto* command = app.add_subcommand("version", "print the version of this program");
     addOutput(*command, line.globals);
     command->callback([&line] {
         line.action = [&line] {
@@ -88,18 +88,19 @@ void declareUnderHeading(CLI::App& app, CommandLine& line, const std::string& he
 
 // In the order in which --help lists them.
 void declareVerbs(CLI::App& app, CommandLine& line) {
-    declareUnderHeading(app, line, "Getting started",
-                        {declareCheck, declareInit, declareAdopt, declarePlan, declareDeploy});
+    declareUnderHeading(app, line, "Everyday commands",
+                        {declareInit, declareDeploy, declareStatus, declareLogs, declareEnv,
+                         declareSecret, declareRun, declarePsql, declareReleases});
+    // `release rollback` replaces it. An empty group hides a verb from --help and completion.
+    app.get_subcommand("rollback")->group("");
+    declareUnderHeading(app, line, "Checking and inspecting",
+                        {declareCheck, declarePlan, declareOpen, declareAdvise, declareTree});
     declareUnderHeading(
-        app, line, "Inspecting and troubleshooting",
-        {declareStatus, declareOpen, declareAdvise, declareTree, declareLogs, declareEnv});
-    declareUnderHeading(app, line, "Releases and maintenance",
-                        {declareReleases, declareSecret, declarePause, declareRotate, declareCopy});
-    declareUnderHeading(app, line, "Running commands and connecting",
-                        {declareRun, declareClients, declareForward});
-    declareUnderHeading(app, line, "Databases and queues",
+        app, line, "Managing applications",
+        {declareAdopt, declareCopy, declareMaintenance, declarePause, declareRotate});
+    declareUnderHeading(app, line, "Databases, caches and queues",
                         {declareBackup, declareRestore, declareSwitchover, declareShards,
-                         declareImport, declareQueue});
+                         declareImport, declareRedisCli, declareQueue, declareForward});
     declareUnderHeading(app, line, "Traffic, zones and regions",
                         {declareZone, regions::declareRegionVerbs, declarePurge, declareExport});
     declareUnderHeading(app, line, "Resilience testing", {declareChaos});

@@ -1,5 +1,5 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-sa_test(cli_test SOURCES ${sources} LINK sa_cli http_stub test_processes CLI11::CLI11 GROUPS "cli/[a-o]")
+sa_test(cli_test SOURCES ${sources} LINK sa_cli sa_test_http_front http_stub test_processes CLI11::CLI11 GROUPS "cli/[a-o]")
 target_compile_definitions(cli_test PRIVATE
                            KUBECTL_SCALABLEAPP="$<TARGET_FILE:kubectl-scalableapp>"
                            SCALABLEAPP_OPERATOR="$<TARGET_FILE:scalableapp-operator>"

@@ -297,6 +297,10 @@ TEST(Completion, AnswersKubectlInItsOwnWords) {
         return run(argv).out;
     };
     EXPECT_EQ(ask({"zone", "dr"}), "drain\n:4\n");
+    EXPECT_EQ(ask({"secret", "u"}), "unset\n:4\n");
+    EXPECT_EQ(ask({"ro"}), "rotate\n:4\n");
+    EXPECT_EQ(ask({"rollback", "shop", "--to"}), "--to\n:4\n");
+    EXPECT_THAT(ask({"secret", "set", "shop", "--from-file", ""}), HasSubstr(":0"));
     EXPECT_EQ(ask({"plan", "--d"}), "--diff\n:4\n");
     EXPECT_EQ(ask({"no-such-verb", "xyz"}), ":4\n");
     EXPECT_THAT(ask({"plan", "-f", ""}), HasSubstr(":0"));

@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "cli/everyday/secret_values.h"
 #include "cli/stub_cluster.h"
 
 namespace everyday_test {
@@ -161,7 +160,7 @@ TEST_F(Everyday, SecretSetRestartsOnlyWhatReadsIt) {
 TEST_F(Everyday, SecretSetRefusesWithoutAWrite) {
     for (const auto& [argument, why] : {std::pair("--secret=shop-database", "rotate"),
                                         {"--secret=passphrase", "unreadable"},
-                                        {"--secret=other", "reads: keys"},
+                                        {"--secret=kyes", "reads: keys"},
                                         {"A=hush", "standard input"},
                                         {"--timeout=5", "line 2"},
                                         {"--from-file=/", "cannot read"},
@@ -179,15 +178,6 @@ TEST_F(Everyday, SecretSetRefusesWithoutAWrite) {
         {{200, shopWith(R"({"spec": {"envFrom": [{"secretRef": {"name": "more"}}]}})")}});
     EXPECT_THAT(cluster_.run({"secret", "set", "shop"}, "A=1").err, HasSubstr("reads: keys more"));
     EXPECT_EQ(writes(), "");
-}
-
-TEST(SecretValues, AreReadAsPeopleSaveThem) {
-    EXPECT_EQ(
-        cli::parseAssignments("\xEF\xBB\xBF# keys\r\nexport A = \"a b\"\r\n\r\nB=x=#y\rC=").value(),
-        (cli::SecretValues{{"A", "a b"}, {"B", "x=#y"}, {"C", ""}}));
-    EXPECT_THAT(cli::parseAssignments(std::string("\xFF\xFEZ\0=\0", 6)).error().message,
-                HasSubstr("UTF-16"));
-    EXPECT_FALSE(cli::parseAssignments("A=\"first\nB=second\""));
 }
 
 }  // namespace

@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
+#include <set>
 #include <string>
 
 #include "cli/verbs.h"
@@ -68,13 +70,43 @@ TEST(Help, EveryVerbIsListedUnderATask) {
     Program program;
     const auto help = program.app.help();
     for (const auto* verb : program.app.get_subcommands({})) {
+        if (verb->get_name() == "rollback") {
+            continue;
+        }
         EXPECT_NE(verb->get_group(), program.app.get_group()) << verb->get_name();
         const size_t heading = help.find("\n" + verb->get_group() + ":\n");
         ASSERT_NE(heading, std::string::npos) << verb->get_name();
         EXPECT_THAT(help.substr(heading, help.find("\n\n", heading) - heading),
                     HasSubstr("\n  " + verb->get_name()));
     }
-    EXPECT_EQ(program.app.get_subcommand("rollback")->get_group(), "Releases and maintenance");
+}
+
+TEST(Help, BeginsWithTheEverydayCommandsAndHasOneRollback) {
+    Program program;
+    const auto help = program.app.help();
+    EXPECT_THAT(help, testing::ContainsRegex("exit\n\nEveryday commands:\n  init .*\n  deploy "));
+    EXPECT_THAT(help, HasSubstr("scalableapp release rollback shop"));
+    EXPECT_THAT(help, testing::Not(testing::ContainsRegex("(\n |scalableapp) rollback")));
+    EXPECT_EQ(std::ranges::count_if(cli::examples(), &cli::Example::first), 6);
+}
+
+void expectImperativeDescriptions(const CLI::App& parent) {
+    static const std::set<std::string> kVerbs{
+        "apply",   "begin",   "change", "check",   "close",   "convert", "delete", "derive",
+        "drop",    "end",     "finish", "forward", "give",    "hand",    "inject", "inspect",
+        "let",     "list",    "make",   "measure", "move",    "print",   "purge",  "remove",
+        "replace", "restore", "revert", "run",     "serve",   "set",     "show",   "start",
+        "stop",    "take",    "test",   "undo",    "withdraw"};
+    for (const auto* command : parent.get_subcommands({})) {
+        const auto text = command->get_description();
+        EXPECT_TRUE(kVerbs.contains(text.substr(0, text.find_first_of(" ,"))))
+            << "begin with a verb, or add yours to this test: " << text;
+        expectImperativeDescriptions(*command);
+    }
+}
+
+TEST(Help, EachDescriptionBeginsWithAVerb) {
+    expectImperativeDescriptions(Program().app);
 }
 
 TEST(Help, NestedVerbsDoNotInheritTheTask) {

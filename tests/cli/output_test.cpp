@@ -231,6 +231,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
                                           "deploy",
                                           "env",
                                           "secret set",  // everyday_test.cpp
+                                          "secret unset",
 
                                           "maintenance on",
                                           "maintenance off",

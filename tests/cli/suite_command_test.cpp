@@ -323,7 +323,7 @@ items:
 TEST_F(SuiteCommand, RefusesBadOptionsBeforeItStartsAnything) {
     const std::vector<std::pair<std::vector<std::string>, const char*>> cases{
         {{"--only", "web-pod,nod"}, "no experiment \"nod\": choose from web-pod, node, zone"},
-        {{"--only", ""}, "no experiment \"\""},
+        {{"--only", ""}, "--only is empty"},
         {{"--path", "products"}, "\"products\" is not a request path"},
         {{"--rate", "1"}, "--rate"},
         {{"--print", "-o", "html"}, "use -o yaml or -o json"}};

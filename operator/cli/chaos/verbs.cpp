@@ -112,14 +112,14 @@ void declareChaos(CLI::App& app, CommandLine& line) {
     addOutput(*run, line.globals);
     declareSuite(*chaos, line);
     declareScorecard(*chaos, line);
-    addOutput(*verb(*chaos, line, flags, "list", "the runs, the oldest first", chaosList),
+    addOutput(*verb(*chaos, line, flags, "list", "list the runs, the oldest first", chaosList),
               line.globals);
     auto* watch =
         verb(*chaos, line, flags, "watch", "show the progress of a run until it ends", chaosWatch);
     addRun(*watch, flags);
     addOutput(*watch, line.globals);
     auto* report = verb(*chaos, line, flags, "report",
-                        "the full report of a run, or of all runs of an experiment or a schedule",
+                        "print the report of a run, or of all runs of an experiment or a schedule",
                         chaosReport);
     report->add_option("name", flags->name, "the ChaosRun")->type_name("RUN");
     report

@@ -4,6 +4,7 @@
 
 #include "base/json.h"
 #include "cli/common/dry_run.h"
+#include "cli/common/hidden_values.h"
 #include "cli/common/yaml.h"
 #include "kube/kubeconfig.h"
 
@@ -43,7 +44,7 @@ base::Result<Session> connectToTry(const Globals& globals) {
 }
 
 int complain(const std::string& message, int code) {
-    std::cerr << kProgram << ": " << message << '\n';
+    std::cerr << kProgram << ": " << withoutHiddenValues(message) << '\n';
     return code;
 }
 

@@ -48,8 +48,9 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
 
 void declareCopy(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<copying::Flags>(
-        app, line, "copy", "a small copy with the data of a backup, for staging or review",
+        app, line, "copy", "make a small copy with the data of a backup, for staging or review",
         copying::copyCommand);
+    line.secretArguments[command] = "give each variable as --env NAME=VALUE";
     command->add_option("source", flags->source, "the ScalableApp")->required()->type_name("NAME");
     command->add_option("--name", flags->name, "of the copy")->required()->type_name("NEW");
     command->add_option("--to-namespace", flags->namespace_, "of the copy; default: the source's")

@@ -12,7 +12,7 @@ namespace cli {
 
 void declareSwitchover(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<SwitchoverFlags>(
-        app, line, "switchover", "another member of the database takes the writes",
+        app, line, "switchover", "make another member of the database the primary",
         switchoverCommand);
     addName(*command, flags->name);
     command
@@ -29,20 +29,20 @@ void declareSwitchover(CLI::App& app, CommandLine& line) {
 }
 
 void declareBackup(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("backup", "the backups of its database");
+    auto* group = app.add_subcommand("backup", "take, list or discard backups of the database");
     group->require_subcommand(1);
     auto [now, nowFlags] = declareVerb<BackupFlags>(
-        *group, line, "now", "takes a backup and waits for it", backupNowCommand);
+        *group, line, "now", "take a backup, and wait for it", backupNowCommand);
     addName(*now, nowFlags->name);
     now->add_flag("--full", nowFlags->full, "a full backup, even if an incremental one is due");
     addOutput(*now, line.globals);
     auto [list, listFlags] = declareVerb<BackupFlags>(
-        *group, line, "list", "the backups, and the range of time that they restore",
+        *group, line, "list", "list the backups, and the range of time that they restore",
         backupListCommand);
     addName(*list, listFlags->name);
     addOutput(*list, line.globals);
     auto [discard, discardFlags] = declareVerb<BackupFlags>(
-        *group, line, "discard", "deletes the backups of an earlier database of this name",
+        *group, line, "discard", "delete the backups of an earlier database of this name",
         backupDiscardCommand);
     addName(*discard, discardFlags->name);
     discard->add_flag("-y,--yes", discardFlags->yes, "confirm the deletion");
@@ -50,7 +50,8 @@ void declareBackup(CLI::App& app, CommandLine& line) {
 }
 
 void declareShards(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("shards", "its shards: cluster, size, load and moves");
+    auto* group =
+        app.add_subcommand("shards", "show the shards with their cluster, size, load and moves");
     group->require_subcommand(0, 1);
     auto own = std::make_shared<ShardsFlags>();
     group->add_option("name", own->name, "the ScalableApp")->type_name("NAME");
@@ -75,11 +76,12 @@ void declareShards(CLI::App& app, CommandLine& line) {
         addOutput(*command, line.globals);
         return std::pair{command, flags};
     };
-    declare(*group, "check", "what the schema has to change before the split", shardsCheckCommand);
-    declare(*group, "split", "starts to move the rows of `sharding.tables` to the shards",
+    declare(*group, "check", "list what the schema has to change before the split",
+            shardsCheckCommand);
+    declare(*group, "split", "start to move the rows of `sharding.tables` to the shards",
             shardsSplitCommand);
-    declare(*group, "discard", "drops old copies that could not be compared", shardsDiscardCommand);
-    auto [sql, flags] = declare(app, "sql", "a read-only query on every shard", sqlCommand);
+    declare(*group, "discard", "drop old copies that could not be compared", shardsDiscardCommand);
+    auto [sql, flags] = declare(app, "sql", "run a read-only query on every shard", sqlCommand);
     sql->add_option("query", flags->query, "one SELECT")->required()->type_name("QUERY");
     sql->add_flag("--all-shards")
         ->description("run it on each shard; for one, use psql --shard")
@@ -88,7 +90,7 @@ void declareShards(CLI::App& app, CommandLine& line) {
 
 void declareRestore(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RestoreFlags>(
-        app, line, "restore", "the manifest of a new application with the data of a backup",
+        app, line, "restore", "print the manifest of a new application with the data of a backup",
         restoreCommand);
     // Newer versions of CLI11 refuse a positional argument `name` beside the option --name.
     command->add_option("source", flags->name, "the ScalableApp")->required()->type_name("NAME");
@@ -108,7 +110,7 @@ void declareRestore(CLI::App& app, CommandLine& line) {
 }
 
 void declareImport(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("import", "ends the import of a database");
+    auto* group = app.add_subcommand("import", "finish or cancel the import of a database");
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const ImportFlags&), const char* aboutLoss) {
@@ -121,9 +123,9 @@ void declareImport(CLI::App& app, CommandLine& line) {
         command->add_flag("--accept-loss", flags->acceptLoss, aboutLoss);
         addOutput(*command, line.globals);
     };
-    declare("cutover", "closes the source, and moves the application to the copy", cutoverCommand,
+    declare("cutover", "close the source, and move the application to the copy", cutoverCommand,
             "if the source is lost, use the copy without the writes that it lacks");
-    declare("cancel", "deletes the copy, and cleans up the source", cancelImportCommand,
+    declare("cancel", "delete the copy, and clean up the source", cancelImportCommand,
             "even if the source is lost, and the copy may be the only one");
 }
 

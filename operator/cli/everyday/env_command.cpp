@@ -110,6 +110,12 @@ std::map<std::string, ListedVariable> variablesOfContainer(const Json& container
     return out;
 }
 
+ReadData dataOfCluster(const NamedApp& app) {
+    return [&app](const std::string& kind, const std::string& name) {
+        return dataInCluster(app, kind, name);
+    };
+}
+
 int envCommand(const Globals& globals, const EnvFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& named) {
         const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
@@ -130,11 +136,9 @@ int envCommand(const Globals& globals, const EnvFlags& flags) {
                 "--process: " + flags.name + " has no process " + flags.process + ", only:" + names,
                 kFailed);
         }
-        const auto read = [&](const std::string& kind, const std::string& name) {
-            return dataInCluster(named, kind, name);
-        };
-        printVariables(variablesOfContainer(api::mainContainer(found->second), read),
-                       globals.output);
+        printVariables(
+            variablesOfContainer(api::mainContainer(found->second), dataOfCluster(named)),
+            globals.output);
         return kOk;
     });
 }

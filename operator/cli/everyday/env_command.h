@@ -31,4 +31,9 @@ std::map<std::string, ListedVariable> variablesOfContainer(const base::Json& con
 
 int envCommand(const Globals& globals, const EnvFlags& flags);
 
+struct NamedApp;
+
+// Reads from the application's namespace. `app` has to outlive the result.
+ReadData dataOfCluster(const NamedApp& app);
+
 }  // namespace cli

@@ -1,14 +1,14 @@
 #include "cli/everyday/secret_command.h"
 
+#include <algorithm>
+#include <functional>
 #include <iostream>
-#include <set>
 
 #include "api/labels.h"
-#include "cli/common/generated_names.h"
-#include "cli/common/pod_state.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
-#include "cli/everyday/processes.h"
+#include "cli/everyday/secret_readers.h"
+#include "cli/everyday/secret_target.h"
 #include "cli/everyday/secret_values.h"
 #include "cli/release/restart_command.h"
 #include "kube/encoding.h"
@@ -22,52 +22,125 @@ namespace {
 
 using base::Json;
 
-std::string generatedSecretRefusal(const std::string& secret) {
-    return "the operator generates the Secret " + secret +
-           ": change passwords with `kubectl scalableapp rotate`";
-}
+struct SecretChange {
+    Json data = Json::object();  // a merge patch
+    std::vector<std::string> results;
+    std::vector<std::string> warnings;
+};
 
-bool holdsPassphrase(const api::ScalableApp& app, const std::string& secret) {
-    return app.rawSpec && !secret.empty() &&
-           (base::viewAt(*app.rawSpec, "/database/backup/encryptionSecretName") == secret ||
-            base::viewAt(*app.rawSpec, "/database/restore/from/encryptionSecretName") == secret);
-}
-
-base::Result<SecretValues> readSecretValues(const SecretFlags& flags) {
-    auto input = readSecretInput(flags.file, flags.key.empty() ? "KEY=VALUE" : flags.key);
-    if (input && flags.file.empty()) {
-        input = typedValue(*input);
-    }
-    if (!input) {
-        return base::failWith(input.error());
-    }
-    auto out = flags.key.empty() ? parseAssignments(*input) : SecretValues{{flags.key, *input}};
-    // As from a variable that a pipeline has not set.
-    if (out && (out->empty() || input->empty())) {
-        return base::fail(
-            "the input is empty: to set an empty value, give the line KEY= and name no key");
+std::string namesWithCommas(const std::vector<std::string>& names) {
+    std::string out;
+    for (const auto& name : names) {
+        out += (out.empty() ? "" : ", ") + name;
     }
     return out;
 }
 
-// Returns the Secret's new resourceVersion. One that the spec names and nobody has created is created.
-base::Result<std::string> writeSecretValues(kube::Client& client, const kube::ObjectKey& key,
-                                            const SecretValues& values) {
-    Json secret{{"apiVersion", "v1"},
-                {"kind", "Secret"},
-                {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}}};
-    for (const auto& [name, value] : values) {
-        secret["data"][name] = kube::base64Encode(value);
+// The readers of each changed key, once the change is made.
+std::map<std::string, KeyReaders> readersAfter(const NamedApp& app, const SecretTarget& target,
+                                               const Json& patch) {
+    auto data = target.data.value_or(Json::object());
+    data.merge_patch(patch);
+    std::map<std::pair<std::string, std::string>, base::Result<Json>> known;
+    known.emplace(std::pair("Secret", target.key.name), data);
+    const ReadData read = [&](const std::string& kind, const std::string& name) {
+        if (!known.contains({kind, name})) {
+            known.emplace(std::pair(kind, name), dataOfCluster(app)(kind, name));
+        }
+        return known.at({kind, name});
+    };
+    std::map<std::string, KeyReaders> out;
+    for (const auto& item : patch.items()) {
+        out[item.key()] = readersOfKey(target.readers, target.key.name, item.key(), read);
     }
-    auto done = client.get(secretType(), key, {});
-    if (done && !labelOf((*done)->json(), api::kTierLabel).empty()) {
-        return base::fail(generatedSecretRefusal(key.name));  // for another application
+    return out;
+}
+
+// Base64 ends with equals signs, so a value whose key was forgotten looks like KEY=.
+bool isValueWithoutKey(const EnvValues& values, const SecretTarget& target) {
+    const auto& [key, value] = *values.begin();
+    return values.size() == 1 && !value.wasQuoted &&
+           value.text.find_first_not_of('=') == std::string::npos &&
+           !(target.data && target.data->contains(key));
+}
+
+base::Result<SecretChange> changeThatSets(const NamedApp& app, const SecretTarget& target,
+                                          const SecretFlags& flags) {
+    const auto values = readSecretValues(flags.file, flags.key);
+    if (!values) {
+        return base::failWith(values.error());
     }
-    if (done) {
-        done = client.patch(secretType(), key, kube::PatchType::MergePatch, secret, {});
-    } else if (done.error().is(kube::ErrorKind::NotFound)) {
-        done = client.create(secretType(), secret, {});
+    if (flags.key.empty() && isValueWithoutKey(*values, target)) {
+        return base::fail(
+            "the input looks like a value without a key: name the key after the application. To "
+            "add a key with an empty value, give the line KEY=\"\"");
     }
+    SecretChange out;
+    for (const auto& [key, value] : *values) {
+        out.data[key] = kube::base64Encode(value.text);
+        out.results.push_back(key + " is set" +
+                              (value.hadComment ? ", without the comment after its value" : ""));
+    }
+    for (const auto& [key, readers] : readersAfter(app, target, out.data)) {
+        for (const auto& [source, processes] : readers.otherSources) {
+            out.warnings.push_back(key + " has no effect on " + namesWithCommas(processes) +
+                                   ", where another source overrides it: " + source);
+        }
+        if (!readers.any && readers.otherSources.empty() && !target.readers.empty()) {
+            out.warnings.push_back("no process gets " + key + ", because only other keys of " +
+                                   target.key.name +
+                                   " are read: add it to `env`, or the Secret to `envFrom`");
+        }
+    }
+    return out;
+}
+
+base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTarget& target,
+                                            const SecretFlags& flags) {
+    if (!target.data) {
+        return base::fail("there is no Secret " + target.key.name + " in namespace " +
+                          target.key.namespace_);
+    }
+    SecretChange out;
+    for (size_t i = 0; i < flags.keys.size(); ++i) {
+        if (!target.data->contains(flags.keys[i])) {
+            // By its position, because the word may be a value.
+            std::string keys;
+            for (const auto& item : target.data->items()) {
+                keys += " " + item.key();
+            }
+            return base::fail("nothing is removed: key " + std::to_string(i + 1) +
+                              " of the command is not in the Secret " + target.key.name +
+                              ", which has" + (keys.empty() ? " no keys" : ":" + keys));
+        }
+        out.data[flags.keys[i]] = nullptr;
+    }
+    for (const auto& [key, readers] : readersAfter(app, target, out.data)) {
+        if (!readers.requiredBy.empty()) {
+            return base::fail("nothing is removed: without " + key + ", no pod of " +
+                              namesWithCommas(readers.requiredBy) +
+                              " could start. First deploy a manifest that does not refer to it");
+        }
+        out.results.push_back(key + " is removed");
+        for (const auto& [source, processes] : readers.otherSources) {
+            out.warnings.push_back(key + " is still set for " + namesWithCommas(processes) +
+                                   ", by another source: " + source);
+        }
+    }
+    return out;
+}
+
+// Returns the Secret's new resourceVersion.
+base::Result<std::string> writeSecretData(kube::Client& client, const SecretTarget& target,
+                                          const Json& data) {
+    const auto& key = target.key;
+    const Json secret{{"apiVersion", "v1"},
+                      {"kind", "Secret"},
+                      {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}},
+                      {"data", data}};
+    const auto done = target.data
+                          ? client.patch(secretType(), key, kube::PatchType::MergePatch, secret, {})
+                          : client.create(secretType(), secret, {});
     if (!done) {
         return base::fail("Secret " + key.name + ": " + done.error().str());
     }
@@ -87,35 +160,41 @@ Json restartWithSecretVersion(const Json& deployment, const std::string& secret,
     return out;
 }
 
-int changeSecretAndRestart(const NamedApp& app, const std::string& secret,
-                           const SecretValues& values, int timeoutSeconds) {
-    const auto& type = *reconcile::childType("apps/v1", "Deployment");
-    const auto deployments =
-        app.client.list(type,
+const kube::ResourceType& restartedDeployments() {
+    return *reconcile::childType("apps/v1", "Deployment");
+}
+
+base::Result<std::vector<Json>> deploymentsReading(const NamedApp& app, const std::string& secret) {
+    std::vector<Json> out;
+    if (app.json.is_null()) {
+        return out;
+    }
+    const auto all =
+        app.client.list(restartedDeployments(),
                         {.namespace_ = app.key.namespace_,
                          .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
                                           selectorOfTiers(programTiers())},
                         {});
-    if (!deployments) {
-        return complain(deployments.error().str(), kFailed);
+    if (!all) {
+        return base::fail(all.error().str());
     }
-    const auto version = writeSecretValues(app.client, {app.key.namespace_, secret}, values);
-    if (!version) {
-        return complain(version.error().message, kFailed);
-    }
-    for (const auto& value : values) {
-        std::cout << "Secret " << secret << ": " << value.first << " is set\n";
-    }
-    RolloutGoal goal{.timeoutSeconds = timeoutSeconds};
-    for (const auto& item : deployments->items) {
-        const auto deployment = item->json();
-        if (!plan::secretsOf(deployment.at("spec")).contains(secret)) {
-            continue;
+    for (const auto& item : all->items) {
+        if (auto deployment = item->json();
+            plan::secretsOf(deployment.at("spec")).contains(secret)) {
+            out.push_back(std::move(deployment));
         }
-        const auto& key = item->meta().key;
+    }
+    return out;
+}
+
+int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,
+                     const std::string& secret, const std::string& version, int timeoutSeconds) {
+    RolloutGoal goal{.timeoutSeconds = timeoutSeconds};
+    for (const auto& deployment : deployments) {
+        const kube::ObjectKey key{app.key.namespace_, base::textAt(deployment, "/metadata/name")};
         const auto done =
-            app.client.patch(type, key, kube::PatchType::MergePatch,
-                             restartWithSecretVersion(deployment, secret, *version), {});
+            app.client.patch(restartedDeployments(), key, kube::PatchType::MergePatch,
+                             restartWithSecretVersion(deployment, secret, version), {});
         if (!done) {
             return complain(key.name + " still has the old values (" + done.error().str() +
                                 "): kubectl scalableapp restart " + app.key.name + " -n " +
@@ -125,65 +204,125 @@ int changeSecretAndRestart(const NamedApp& app, const std::string& secret,
         std::cout << "Restarting " << key.name << '\n';
         goal.deployments.push_back(key.name);
     }
-    if (goal.deployments.empty()) {
-        std::cout << "No running process reads it. New pods get the new values.\n";
-        return kOk;
+    const int code = followRollout(app, goal);
+    if (code == kFailed) {
+        complain("the Secret " + secret +
+                 " stays changed, and any pod that restarts reads it. No rollback restores a "
+                 "Secret: if the change is the cause, correct it with `secret set`");
     }
-    return followRollout(app, goal);
+    return code;
+}
+
+void printSecretChange(const NamedApp& app, const SecretTarget& target,
+                       const SecretChange& change) {
+    const auto& secret = target.key.name;
+    if (!target.data) {
+        std::cout << "Created the Secret " << secret << " in namespace " << target.key.namespace_
+                  << '\n';
+    }
+    for (const auto& result : change.results) {
+        std::cout << "Secret " << secret << ": " << result << '\n';
+    }
+    std::cout << std::flush;
+    for (const auto* warnings : {&change.warnings, &target.warnings}) {
+        for (const auto& warning : *warnings) {
+            std::cerr << "warning: " << warning << '\n';
+        }
+    }
+    if (app.json.is_null()) {
+        std::cout << "There is no ScalableApp " << app.key.name
+                  << " yet, so nothing is restarted.\n";
+    } else if (target.readers.empty() && target.warnings.empty()) {
+        std::cerr << "warning: no process gets these keys until the manifest of " << app.key.name
+                  << " names the Secret " << secret << ", for example in `envFrom`\n";
+    } else if (std::ranges::any_of(target.readers, [](const auto& process) {
+                   return process.first == "migration" || process.first.starts_with("job/");
+               })) {
+        std::cout << "A job or a migration that is running keeps the old values until it ends.\n";
+    }
+}
+
+using PlanSecretChange = base::Result<SecretChange> (*)(const NamedApp&, const SecretTarget&,
+                                                        const SecretFlags&);
+
+int changeSecret(const NamedApp& app, const SecretFlags& flags, PlanSecretChange planChange,
+                 int codeOfRefusal) {
+    const auto target = findSecretTarget(app, flags.secret);
+    if (!target) {
+        return complain(target.error().message, kFailed);
+    }
+    const auto change = planChange(app, *target, flags);
+    if (!change) {
+        return complain(change.error().message, codeOfRefusal);
+    }
+    const auto deployments = deploymentsReading(app, target->key.name);
+    if (!deployments) {
+        return complain(deployments.error().message, kFailed);
+    }
+    const auto version = writeSecretData(app.client, *target, change->data);
+    if (!version) {
+        return complain(version.error().message, kFailed);
+    }
+    printSecretChange(app, *target, *change);
+    if (!deployments->empty()) {
+        return restartAndFollow(app, *deployments, target->key.name, *version,
+                                flags.timeoutSeconds);
+    }
+    if (!target->readers.empty()) {
+        std::cout << "No web pod or worker reads it now. New pods get the new values.\n";
+    }
+    return kOk;
+}
+
+bool couldNameAnObject(const std::string& text) {
+    return text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string::npos;
+}
+
+// With --secret, the application need not exist: its `json` is then null.
+int withAppOrSecret(const Globals& globals, const SecretFlags& flags,
+                    const std::function<int(const NamedApp&)>& use) {
+    // A value in the place of a name would reach the API server's log as part of a URL.
+    if (!couldNameAnObject(flags.name) || !couldNameAnObject(flags.secret)) {
+        return complain(std::string(couldNameAnObject(flags.name)
+                                        ? "--secret takes the name of a Secret; "
+                                        : "the first argument is the application's name; ") +
+                        kValueAsArgument);
+    }
+    const auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    NamedApp app{.client = *session->client,
+                 .key = {session->namespace_, flags.name},
+                 .json = {},
+                 .session = *session};
+    if (const auto found = app.again()) {
+        app.json = (*found)->json();
+    } else if (!found.error().is(kube::ErrorKind::NotFound)) {
+        return complainOfApp(app.key, found.error());
+    } else if (flags.secret.empty()) {
+        return complain("no ScalableApp \"" + flags.name + "\" in namespace " + app.key.namespace_ +
+                            ": choose another with -n, or before the first deployment name the "
+                            "Secret with --secret",
+                        kFailed);
+    }
+    return use(app);
 }
 
 }  // namespace
-
-base::Result<std::string> secretToChange(const api::ScalableApp& app, const std::string& named) {
-    const auto generated = generatedNamesOf(app).secrets;
-    if (holdsPassphrase(app, named)) {
-        return base::fail("the Secret " + named +
-                          " has the backups' passphrase, and a change would make them unreadable: "
-                          "keep the application's values in another Secret");
-    }
-    if (generated.contains(named)) {
-        return base::fail(generatedSecretRefusal(named));
-    }
-    std::set<std::string> own;
-    for (const auto& process : processTemplates(app)) {
-        own.merge(plan::secretsOf(process.second));
-    }
-    std::erase_if(own, [&](const std::string& one) {
-        return generated.contains(one) || holdsPassphrase(app, one);
-    });
-    if (named.empty() ? own.size() == 1 : own.contains(named)) {
-        return named.empty() ? *own.begin() : named;
-    }
-    if (own.empty()) {
-        return base::fail(
-            app.name +
-            " reads no Secret that this command may change: add `envFrom: [{secretRef: {name: " +
-            app.name + "-env}}]` to its spec");
-    }
-    std::string names;
-    for (const auto& one : own) {
-        names += " " + one;
-    }
-    return base::fail("--secret has to name one of the Secrets that " + app.name +
-                      " reads:" + names);
-}
 
 int secretSetCommand(const Globals& globals, const SecretFlags& flags) {
     if (!flags.key.empty() && !isSecretKey(flags.key)) {
         return complain(kValueAsArgument);
     }
-    return withApp(globals, flags.name, [&](const NamedApp& named) {
-        const auto app = api::parseScalableApp(named.json, api::UnknownFields::Ignore);
-        if (!app) {
-            return complain(app.error().message, kFailed);
-        }
-        const auto secret = secretToChange(*app, flags.secret);
-        if (!secret) {
-            return complain(secret.error().message, kFailed);
-        }
-        const auto values = readSecretValues(flags);
-        return values ? changeSecretAndRestart(named, *secret, *values, flags.timeoutSeconds)
-                      : complain(values.error().message);
+    return withAppOrSecret(globals, flags, [&](const NamedApp& app) {
+        return changeSecret(app, flags, changeThatSets, kUsage);
+    });
+}
+
+int secretUnsetCommand(const Globals& globals, const SecretFlags& flags) {
+    return withAppOrSecret(globals, flags, [&](const NamedApp& app) {
+        return changeSecret(app, flags, changeThatUnsets, kFailed);
     });
 }
 

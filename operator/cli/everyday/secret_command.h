@@ -1,10 +1,10 @@
-// `kubectl scalableapp secret set`: changes keys of a Secret with the user's rights, and restarts the
-// processes that read it.
+// `kubectl scalableapp secret set` and `secret unset`: change keys of a Secret with the user's
+// rights, and restart the processes that read it.
 #pragma once
 
 #include <string>
+#include <vector>
 
-#include "api/scalable_app.h"
 #include "cli/common/command.h"
 #include "cli/everyday/rollout.h"
 
@@ -16,15 +16,14 @@ inline constexpr const char* kValueAsArgument =
 
 struct SecretFlags {
     std::string name;
-    std::string key;     // empty: the input has lines of KEY=VALUE
-    std::string secret;  // empty: the only one
-    std::string file;    // empty: standard input
+    std::string key;                // of `set`; empty: the input is a .env file
+    std::vector<std::string> keys;  // of `unset`
+    std::string secret;             // empty: the only one
+    std::string file;               // empty: standard input
     int timeoutSeconds = kDefaultRolloutSeconds;
 };
 
-// A pure function. Error: why that Secret may not be changed, or which ones there are.
-base::Result<std::string> secretToChange(const api::ScalableApp& app, const std::string& named);
-
 int secretSetCommand(const Globals& globals, const SecretFlags& flags);
+int secretUnsetCommand(const Globals& globals, const SecretFlags& flags);
 
 }  // namespace cli

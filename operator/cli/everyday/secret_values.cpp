@@ -3,13 +3,8 @@
 #include <termios.h>
 #include <unistd.h>
 #include <algorithm>
-#include <cctype>
 #include <fstream>
 #include <iostream>
-#include <sstream>
-
-#include "base/line_ends.h"
-#include "kube/encoding.h"
 
 namespace cli {
 namespace {
@@ -36,14 +31,7 @@ base::Result<std::string> readWithoutEcho(const std::string& prompt) {
     return line;
 }
 
-}  // namespace
-
-bool isSecretKey(const std::string& text) {
-    return !text.empty() && std::ranges::all_of(text, [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.';
-    });
-}
-
+// Without the byte-order mark and the line end that editors and `echo` add.
 base::Result<std::string> typedValue(std::string text) {
     if (text.find('\0') != std::string::npos) {
         return base::fail(
@@ -56,36 +44,6 @@ base::Result<std::string> typedValue(std::string text) {
         }
     }
     return text;
-}
-
-base::Result<SecretValues> parseAssignments(const std::string& text) {
-    const auto plain = typedValue(base::withoutBareCarriageReturns(text));
-    if (!plain) {
-        return base::failWith(plain.error());
-    }
-    SecretValues out;
-    std::istringstream lines(*plain);
-    int number = 0;
-    for (std::string whole; std::getline(lines, whole);) {
-        ++number;
-        auto line = kube::trim(whole);
-        if (line.empty() || line.starts_with('#')) {
-            continue;
-        }
-        line.remove_prefix(line.starts_with("export ") ? line.find(' ') : 0);
-        const auto equals = line.find('=');
-        const std::string key(kube::trim(line.substr(0, equals)));
-        const auto value = kube::trim(line.substr(equals + 1));
-        const bool isQuoted = value.starts_with('"') || value.starts_with('\'');
-        if (equals == std::string_view::npos || !isSecretKey(key) ||
-            (isQuoted && (value.size() < 2 || value.back() != value.front()))) {
-            return base::fail(
-                "line " + std::to_string(number) +
-                " is not KEY=VALUE: for a single value, name its key after the application");
-        }
-        out[key] = isQuoted ? value.substr(1, value.size() - 2) : value;
-    }
-    return out;
 }
 
 base::Result<std::string> readSecretInput(const std::string& file, const std::string& prompt) {
@@ -101,7 +59,28 @@ base::Result<std::string> readSecretInput(const std::string& file, const std::st
         return base::fail("the input is larger than the 1 MiB that a Secret can hold");
     }
     if (!input.eof()) {
-        return base::fail("cannot read " + (file.empty() ? "standard input" : file));
+        // Not its name, which may be the value itself.
+        return base::fail(file.empty() ? "cannot read standard input"
+                                       : "cannot read the file that --from-file names");
+    }
+    return out;
+}
+
+}  // namespace
+
+base::Result<EnvValues> readSecretValues(const std::string& file, const std::string& key) {
+    auto input = readSecretInput(file, key.empty() ? "KEY=VALUE" : key);
+    if (input && (file.empty() || key.empty())) {
+        input = typedValue(*input);
+    }
+    if (!input) {
+        return base::failWith(input.error());
+    }
+    auto out = key.empty() ? parseEnvFile(*input) : EnvValues{{key, {.text = *input}}};
+    // As from a variable that a pipeline has not set.
+    if (out && (out->empty() || input->empty())) {
+        return base::fail(
+            "the input is empty: to set an empty value, give the line KEY=\"\" and name no key");
     }
     return out;
 }

@@ -1,24 +1,15 @@
-// The input of `secret set`. No error quotes it. Thread safety: pure functions, except readSecretInput().
+// The input of `secret set`. No error quotes it. Blocking: it reads a file or standard input.
 #pragma once
 
-#include <map>
 #include <string>
 
 #include "base/result.h"
+#include "cli/everyday/env_file.h"
 
 namespace cli {
 
-using SecretValues = std::map<std::string, std::string>;
-
-bool isSecretKey(const std::string& text);
-
-// Lines of KEY=VALUE, as in a .env file: with comments, `export` and quotes around a value.
-base::Result<SecretValues> parseAssignments(const std::string& text);
-
-// Without the byte-order mark and the line end that editors and `echo` add.
-base::Result<std::string> typedValue(std::string text);
-
-// Of the file, or of standard input if `file` is empty. A terminal is asked for one line, without echo.
-base::Result<std::string> readSecretInput(const std::string& file, const std::string& prompt);
+// Reads `file`, or standard input if that is empty. A terminal is asked for one line, without echo.
+// With a `key`, the input is its value. Without one, it is a .env file.
+base::Result<EnvValues> readSecretValues(const std::string& file, const std::string& key);
 
 }  // namespace cli

@@ -10,8 +10,8 @@
 namespace cli {
 
 void declareInit(CLI::App& app, CommandLine& line) {
-    auto [command, flags] =
-        declareVerb<InitFlags>(app, line, "init", "a first manifest for your image", initCommand);
+    auto [command, flags] = declareVerb<InitFlags>(
+        app, line, "init", "print a first manifest for your image", initCommand);
     addName(*command, flags->name);
     command->add_option("--image", flags->image, "the application's image")
         ->required()
@@ -27,7 +27,7 @@ void declareInit(CLI::App& app, CommandLine& line) {
 
 void declareDeploy(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<DeployFlags>(
-        app, line, "deploy", "applies a manifest, and follows the release until it serves",
+        app, line, "deploy", "apply a manifest, and follow the release until it serves",
         deployCommand);
     command
         ->add_option("name", flags->name,
@@ -42,7 +42,8 @@ void declareDeploy(CLI::App& app, CommandLine& line) {
 
 void declareEnv(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<EnvFlags>(
-        app, line, "env", "the variables of a process, with their sources", envCommand);
+        app, line, "env", "list the variables of a process, with their sources", envCommand);
+    line.secretArguments[command] = "to change a variable, use `secret set` or edit the manifest";
     addName(*command, flags->name);
     command->add_option("--process", flags->process, "web, migration, worker/NAME or job/NAME")
         ->type_name("PROCESS")
@@ -51,21 +52,36 @@ void declareEnv(CLI::App& app, CommandLine& line) {
 }
 
 void declareSecret(CLI::App& app, CommandLine& line) {
-    auto* secret = app.add_subcommand("secret", "changes the application's own Secrets");
+    auto* secret = app.add_subcommand("secret", "set or remove keys of the application's Secrets");
     secret->require_subcommand(1);
+    line.secretArguments[secret] = kValueAsArgument;
     auto [command, flags] = declareVerb<SecretFlags>(
-        *secret, line, "set", "sets keys, and restarts the processes that read them",
+        *secret, line, "set", "set keys, and restart the processes that read them",
         secretSetCommand);
     addName(*command, flags->name);
     command
         ->add_option("key", flags->key,
-                     "whose value is the input; without it, the input has lines of KEY=VALUE")
+                     "whose value is the input; without it, the input is a .env file")
         ->type_name("KEY");
     command->add_option("--from-file", flags->file, "the input; default: standard input")
         ->type_name("FILE");
-    command->add_option("--secret", flags->secret, "which one, if the application reads several")
+    command
+        ->add_option("--secret", flags->secret,
+                     "which one, if the application reads several or does not exist yet")
         ->type_name("NAME");
     addSeconds(*command, "--timeout", flags->timeoutSeconds, "seconds to wait for the new pods");
+
+    auto [unset, unsetFlags] = declareVerb<SecretFlags>(
+        *secret, line, "unset", "remove keys, and restart the processes that read them",
+        secretUnsetCommand);
+    line.secretArguments[unset] = "name the application, and then the keys";
+    addName(*unset, unsetFlags->name);
+    unset->add_option("keys", unsetFlags->keys, "the keys to remove")->required()->type_name("KEY");
+    unset
+        ->add_option("--secret", unsetFlags->secret,
+                     "which one, if the application reads several or does not exist yet")
+        ->type_name("NAME");
+    addSeconds(*unset, "--timeout", unsetFlags->timeoutSeconds, "seconds to wait for the new pods");
 }
 
 }  // namespace cli

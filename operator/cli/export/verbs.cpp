@@ -7,7 +7,7 @@
 namespace cli {
 
 void declareExport(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("export", "configuration for others to apply; sends nothing");
+    auto* group = app.add_subcommand("export", "print configuration for a CDN or DNS provider");
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const ExportFlags&)) {
@@ -22,12 +22,13 @@ void declareExport(CLI::App& app, CommandLine& line) {
         return std::pair{command, flags};
     };
     auto [cdn, cdnFlags] =
-        declare("cdn", "what a commercial CDN needs to be an edge of it", exportCdnCommand);
+        declare("cdn", "print what a commercial CDN needs to be an edge of the application",
+                exportCdnCommand);
     cdn->add_option("--provider", cdnFlags->provider, "one of cdn.providers")->type_name("NAME");
     cdn->add_flag("--answers", cdnFlags->answers,
                   "Cloudflare's second ruleset: how long responses are cached");
     auto [dns, dnsFlags] =
-        declare("dns", "weighted records for its providers and regions", exportDnsCommand);
+        declare("dns", "print weighted records for its providers and regions", exportDnsCommand);
     dns->add_option("--target", dnsFlags->target, "address or host name of this cluster")
         ->type_name("HOST");
     dns->add_option("--health-check", dnsFlags->healthCheck,

@@ -8,7 +8,8 @@ namespace cli {
 
 void declarePlan(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<PlanFlags>(
-        app, line, "plan", "the objects that a ScalableApp becomes", planCommand);
+        app, line, "plan", "print the objects that a ScalableApp becomes, or what would change",
+        planCommand);
     command->add_option("-f,--filename", flags->files, "YAML or JSON file; - reads standard input")
         ->required()
         ->type_name("FILE")

@@ -58,7 +58,9 @@ void addLineFilters(CLI::App& command, LogsFlags& flags, const CLI::Option* tail
 
 void declareRun(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RunFlags>(
-        app, line, "run", "a command in a new pod, with the application's environment", runCommand);
+        app, line, "run", "run a command in a new pod, with the application's environment",
+        runCommand);
+    line.secretArguments[command] = "put the command after --, and variables as --env NAME=VALUE";
     addName(*command, flags->name);
     addWords(*command, line, flags->words, "the command and its arguments");
     command
@@ -77,7 +79,7 @@ void declareRun(CLI::App& app, CommandLine& line) {
 
 void declareLogs(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<LogsFlags>(
-        app, line, "logs", "the logs of all its pods as one stream", logsCommand);
+        app, line, "logs", "print the logs of all its pods as one stream", logsCommand);
     addName(*command, flags->name);
     addChoice(*command, "--tier", flags->tiers, tiersWithLogs(),
               ("may be repeated; default: " + enumerated(applicationTiers())).c_str())
@@ -101,9 +103,6 @@ void declareLogs(CLI::App& app, CommandLine& line) {
                 into.tail = tail->empty() ? -1 : into.tail;
             },
             "only lines with this X-Request-Id, from the whole logs; adds edges and load balancers")
-        ->check([](const std::string& id) {
-            return std::string(id.empty() ? "give the value of the header X-Request-Id" : "");
-        })
         ->type_name("ID");
     addLineFilters(*command, *flags, tail);
     addOutput(*command, line.globals);

@@ -7,7 +7,7 @@
 namespace cli {
 
 void declareQueue(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("queue", "its queues and their dead letters");
+    auto* group = app.add_subcommand("queue", "inspect the queues, and handle their dead letters");
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const QueueFlags&), const char* aboutLimit) {
@@ -26,14 +26,14 @@ void declareQueue(CLI::App& app, CommandLine& line) {
         addOutput(*command, line.globals);
         return std::pair{command, flags};
     };
-    declare("list", "messages, consumers and dead letters of each queue", queueListCommand,
+    declare("list", "list the messages, consumers and dead letters of each queue", queueListCommand,
             nullptr);
-    declare("peek", "shows dead letters and leaves them in place", queuePeekCommand,
+    declare("peek", "show dead letters, and leave them in place", queuePeekCommand,
             "how many to show; default: 10");
-    declare("requeue", "moves dead letters back to their queue", queueRequeueCommand,
+    declare("requeue", "move dead letters back to their queue", queueRequeueCommand,
             "how many to move; default: all");
     auto [purge, purgeFlags] =
-        declare("purge", "deletes the dead letters of a queue", queuePurgeCommand, nullptr);
+        declare("purge", "delete the dead letters of a queue", queuePurgeCommand, nullptr);
     purge->add_flag("-y,--yes", purgeFlags->yes, "do not ask for confirmation");
 }
 

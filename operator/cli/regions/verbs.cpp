@@ -39,8 +39,8 @@ void addPeer(CLI::App& command, RegionFlags& flags) {
 }
 
 void declareRegionVerbs(CLI::App& app, CommandLine& line) {
-    auto* group =
-        app.add_subcommand("region", "its two regions: status, handover, failover, drill");
+    auto* group = app.add_subcommand(
+        "region", "inspect two regions, and hand over or fail over between them");
     group->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const RegionFlags&)) {
@@ -52,33 +52,34 @@ void declareRegionVerbs(CLI::App& app, CommandLine& line) {
         return std::pair{command, flags};
     };
     auto [secret, secretFlags] =
-        declare("secret", "prints the Secrets that the other region needs", regionSecretCommand);
+        declare("secret", "print the Secrets that the other region needs", regionSecretCommand);
     addPeerNamespace(*secret, *secretFlags);
-    auto [status, statusFlags] =
-        declare("status", "state, term and lag of one region, or of both", regionStatusCommand);
+    auto [status, statusFlags] = declare(
+        "status", "show the state, term and lag of one region, or of both", regionStatusCommand);
     addPeer(*status, *statusFlags);
     auto [diff, diffFlags] =
-        declare("diff", "where the specs of both regions differ", regionDiffCommand);
+        declare("diff", "show where the specs of both regions differ", regionDiffCommand);
     addPeer(*diff, *diffFlags);
     auto [switchover, switchoverFlags] =
-        declare("switchover", "a planned handover, which loses no write", regionSwitchoverCommand);
+        declare("switchover", "hand over to the other region without losing a write",
+                regionSwitchoverCommand);
     switchover->add_option("--to", switchoverFlags->to, "the region that takes over")
         ->required()
         ->type_name("REGION");
     addPeer(*switchover, *switchoverFlags);
     addChange(*switchover, *switchoverFlags);
     auto [failover, failoverFlags] =
-        declare("failover", "this region takes over from one that is lost", regionFailoverCommand);
+        declare("failover", "take over from a region that is lost", regionFailoverCommand);
     failover->add_flag("--accept-loss", failoverFlags->acceptLoss,
                        "go on without the writes that have not arrived");
     addChange(*failover, *failoverFlags);
     auto [rejoin, rejoinFlags] =
-        declare("rejoin", "this fenced region follows the other again", regionRejoinCommand);
+        declare("rejoin", "make this fenced region follow the other again", regionRejoinCommand);
     rejoin->add_flag("--accept-loss", rejoinFlags->acceptLoss,
                      "discard the rows that only this region has");
     addChange(*rejoin, *rejoinFlags);
-    auto [drill, drillFlags] =
-        declare("drill", "hands over and back under a ledger, and reports", regionDrillCommand);
+    auto [drill, drillFlags] = declare(
+        "drill", "hand over and back under a ledger, and print a report", regionDrillCommand);
     addPeer(*drill, *drillFlags);
     addWaiting(*drill, *drillFlags);
     addChoice(*drill, "-o,--output", drillFlags->format, {"text", "json", "yaml", "html", "junit"},

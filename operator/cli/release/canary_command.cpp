@@ -139,16 +139,16 @@ void declareCanaryVerbs(CLI::App& release, CommandLine& line) {
         addName(*command, flags->name);
         addOutput(*command, line.globals);
     };
-    declare("status", "how the visitors of the canary fare", canaryStatusCommand);
-    declare("promote", "everyone gets the tested or withdrawn release now",
+    declare("status", "show how the visitors of the canary fare", canaryStatusCommand);
+    declare("promote", "give everyone the tested or withdrawn release now",
             [](const Globals& globals, const CanaryFlags& flags) {
                 return requestOfCanary(globals, flags, "promote");
             });
-    declare("abort", "withdraws the release that is being tested",
+    declare("abort", "withdraw the release that is being tested",
             [](const Globals& globals, const CanaryFlags& flags) {
                 return requestOfCanary(globals, flags, "abort");
             });
-    declare("retry", "tests a withdrawn release again",
+    declare("retry", "test a withdrawn release again",
             [](const Globals& globals, const CanaryFlags& flags) {
                 return requestOfCanary(globals, flags, "retry");
             });

@@ -14,14 +14,14 @@ namespace cli {
 namespace {
 
 void declareReleaseGroup(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("release", "its releases: the list, going back, the canary");
+    auto* group = app.add_subcommand("release", "list releases, roll back, or control the canary");
     group->require_subcommand(1);
     auto [list, listFlags] = declareVerb<HistoryFlags>(
-        *group, line, "list", "the last releases, and what each changed", releaseListCommand);
+        *group, line, "list", "list the last releases, and what each changed", releaseListCommand);
     addName(*list, listFlags->name);
     addOutput(*list, line.globals);
     auto [back, flags] = declareVerb<HistoryFlags>(
-        *group, line, "rollback", "undoes the last change of image, command or environment",
+        *group, line, "rollback", "undo the last change of image, command or environment",
         releaseRollbackCommand);
     addName(*back, flags->name);
     back->add_option("--to", flags->to, "a number of `release list`")
@@ -34,8 +34,10 @@ void declareReleaseGroup(CLI::App& app, CommandLine& line) {
     declareCanaryVerbs(*group, line);
 }
 
+}  // namespace
+
 void declareMaintenance(CLI::App& app, CommandLine& line) {
-    auto* group = app.add_subcommand("maintenance", "a 503 page, with workers and jobs stopped");
+    auto* group = app.add_subcommand("maintenance", "serve a 503 page, and stop workers and jobs");
     group->require_subcommand(1);
     const auto declare = [&](const char* name, const char* about,
                              int (*run)(const Globals&, const MaintenanceFlags&)) {
@@ -45,41 +47,40 @@ void declareMaintenance(CLI::App& app, CommandLine& line) {
         addOutput(*verb.first, line.globals);
         return verb;
     };
-    auto [on, flags] = declare("on", "begins it, and waits for running work", maintenanceOnCommand);
+    auto [on, flags] =
+        declare("on", "begin maintenance, and wait for running work", maintenanceOnCommand);
     on->add_option("--page", flags->pageFile, "an HTML file to show")->type_name("FILE");
-    declare("off", "ends it, and waits until visitors are served", maintenanceOffCommand);
+    declare("off", "end maintenance, and wait until visitors are served", maintenanceOffCommand);
 }
-
-}  // namespace
 
 void declarePause(CLI::App& app, CommandLine& line) {
     auto [pause, pauseFlags] = declareVerb<PauseFlags>(
-        app, line, "pause", "the operator observes the application and changes nothing",
-        pauseCommand);
+        app, line, "pause", "stop the operator from changing the application", pauseCommand);
     addName(*pause, pauseFlags->name);
     addOutput(*pause, line.globals);
     auto [resume, resumeFlags] = declareVerb<PauseFlags>(
-        app, line, "resume", "the operator manages it again", resumeCommand);
+        app, line, "resume", "let the operator manage the application again", resumeCommand);
     addName(*resume, resumeFlags->name);
     addOutput(*resume, line.globals);
 }
 
 void declareReleases(CLI::App& app, CommandLine& line) {
     auto [restart, restartFlags] = declareVerb<RestartFlags>(
-        app, line, "restart", "a rolling restart of the application's pods", restartCommand);
+        app, line, "restart", "replace the application's pods in a rolling restart",
+        restartCommand);
     addName(*restart, restartFlags->name);
     addChoice(*restart, "--tier", restartFlags->tier, restartableTiers(),
               "restart only this tier; servers also get pending changes of their pod template");
     addOutput(*restart, line.globals);
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
-        app, line, "rollback", "an earlier release of the web tier runs again", rollbackCommand);
+        app, line, "rollback",
+        "restore an earlier image of the web tier; prefer `release rollback`", rollbackCommand);
     addName(*rollback, rollbackFlags->name);
     rollback->add_option("--to", rollbackFlags->revision, "its revision; default: the one before")
         ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
         ->type_name("REVISION");
     addOutput(*rollback, line.globals);
     declareReleaseGroup(app, line);
-    declareMaintenance(app, line);
 }
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// Declares `pause`, `resume`, `restart` and `rollback`.
+// Declares `pause`, `resume`, `restart`, `rollback`, `release` and `maintenance`.
 #pragma once
 
 #include "cli/common/command_line.h"
@@ -6,6 +6,7 @@
 namespace cli {
 
 void declarePause(CLI::App& app, CommandLine& line);
+void declareMaintenance(CLI::App& app, CommandLine& line);
 void declareReleases(CLI::App& app, CommandLine& line);
 
 }  // namespace cli

@@ -9,9 +9,10 @@
 
 namespace cli {
 
-void declareClients(CLI::App& app, CommandLine& line) {
+void declarePsql(CLI::App& app, CommandLine& line) {
     auto [psql, psqlFlags] = declareVerb<ClientFlags>(
-        app, line, "psql", "psql on the primary, in the application's database", psqlCommand);
+        app, line, "psql", "run psql on the primary, in the application's database", psqlCommand);
+    line.secretArguments[psql] = "put the arguments for psql after --";
     addName(*psql, psqlFlags->name);
     addWords(*psql, line, psqlFlags->words, "arguments for psql");
     psql->add_flag("--as-app", psqlFlags->asApp,
@@ -22,9 +23,12 @@ void declareClients(CLI::App& app, CommandLine& line) {
         ->type_name("NUMBER")
         ->excludes(shard);
     addServerTimeout(*psql, psqlFlags->timeoutSeconds);
+}
 
+void declareRedisCli(CLI::App& app, CommandLine& line) {
     auto [redis, redisFlags] = declareVerb<ClientFlags>(
-        app, line, "redis-cli", "redis-cli on the primary of the cache", redisCliCommand);
+        app, line, "redis-cli", "run redis-cli on the primary of the cache", redisCliCommand);
+    line.secretArguments[redis] = "put the arguments for redis-cli after --";
     addName(*redis, redisFlags->name);
     addWords(*redis, line, redisFlags->words, "arguments for redis-cli");
     addChoice(*redis, "--set", redisFlags->set, {"cache", "sessions"},
@@ -36,7 +40,8 @@ void declareClients(CLI::App& app, CommandLine& line) {
 
 void declareForward(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<ForwardFlags>(
-        app, line, "port-forward", "a local port that leads to one of its servers", forwardCommand);
+        app, line, "port-forward", "forward a local port to the database, the cache or the queue",
+        forwardCommand);
     addName(*command, flags->name);
     addChoice(*command, "server", flags->server, {"database", "cache", "sessions", "queue"},
               "the server")
@@ -50,7 +55,8 @@ void declareForward(CLI::App& app, CommandLine& line) {
 
 void declareRotate(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<RotateFlags>(
-        app, line, "rotate", "new passwords for its database, cache and queue", rotateCommand);
+        app, line, "rotate", "change the passwords of the database, the cache and the queue",
+        rotateCommand);
     addName(*command, flags->name);
     addChoice(*command, "--tier", flags->tier, {"database", "cache", "queue"},
               "only this one; default: all");

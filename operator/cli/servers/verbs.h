@@ -5,7 +5,8 @@
 
 namespace cli {
 
-void declareClients(CLI::App& app, CommandLine& line);
+void declarePsql(CLI::App& app, CommandLine& line);
+void declareRedisCli(CLI::App& app, CommandLine& line);
 void declareForward(CLI::App& app, CommandLine& line);
 void declareRotate(CLI::App& app, CommandLine& line);
 

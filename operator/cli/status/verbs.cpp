@@ -9,7 +9,7 @@ namespace cli {
 
 void declareStatus(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<StatusFlags>(
-        app, line, "status", "a one-screen summary of the application's health and its causes",
+        app, line, "status", "show the application's health, and the root cause of a problem",
         statusCommand);
     addName(*command, flags->name);
     command->add_flag("-w,--watch", flags->watch, "keep it up to date until Ctrl-C");
@@ -18,7 +18,7 @@ void declareStatus(CLI::App& app, CommandLine& line) {
 
 void declareTree(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<TreeFlags>(
-        app, line, "tree", "all objects of the application, by owner", treeCommand);
+        app, line, "tree", "list all objects of the application, by owner", treeCommand);
     addName(*command, flags->name);
     addOutput(*command, line.globals);
 }

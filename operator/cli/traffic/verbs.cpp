@@ -8,7 +8,7 @@
 namespace cli {
 
 void declareZone(CLI::App& app, CommandLine& line) {
-    auto* zone = app.add_subcommand("zone", "takes a zone out of service, or brings it back");
+    auto* zone = app.add_subcommand("zone", "take a zone out of service, or bring it back");
     zone->require_subcommand(1);
     auto declare = [&](const char* name, const char* about,
                        int (*run)(const Globals&, const ZoneFlags&)) {
@@ -17,8 +17,8 @@ void declareZone(CLI::App& app, CommandLine& line) {
         command->add_option("zone", flags->zone, "the zone")->required()->type_name("ZONE");
         addOutput(*command, line.globals);
     };
-    declare("drain", "moves its pods and its traffic to the other zones", drainCommand);
-    declare("undrain", "gives it the weight that it had", undrainCommand);
+    declare("drain", "move its pods and its traffic to the other zones", drainCommand);
+    declare("undrain", "give it the weight that it had", undrainCommand);
 }
 
 void declarePurge(CLI::App& app, CommandLine& line) {

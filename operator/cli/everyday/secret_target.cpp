@@ -1,0 +1,206 @@
+#include "cli/everyday/secret_target.h"
+
+#include <algorithm>
+#include <set>
+
+#include "api/fields.h"
+#include "api/labels.h"
+#include "api/scalable_app.h"
+#include "cli/common/generated_names.h"
+#include "cli/common/pod_state.h"
+#include "cli/common/stored_release.h"
+#include "cli/common/target.h"
+#include "cli/everyday/processes.h"
+#include "plan/pod/bindings.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+std::string generatedSecretRefusal(const std::string& secret) {
+    return "the operator generates the Secret " + secret +
+           ": change passwords with `kubectl scalableapp rotate`";
+}
+
+std::string passphraseRefusal(const std::string& secret) {
+    return "the Secret " + secret +
+           " has the backups' passphrase, and a change would make them unreadable: keep the "
+           "application's values in another Secret";
+}
+
+bool holdsPassphrase(const Json& app, const std::string& secret) {
+    return !secret.empty() &&
+           (base::viewAt(app, "/spec/database/backup/encryptionSecretName") == secret ||
+            base::viewAt(app, "/spec/database/restore/from/encryptionSecretName") == secret);
+}
+
+// Whether a field below `pointer` refers to the Secret, for a process or for a server.
+bool refersToSecret(const Json& app, const char* pointer, const std::string& secret) {
+    const auto* part = base::at(app, pointer);
+    if (part == nullptr) {
+        return false;
+    }
+    const Json leaves = part->flatten();
+    for (const auto& leaf : leaves.items()) {
+        if (leaf.value() == secret &&
+            (leaf.key().ends_with("/secretName") || leaf.key().ends_with("SecretName"))) {
+            return true;
+        }
+    }
+    return plan::secretsOf(*part).contains(secret);
+}
+
+std::map<std::string, Json> processesOfBothReleases(kube::Client& client,
+                                                    const api::ScalableApp& app) {
+    auto out = processTemplates(app);
+    if (const auto serving = releaseServingInstead(client, app)) {
+        for (auto& [name, pod] : processTemplates(*serving)) {
+            if (name != "migration") {
+                out[name + " of the serving release"] = std::move(pod);
+            }
+        }
+    }
+    return out;
+}
+
+bool resemblesOneOf(const std::vector<std::string>& secrets, const std::string& name,
+                    const std::string& app) {
+    // A long common prefix would make all of an application's Secrets look alike.
+    const auto rest = [&](const std::string& one) {
+        return one.substr(one.starts_with(app + "-") ? app.size() : 0);
+    };
+    return std::ranges::any_of(secrets, [&](const std::string& one) {
+        return !api::didYouMean(rest(name), {rest(one)}).empty();
+    });
+}
+
+base::Result<std::string> chooseSecret(const NamedApp& app, const std::vector<std::string>& own,
+                                       const std::string& named) {
+    if (named.empty() && own.size() == 1) {
+        return own.front();
+    }
+    // A Secret may be made before the manifest names it. A name that resembles one in use is more
+    // likely a typing error, which would leave the old values in force.
+    const bool isNew = !named.empty() && !refersToSecret(app.json, "/spec", named);
+    if (std::ranges::count(own, named) > 0 ||
+        (isNew && !resemblesOneOf(own, named, app.key.name)) ||
+        (!named.empty() && refersToSecret(app.json, "/spec/database", named))) {
+        return named;
+    }
+    if (own.empty()) {
+        return base::fail(
+            app.key.name +
+            " reads no Secret that this command may change: add `envFrom: [{secretRef: {name: " +
+            app.key.name + "-env}}]` to its spec");
+    }
+    std::string names;
+    for (const auto& one : own) {
+        names += " " + one;
+    }
+    return base::fail("--secret has to name one of the Secrets that " + app.key.name + " reads:" +
+                      names + (isNew ? " (give a new Secret a less similar name)" : ""));
+}
+
+base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::string& named) {
+    const auto parsed = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
+    if (!parsed) {
+        return base::fail(parsed.error().message);
+    }
+    const auto generated = generatedNamesOf(*parsed).secrets;
+    if (holdsPassphrase(app.json, named)) {
+        return base::fail(passphraseRefusal(named));
+    }
+    if (generated.contains(named)) {
+        return base::fail(generatedSecretRefusal(named));
+    }
+    auto processes = processesOfBothReleases(app.client, *parsed);
+    std::set<std::string> own;
+    for (const auto& process : processes) {
+        // An earlier release's Secret has to be named, so that it makes no choice ambiguous.
+        for (const auto& one : plan::secretsOf(process.second)) {
+            if (!generated.contains(one) && !holdsPassphrase(app.json, one) &&
+                (one == named || !process.first.ends_with(" release"))) {
+                own.insert(one);
+            }
+        }
+    }
+    const auto secret = chooseSecret(app, {own.begin(), own.end()}, named);
+    if (!secret) {
+        return base::failWith(secret.error());
+    }
+    std::erase_if(processes, [&](const auto& process) {
+        return !plan::secretsOf(process.second).contains(*secret);
+    });
+    SecretTarget out;
+    out.key = {app.key.namespace_, *secret};
+    out.readers = std::move(processes);
+    if (parsed->database && refersToSecret(app.json, "/spec/database", *secret)) {
+        out.warnings.push_back(
+            "the database reads this Secret, and is not restarted: kubectl scalableapp "
+            "restart " +
+            app.key.name + " --tier database -n " + app.key.namespace_);
+    }
+    return out;
+}
+
+// A mistyped application must not change the Secret of another one, whose pods would not restart.
+base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
+    const auto& secret = target.key.name;
+    const auto all =
+        app.client.list(reconcile::scalableApps(), {.namespace_ = app.key.namespace_}, {});
+    const bool isOwn = !target.readers.empty() || refersToSecret(app.json, "/spec", secret);
+    if (!all && !isOwn && target.data) {
+        return base::fail("cannot check whether another application uses the Secret " + secret +
+                          ": " + all.error().str());
+    }
+    if (!all) {
+        return {};
+    }
+    for (const auto& item : all->items) {
+        const auto& name = item->meta().key.name;
+        const auto other = item->json();
+        if (name == app.key.name || !refersToSecret(other, "/spec", secret)) {
+            continue;
+        }
+        if (holdsPassphrase(other, secret)) {
+            return base::fail(passphraseRefusal(secret));
+        }
+        if (!isOwn) {
+            return base::fail("the Secret " + secret + " is used by " + name + ", not by " +
+                              app.key.name + ": name that application, or another Secret");
+        }
+        target.warnings.push_back(name +
+                                  " reads this Secret too, and is not restarted: kubectl "
+                                  "scalableapp restart " +
+                                  name + " -n " + app.key.namespace_);
+    }
+    return {};
+}
+
+}  // namespace
+
+base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::string& named) {
+    SecretTarget first;
+    first.key = {app.key.namespace_, named};
+    auto out = app.json.is_null() ? first : secretOfApplication(app, named);
+    if (!out) {
+        return out;
+    }
+    if (const auto found = app.client.get(secretType(), out->key, {})) {
+        const auto secret = (*found)->json();
+        if (!labelOf(secret, api::kTierLabel).empty()) {
+            return base::fail(generatedSecretRefusal(out->key.name));  // for another application
+        }
+        out->data = secret.value("data", Json::object());
+    } else if (!found.error().is(kube::ErrorKind::NotFound)) {
+        return base::fail("Secret " + out->key.name + ": " + found.error().str());
+    }
+    if (const auto checked = checkOtherApplications(app, *out); !checked) {
+        return base::failWith(checked.error());
+    }
+    return out;
+}
+
+}  // namespace cli

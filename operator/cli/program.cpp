@@ -1,0 +1,151 @@
+#include "cli/program.h"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <vector>
+
+#include "api/fields.h"
+#include "base/text.h"
+#include "base/version.h"
+#include "cli/common/hidden_values.h"
+#include "cli/empty_values.h"
+#include "cli/examples.h"
+#include "cli/verbs.h"
+
+namespace cli {
+namespace {
+
+using TypedCommands = std::vector<const CLI::App*>;
+
+TypedCommands typedCommands(const CLI::App& app) {
+    TypedCommands out{&app};
+    while (!out.back()->get_subcommands().empty()) {
+        out.push_back(out.back()->get_subcommands().front());
+    }
+    return out;
+}
+
+// Null unless one of the commands has declared that its arguments are secret.
+const std::string* secretArgumentAdvice(const TypedCommands& typed, const CommandLine& line) {
+    for (auto command = typed.rbegin(); command != typed.rend(); ++command) {
+        if (const auto found = line.secretArguments.find(*command);
+            found != line.secretArguments.end()) {
+            return &found->second;
+        }
+    }
+    return nullptr;
+}
+
+std::vector<std::string> longFlagsOf(const TypedCommands& typed) {
+    std::vector<std::string> out;
+    for (const auto* command : typed) {
+        for (const auto* option : command->get_options()) {
+            for (const auto& name : option->get_lnames()) {
+                out.push_back(name);
+            }
+        }
+    }
+    return out;
+}
+
+std::string suggestedWord(const std::string& word, const std::vector<std::string>& candidates,
+                          const std::string& prefix = "") {
+    const auto meant = api::didYouMean(word, candidates);
+    return meant.empty() ? "" : ": did you mean \"" + prefix + meant + "\"?";
+}
+
+// Names at most one word, and never what follows an unknown flag such as --token.
+std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std::string>& extras,
+                               const std::string* advice) {
+    const auto isFlag = [](const std::string& word) { return word.starts_with('-'); };
+    const auto named = [&](const char* what, const std::string& word, const std::string& hint) {
+        return advice == nullptr
+                   ? "there is no " + std::string(what) + " \"" + base::oneLine(word) + "\"" + hint
+                   : "there is no such " + std::string(what) +
+                         (hint.empty() ? ": " + *advice : hint);
+    };
+    std::vector<std::string> verbs;
+    for (const auto* verb : typed.back()->get_subcommands([](const CLI::App*) { return true; })) {
+        verbs.push_back(verb->get_name());
+    }
+    if (!verbs.empty() && !isFlag(extras.front())) {
+        return named("verb", extras.front(), suggestedWord(extras.front(), verbs));
+    }
+    if (const auto flag = std::ranges::find_if(extras, isFlag); flag != extras.end()) {
+        const auto name = flag->substr(0, flag->starts_with("--") ? flag->find('=') : 2);
+        return named(
+            "flag", name,
+            name.size() > 2 ? suggestedWord(name.substr(2), longFlagsOf(typed), "--") : "");
+    }
+    return advice == nullptr
+               ? "the argument \"" + base::oneLine(extras.front()) + "\" is not expected"
+               : "there are too many arguments: " + *advice;
+}
+
+// CLI11 repeats the value that an option refuses.
+std::string withoutRefusedValues(std::string message, const TypedCommands& typed) {
+    message += ' ';
+    for (const auto* option : typed.back()->get_options()) {
+        if (message.find(option->get_name()) == std::string::npos) {
+            continue;
+        }
+        for (const auto& value : option->results()) {
+            if (const auto at = message.find(" " + value + " "); at != std::string::npos) {
+                message.replace(at + 1, value.size(), "***");
+            }
+        }
+    }
+    message.pop_back();
+    return message;
+}
+
+std::string explainedParseError(const CLI::ParseError& error, const TypedCommands& typed,
+                                const CommandLine& line) {
+    const auto* advice = secretArgumentAdvice(typed, line);
+    auto extras = typed.front()->remaining(true);
+    std::erase(extras, "--");
+    if (!extras.empty()) {
+        return unexpectedArgument(typed, extras, advice);
+    }
+    return advice == nullptr ? error.what() : withoutRefusedValues(error.what(), typed);
+}
+
+}  // namespace
+
+void declareProgram(CLI::App& app, CommandLine& line) {
+    app.name("kubectl scalableapp");
+    app.description("Deploys, inspects and operates ScalableApps.");
+    app.set_version_flag("--version", std::string(kProgram) + " " + base::version());
+    app.require_subcommand(1);
+    app.fallthrough();
+    auto& globals = line.globals;
+    app.add_option("-n,--namespace", globals.namespace_,
+                   "namespace; default: the kubeconfig context's")
+        ->type_name("NAME");
+    app.add_option("--context", globals.context, "kubeconfig context")->type_name("NAME");
+    app.add_option("--kubeconfig", globals.kubeconfig, "kubeconfig file")->type_name("FILE");
+    declareVerbs(app, line);
+    teachByExample(app);
+}
+
+std::optional<std::string> parseArguments(CLI::App& app, const CommandLine& line) {
+    for (const auto& word : line.arguments) {
+        hideInErrors(word.starts_with("--") ? word.substr(word.find('=') + 1) : word);
+    }
+    // CLI11 takes them last first, without the program's name.
+    auto words = withExplicitEmptyValues(line.arguments);
+    std::ranges::reverse(words);
+    words.pop_back();
+    std::optional<std::string> error;
+    try {
+        app.parse(words);
+    } catch (const CLI::Success&) {
+        throw;
+    } catch (const CLI::ParseError& refused) {
+        error = explainedParseError(refused, typedCommands(app), line);
+    }
+    const auto empty = emptyValueError(typedCommands(app), line.arguments);
+    return empty ? empty : error;
+}
+
+}  // namespace cli
