@@ -27,9 +27,14 @@ const kube::ResourceType& programDeploymentType() {
     return *reconcile::childType("apps/v1", "Deployment");
 }
 
+Json podTemplateIn(const Json& deployment) {
+    const auto* found = base::at(deployment, "/spec/template");
+    return found == nullptr ? Json::object() : *found;
+}
+
 std::set<std::string> configReadBy(const Json& deployment) {
     std::set<std::string> out;
-    const auto pod = deployment.at("spec").value("template", Json::object());
+    const auto pod = podTemplateIn(deployment);
     for (const auto& name : plan::secretsOf(pod)) {
         out.insert("Secret/" + name);
     }
@@ -115,8 +120,7 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
         }
     }
     for (const auto& deployment : deployments().valueOr({})) {
-        templates_[textAt(deployment, "/metadata/name")] =
-            deployment.at("spec").value("template", Json());
+        templates_[textAt(deployment, "/metadata/name")] = podTemplateIn(deployment);
     }
 }
 
@@ -157,8 +161,7 @@ bool ConfigChanges::anyWasReplaced() const {
 bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& object,
                                  const Json& content) const {
     const auto then = templates_.find(textAt(deployment, "/metadata/name"));
-    if (then == templates_.end() ||
-        !base::sameJson(then->second, deployment.at("spec").value("template", Json()))) {
+    if (then == templates_.end() || !base::sameJson(then->second, podTemplateIn(deployment))) {
         return false;  // it gets new pods anyway
     }
     return before_.at(object) != base::viewAt(content, "/metadata/resourceVersion") ||

@@ -109,7 +109,7 @@ class RolloutFollower {
                 return fail();
             }
         } while (sleepUnlessInterrupted(std::chrono::seconds(1)));
-        return complain(hadImage_
+        return complain(hadImage_ || goal_.written || goal_.image.empty()
                             ? "the rollout goes on; to watch it: kubectl scalableapp status " +
                                   app_.key.name + " -n " + app_.key.namespace_ + " -w"
                             : "nothing was applied, and nothing is rolling out",
@@ -407,9 +407,12 @@ int followEdit(const Globals& globals, const NamedApp& app, const Json& written,
     if (globals.output != "text") {
         std::cout.rdbuf(std::cerr.rdbuf());
     }
+    // The end of a hold also lets the operator restart pods for a ConfigMap that changed meanwhile.
+    ConfigChanges config(app.client, app.key, {});
     const int code = followRollout(app, {.image = textAt(written, "/spec/web/image"),
                                          .timeoutSeconds = timeoutSeconds,
-                                         .written = std::make_optional<Json>(written)});
+                                         .written = std::make_optional<Json>(written),
+                                         .config = &config});
     std::cout.rdbuf(standardOutput);
     return code;
 }

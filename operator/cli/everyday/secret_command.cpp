@@ -7,14 +7,12 @@
 #include "api/labels.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
+#include "cli/everyday/config_changes.h"
 #include "cli/everyday/secret_readers.h"
 #include "cli/everyday/secret_target.h"
 #include "cli/everyday/secret_values.h"
-#include "cli/release/restart_command.h"
 #include "kube/encoding.h"
-#include "plan/common/annotations.h"
 #include "plan/pod/bindings.h"
-#include "plan/pod/config.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -147,19 +145,6 @@ base::Result<std::string> writeSecretData(kube::Client& client, const SecretTarg
     return base::textAt((*done)->json(), "/metadata/resourceVersion");
 }
 
-// With `watchSecrets`, the operator would restart the pods again unless it finds the new version noted.
-Json restartWithSecretVersion(const Json& deployment, const std::string& secret,
-                              const std::string& version) {
-    auto out = restartPatch("");
-    auto noted = plan::annotationOf(deployment, plan::kConfigAnnotation);
-    const auto entry = "Secret/" + secret + "=";
-    if (const auto at = noted.find(entry); at != std::string::npos) {
-        out["metadata"]["annotations"][plan::kConfigAnnotation] =
-            noted.replace(at, noted.find(' ', at) - at, entry + version);
-    }
-    return out;
-}
-
 const kube::ResourceType& restartedDeployments() {
     return *reconcile::childType("apps/v1", "Deployment");
 }
@@ -194,7 +179,7 @@ int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,
         const kube::ObjectKey key{app.key.namespace_, base::textAt(deployment, "/metadata/name")};
         const auto done =
             app.client.patch(restartedDeployments(), key, kube::PatchType::MergePatch,
-                             restartWithSecretVersion(deployment, secret, version), {});
+                             restartWithVersions(deployment, {{"Secret/" + secret, version}}), {});
         if (!done) {
             return complain(key.name + " still has the old values (" + done.error().str() +
                                 "): kubectl scalableapp restart " + app.key.name + " -n " +

@@ -12,12 +12,13 @@
 #include "api/labels.h"
 #include "api/pod.h"
 #include "base/clock.h"
-#include "base/redact.h"
+#include "base/text.h"
 #include "cli/common/lookup.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "kube/encoding.h"
+#include "plan/common/log_excerpt.h"
 
 namespace cli {
 namespace {
@@ -301,6 +302,8 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 
 void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed) {
+    constexpr size_t kLongestLine = 1000;  // an excerpt drops a line that fills it
+    const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore).valueOr({});
     std::vector<LogSource> sources;
     for (const auto& pod : podsOf(app.client, app.key, selector).valueOr({})) {
         addSources(pod, {}, sources);
@@ -317,7 +320,9 @@ void printNewLogLines(const NamedApp& app, const std::string& selector,
         for (std::string raw; std::getline(text, raw);) {
             if (auto line = parseLogLine(source, raw); line && line->time > before) {
                 last = std::max(last, line->time);
-                line->text = base::withoutPasswords(line->text);  // a pipeline keeps this output
+                // Redacted, because a pipeline keeps this output.
+                const auto shown = plan::logExcerpt(spec, base::cutUtf8(line->text, kLongestLine));
+                line->text = shown.empty() ? "" : shown.front();
                 printLogLine({}, *line);
             }
         }

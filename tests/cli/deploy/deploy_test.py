@@ -228,7 +228,7 @@ def a_secret_is_set_while_a_migration_has_failed(shop: Shop) -> None:
     shop.keys = {}
     shop.cluster.api.call("POST", "secrets", shop.namespace, body={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "owner"},
                                                                    "data": {"B": base64.b64encode(b"crash").decode()}})
-    shop.spec["migration"] = {"args": ["up"], "envFrom": [{"secretRef": {"name": "owner"}}]}
+    shop.spec["migration"] = {"args": ["up"], "env": [{"name": "B", "valueFrom": {"secretKeyRef": {"name": "owner", "key": "B"}}}]}
     shop.change("image", "second")
     shop.deploy(code=1)
     said = shop.run("secret", "set", "shop", "API_KEY", "--secret", "keys", stdin="hush-second")
@@ -257,6 +257,16 @@ def rolls_back_after_two_failures(words: list[str], shop: Shop) -> None:
     assert f"kubectl scalableapp release rollback shop -n {shop.namespace}" in shop.deploy("--image", "shop:crash2", code=1)
     shop.run(*words, "shop")
     assert shop.running("image", "web") == {"shop:1"}
+
+
+def a_rollback_ends_a_hold_with_a_changed_configmap(shop: Shop) -> None:
+    shop.deploy()
+    shop.change("migration", "crash")
+    shop.change("image", "second")
+    in_force = shop.change("configmap", "second")
+    shop.deploy(code=1)
+    shop.run("release", "rollback", "shop")
+    assert in_force()
 
 
 def a_rollback_crashes(words: list[str], shop: Shop) -> None:
@@ -293,7 +303,8 @@ def cases() -> dict[str, Callable[[Shop], None]]:
         return {f"{what} {outcome.__name__}": partial(outcome, what) for outcome, changes in TABLE.items() for what in changes}
     stories = [a_secret_comes_with_an_image, restarts_are_turned_off, a_secret_was_applied_by_an_interrupted_deploy,
                another_tool_has_changed_a_configmap, a_missing_secret_is_created, a_secret_is_set_while_a_migration_has_failed,
-               an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces]
+               an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces,
+               a_rollback_ends_a_hold_with_a_changed_configmap]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}

@@ -165,7 +165,13 @@ class Controllers:
                 out |= {key: base64.b64decode(value).decode() for key, value in secret["data"].items()}
             else:
                 return source["secretRef"]["name"]
-        return out | {one["name"]: one["value"] for one in container.get("env", []) if "value" in one}
+        for one in container.get("env", []):
+            if key := one.get("valueFrom", {}).get("secretKeyRef"):
+                data = self.api.call("GET", "secrets", namespace, key["name"]).get("data", {})
+                out[one["name"]] = base64.b64decode(data.get(key["key"], "")).decode()
+            else:
+                out[one["name"]] = one.get("value", "")
+        return out
 
     def _start(self, pod: Json) -> None:
         meta, container = pod["metadata"], pod["spec"]["containers"][0]
