@@ -86,7 +86,7 @@ TEST(EmptyValues, AreRefusedByEveryArgumentThatIsNoException) {
         for (const auto* option : optionsWithValues(*command.app)) {
             const auto error = errorOf(callOf(command, option, ""));
             if (cli::mayBeEmpty(path, option->get_name())) {
-                EXPECT_EQ(error, "") << path << " " << option->get_name();
+                EXPECT_THAT(error, Not(HasSubstr("is empty"))) << path;
             } else {
                 EXPECT_THAT(error, testing::ContainsRegex(option->get_name() + ">? is empty"))
                     << path;

@@ -1,4 +1,4 @@
-// The expected values are those of python-dotenv 1.2, Node's dotenv 18 and Node's util.parseEnv.
+// The expected values are those of python-dotenv 1.2 and Node's dotenv 18.
 #include "cli/everyday/env_file.h"
 
 #include <gmock/gmock.h>

@@ -70,7 +70,7 @@ base::Result<EnvValue> takeQuotedValue(std::string_view& rest) {
     if (end == std::string_view::npos) {
         return base::fail("has a quote that is never closed");
     }
-    // Only python-dotenv decodes all of these.
+    // Only python-dotenv decodes all of these. Node's own --env-file does not even decode \r.
     const std::string_view disputed = quote == '"' ? "\\'\"abfrtv" : "\\'";
     EnvValue out{.text = {}, .wasQuoted = true};
     for (size_t i = 1; i < end; ++i) {

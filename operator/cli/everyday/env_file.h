@@ -1,5 +1,5 @@
-// Reads a .env file as python-dotenv, Node's dotenv and Node's --env-file do. A line that they read
-// differently is refused, because a guess would silently store another value than the program had.
+// Reads a .env file as python-dotenv and Node's dotenv do. A line that they read differently is
+// refused, because a guess would silently store another value than the program had.
 // No error quotes the input. Thread safety: pure functions.
 #pragma once
 
