@@ -8,13 +8,16 @@ namespace cli {
 
 void declarePlan(CLI::App& app, CommandLine& line) {
     auto [command, flags] = declareVerb<PlanFlags>(
-        app, line, "plan", "the objects that a ScalableApp becomes", planCommand);
+        app, line, "plan", "print the objects that a ScalableApp becomes, or what would change",
+        planCommand);
     command->add_option("-f,--filename", flags->files, "YAML or JSON file; - reads standard input")
         ->required()
         ->type_name("FILE")
         ->take_all();
     command->add_flag("--diff", flags->diff,
                       "compare with the cluster: what changes, what restarts");
+    command->add_flag("--show-values", flags->showValues,
+                      "with --diff, print the values that `env` hides");
     addOutput(*command, line.globals);
 }
 
