@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from . import clients, contract, login_check, network, standby, waits
+from . import clients, contract, login_check, network, quiet_pods, standby, waits
 from .backup import catch_up
 from .patching import Method, add_route, after_start, patch
 
@@ -61,7 +61,7 @@ class Agent:
             return
         leader = None if cluster.is_unlocked() or ha.is_leader() else cluster.leader.member
         runs = leader is not None and leader.state == "running" and leader.data.get("role") in LEADER_ROLES
-        self.progress.update(time.monotonic(), position, replayed or 0, leader.lsn if leader and runs else None)
+        self.progress.update(time.monotonic(), position, replayed or 0, quiet_pods.leader_position(cluster) if runs else None)
         self.replay.update(time.monotonic(), position, replayed or position)
         self._lacks_stream = runs and server.replication_state() != "streaming"
 

@@ -16,10 +16,11 @@ from patroni.postgresql.config import ConfigHandler
 from patroni.postgresql.rewind import Rewind
 from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
+from patroni.utils import cluster_as_json
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               late_renewal, logins, missed_reload, paths, patient_streams, preparation, primary_health, primary_watch, quiet_lock, release,
-               server_log, short_waits, time_zone)
+               late_renewal, logins, missed_reload, paths, patient_streams, preparation, primary_health, primary_watch, quiet_lock,
+               quiet_pods, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_backlog, limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -75,6 +76,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
 
     first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
     quiet_lock.install(Kubernetes, ObjectCache)
+    quiet_pods.install(Kubernetes, Ha, RestApiHandler, cluster_as_json)
     late_renewal.install(Kubernetes, KubernetesError)
     data_directory.guard(Bootstrap, Rewind, Postgresql, data)
     diverged_wal.guard(Rewind, data, os.path.join(volume, DIVERGED_WAL))  # saves the WAL before the directory is marked as changing

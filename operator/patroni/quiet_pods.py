@@ -1,0 +1,92 @@
+"""Keeps a busy database from rewriting its pods. Patroni stores a member's WAL positions in an annotation of its pod, so each commit
+would make etcd store the whole pod again. Here, positions alone are published once a minute, and every other change at once.
+
+Nothing may decide by the published positions. README.md lists each reader, and where its current positions come from."""
+import copy
+import math
+import time
+from typing import Any
+
+from .patching import Method, patch
+
+EVERY_SECONDS = 60
+POSITIONS = ("xlog_location", "receive_lsn", "replay_lsn")
+FIRST_BUNDLE = (0, 7)  # earlier ones judge a standby by the position on the primary's pod
+
+Data = dict[str, Any]
+
+
+def positions_in(data: Data) -> Data:
+    return {name: data[name] for name in POSITIONS if name in data}
+
+
+def without_positions(data: Data) -> Data:
+    return {name: value for name, value in data.items() if name not in POSITIONS}
+
+
+def reads_pods(member: Any) -> bool:
+    """A member that has not started yet has no state."""
+    version = tuple(int(part) for part in str(member.tags.get("bundle", "")).split(".")[:2] if part.isdigit())
+    return "state" in member.data and version < FIRST_BUNDLE
+
+
+def leader_position(cluster: Any) -> int | None:
+    """The leader writes it to the lock with each renewal. None while it stops or restarts, when it publishes no position."""
+    published = cluster.leader.member.lsn
+    return None if published is None else int(max(published, cluster.status.last_lsn))
+
+
+class Positions:
+    def __init__(self) -> None:
+        self._own: Data = {}
+        self._of_standbys: dict[str, Data] = {}
+        self._published: Data = {}
+        self._published_at = -math.inf
+
+    def publish(self, touch: Method, store: Any, data: Data) -> Any:
+        """Patroni writes nothing if the pod has the same data and labels."""
+        now, held, cluster = time.monotonic(), self._published, store.cluster
+        self._own = positions_in(data)
+        only_moved = data.keys() == held.keys() and without_positions(data) == without_positions(held)
+        if only_moved and now - self._published_at < EVERY_SECONDS and not (cluster and any(map(reads_pods, cluster.members))):
+            return touch(store, held)
+        is_stored = touch(store, data)
+        if is_stored and data != held:
+            self._published, self._published_at = copy.deepcopy(data), now
+        return is_stored
+
+    def note_standbys(self, update_lock: Method, ha: Any, update_status: bool = False) -> Any:
+        """The rows are cached, and come from the same query as the position in the lock."""
+        is_renewed = update_lock(ha, update_status)
+        try:
+            rows = ha.state_handler.pg_stat_replication() if update_status and is_renewed else []
+        except Exception:  # the server is down, for which Patroni has exceptions of its own
+            rows = []
+        self._of_standbys = {row["application_name"]: {"xlog_location": row["flush_lsn"], "receive_lsn": row["flush_lsn"],
+                                                       "replay_lsn": row["replay_lsn"]} for row in rows}
+        return is_renewed
+
+    def with_current(self, cluster: Any, own_name: str) -> Any:
+        """A streaming standby whose position this member does not know gets none, because the published one would look like lag."""
+        known = {**(self._of_standbys if cluster.leader_name == own_name else {}), own_name: self._own}
+
+        def current(member: Any) -> Any:
+            if member.name not in known and member.data.get("replication_state") != "streaming":
+                return member
+            return member._replace(data={**without_positions(member.data), **known.get(member.name, {})})
+
+        return type(cluster)(**{**cluster._asdict(), "members": [current(member) for member in cluster.members]})
+
+
+def install(store_class: Any, ha_class: Any, api_class: Any, as_json: Method) -> None:
+    """Patroni's Kubernetes, Ha, RestApiHandler and cluster_as_json."""
+    positions = Positions()
+
+    def answer_with_current(_answer: Method, request: Any) -> None:
+        patroni = request.server.patroni
+        cluster = positions.with_current(patroni.dcs.get_cluster(), patroni.postgresql.name)
+        request._write_json_response(200, {**as_json(cluster), "scope": patroni.postgresql.scope})
+
+    patch(store_class, "touch_member", positions.publish)
+    patch(ha_class, "update_lock", positions.note_standbys)
+    patch(api_class, "do_GET_cluster", answer_with_current)
