@@ -3,6 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: scalableapps.scalableapp.dev
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   group: scalableapp.dev
   scope: Namespaced
@@ -7633,6 +7636,9 @@ spec:
                     why:
                       type: string
                       maxLength: 512
+              keyId:
+                type: string
+                maxLength: 32
               platform:
                 type: object
                 properties:

@@ -5,6 +5,9 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: scalableapp-system
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     pod-security.kubernetes.io/enforce: restricted
 ---
@@ -601,7 +604,7 @@ spec:
           command: [/usr/bin/scalableapp-operator]
           terminationMessagePolicy: FallbackToLogsOnError
           args:
-            - --workers=4
+            - --workers=64
             - --replicas=2
             - --gateway-http-port=80
             - --gateway-https-port=443

@@ -28,7 +28,7 @@ watchSecrets: false    # roll pods when a Secret they use changes, as for Config
 watchNodeLeases: true  # take the pods of a lost node out of their Services within seconds. No effect with watchNamespaces
 
 replicas: 2
-workers: 4             # applications reconciled concurrently
+workers: 64            # applications reconciled concurrently; after a node is lost, each waits 1.2 s for its pods
 transport: ""          # HTTP client for the API server; empty: cpprestsdk; beast: Boost.Beast
 log:
   level: info          # debug | info | warning | error

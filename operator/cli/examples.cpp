@@ -69,6 +69,7 @@ const std::vector<Example>& examples() {
         {"resume shop", "the operator manages it again"},
         {"restart shop", "new pods of the same release", true},
         {"restart shop --tier database", "its servers, one at a time, with pending changes"},
+        {"restart --pending -A", "after an upgrade: every application that waits for a restart"},
         {"rollback shop", "the previous image runs again"},
         {"rollback shop --to 3", "that of a revision, as `kubectl rollout history` counts them"},
         {"release list shop", "the last releases, and what each changed"},

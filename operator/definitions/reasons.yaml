@@ -47,6 +47,7 @@ sections:
       RestoredFromOtherNamespace: "The objects were restored from another namespace, and may still lead to its servers."
       Forbidden: "The operator lacks a permission."
       ApplyFailed: "The API server did not accept an object."
+      OperatorKeyChanged: "The servers refuse the operator, whose [key](security.md#passwords) is not the one that their passwords were derived from."
       ClaimPending: "The StorageClass does not provision a PVC."
       VolumeCannotGrow: "The StorageClass does not allow a PVC to grow."
       ImageLacksPrograms: "The image of a database, cache or queue lacks the server's programs."
@@ -299,6 +300,8 @@ sections:
     reasons:
       NoResourceRequests: "Web pods or workers request neither CPU nor memory, so they start slowly on a busy node and are evicted first."
       InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](../operator/plan/README.md#wiring-warnings)."
+      GeneratedSecretMissing: "A Secret that the operator has generated, and that pods use, has been [deleted](security.md#passwords)."
+      RestartOverdue: "A [restart](upgrading.md#what-an-upgrade-restarts) has been pending for 30 days."
       CertificateExpiring: "The certificate of `database.tls.secretName` expires within 14 days."
       CertificateNotValid: "The certificate of `database.tls.secretName` has expired, or is not valid yet."
       RemovalPending: "A data tier or a worker is no longer in the spec, but [still runs](releases.md#dropped-tiers-and-workers)."

@@ -3,6 +3,9 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: scalableapps.scalableapp.dev
+  annotations:
+    argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   group: scalableapp.dev
   scope: Namespaced
@@ -767,6 +770,10 @@ spec:
                         description: Why there is no failover, and how to add it.
                         type: string
                         maxLength: 512
+                keyId:
+                  description: "Identifies the operator's key from which the passwords of the servers were derived."
+                  type: string
+                  maxLength: 32
                 platform:
                   description: "Properties of the cluster that the operator has adapted to. Absent if it has the usual ones."
                   type: object

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
 
 #include "base/json.h"
 #include "plan/common/children.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -25,10 +27,9 @@ std::string* imageOf(api::ScalableApp& app, std::string_view tier) {
     return tier == "cdn" ? in(app.cdn) : &app.loadBalancer.image;
 }
 
-// Earlier definitions stored their default in every resource, which is not the user's choice.
 bool isNamed(const base::Json& object, const Server& server) {
-    const auto image = base::textAt(object, std::string("/spec/") + server.tier + "/image");
-    return !image.empty() && image != api::kFormerHaproxyImage && image != api::kFormerNginxImage;
+    const auto* spec = base::at(object, "/spec");
+    return spec != nullptr && namesImage(*spec, server.tier);
 }
 
 // As container runtimes decide it: the first part of the name has a dot or a port, or is localhost.
@@ -49,11 +50,51 @@ std::string fullNameOf(const Server& server) {
     return std::string(api::kDefaultImageDomain) + api::kDefaultImageFolder + server.image;
 }
 
-bool hasContainerWith(const base::Json& child, std::string_view image) {
-    const auto& containers = base::arrayAt(child, "/spec/template/spec/containers");
-    return base::viewAt(child, "/kind") != "ReplicaSet" &&
-           std::any_of(containers.begin(), containers.end(),
-                       [&](const base::Json& one) { return base::viewAt(one, "/image") == image; });
+// The name that Docker and containerd pull.
+std::string pulledName(std::string image) {
+    if (image.starts_with(api::kDefaultImageDomain)) {
+        image.erase(0, std::string_view(api::kDefaultImageDomain).size());
+    } else if (hasRegistry(image)) {
+        return image;
+    }
+    const bool isOfficial = image.find('/') == std::string::npos;
+    return api::kDefaultImageDomain + (isOfficial ? api::kDefaultImageFolder + image : image);
+}
+
+// CRI-O has refused a short name, for which the full one is the remedy.
+bool isRefusedByRuntime(const std::vector<base::Json>& children, const std::string& image) {
+    const auto isRefused = [&](const base::Json& status) {
+        return base::viewAt(status, "/image") == image &&
+               base::viewAt(status, "/state/waiting/reason") == "ImageInspectError";
+    };
+    return !hasRegistry(image) && std::ranges::any_of(children, [&](const base::Json& child) {
+        return std::ranges::any_of(base::arrayAt(child, "/status/containerStatuses"), isRefused) ||
+               std::ranges::any_of(base::arrayAt(child, "/status/initContainerStatuses"),
+                                   isRefused);
+    });
+}
+
+// Empty: no workload of the tier has that image.
+std::string runningSpelling(const std::string& image, std::string_view tier,
+                            const std::vector<base::Json>& children, const std::string& registry) {
+    const auto mirrored = registry.empty() || hasRegistry(image) ? image : registry + "/" + image;
+    std::string out;
+    for (const auto& child : children) {
+        if (tierOf(child) != tier || base::viewAt(child, "/kind") == "ReplicaSet") {
+            continue;
+        }
+        for (const auto& container : base::arrayAt(child, "/spec/template/spec/containers")) {
+            auto running = base::textAt(container, "/image");
+            if (running == image) {
+                return running;
+            }
+            if (running == mirrored || (pulledName(running) == pulledName(image) &&
+                                        !isRefusedByRuntime(children, running))) {
+                out = std::move(running);
+            }
+        }
+    }
+    return out;
 }
 
 }  // namespace
@@ -72,21 +113,27 @@ void useDefaultImages(api::ScalableApp& app, const base::Json& object,
 }
 
 void useFullImageNames(api::ScalableApp& app, const base::Json& object,
-                       const std::vector<base::Json>& children) {
-    const auto qualify = [&](std::string& image, const Server& server, std::string_view tier) {
-        if (image == server.image && std::ranges::none_of(children, [&](const base::Json& child) {
-                return tierOf(child) == tier && hasContainerWith(child, image);
-            })) {
+                       const std::vector<base::Json>& children, const std::string& registry) {
+    const auto spell = [&](std::string& image, const Server& server, const char* tier, bool named) {
+        auto running = runningSpelling(image, tier, children, registry);
+        // useDefaultImages() has put the mirror before a pin of the built-in image.
+        if (running.empty() && named && image == registry + "/" + server.image) {
+            running = runningSpelling(base::textAt(object, std::string("/spec/") + tier + "/image"),
+                                      tier, children, registry);
+        }
+        if (!running.empty()) {
+            image = std::move(running);
+        } else if (!named && image == server.image) {
             image = fullNameOf(server);
         }
     };
     for (const auto& server : kServers) {
-        if (auto* image = imageOf(app, server.tier); image != nullptr && !isNamed(object, server)) {
-            qualify(*image, server, server.tier);
+        if (auto* image = imageOf(app, server.tier)) {
+            spell(*image, server, server.tier, isNamed(object, server));
         }
     }
     if (app.cache) {
-        qualify(app.cache->proxyImage, kHaproxy, "cache");
+        spell(app.cache->proxyImage, kHaproxy, "cache", false);
     }
 }
 

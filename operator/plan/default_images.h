@@ -38,10 +38,11 @@ struct DefaultImages {
 // built-in default of the same name.
 void useDefaultImages(api::ScalableApp& app, const base::Json& object, const DefaultImages& images);
 
-// After useDefaultImages(). CRI-O refuses short names, so built-in images get their full one. Where
-// a workload already has the short name it stays, because a new spelling would restart its servers.
+// After useDefaultImages(). CRI-O refuses short names, so built-in images get their full one. An
+// image that already runs keeps its spelling, also that of the mirror `registry`, because a new one
+// would restart its servers.
 void useFullImageNames(api::ScalableApp& app, const base::Json& object,
-                       const std::vector<base::Json>& children);
+                       const std::vector<base::Json>& children, const std::string& registry = "");
 
 // HAProxy beside other programs, whose configuration is written for the default version.
 std::string proxyImage(const api::ScalableApp& app);

@@ -355,6 +355,10 @@ std::vector<Failure> unmade() {
         {Spec, "", "", "ObjectConflict", "",
          "delete or rename the object that the message names: it has another owner", ""},
         {Spec, "", "", "RestoredFromOtherNamespace", "", "run the command in the message", ""},
+        {Spec, "", "", "OperatorKeyChanged", "",
+         "copy the earlier Secret `scalableapp-key` to the operator's namespace, and restart the "
+         "operator",
+         ""},
         {Spec, "", "", "Forbidden", "",
          "grant the operator the permission that the message names: upgrade its chart", ""},
         {Spec, "", "", "ApplyFailed", "",

@@ -336,7 +336,6 @@ void sortConditions(api::Conditions& conditions) {
 }
 
 void putWarning(Json& status, const std::string& tier, const Warning& warning) {
-    constexpr size_t kMostWarnings = 32;  // that the CRD takes
     if (status["warnings"].size() < kMostWarnings) {
         status["warnings"].push_back(
             {{"tier", tier}, {"reason", warning.reason}, {"message", warning.message}});
@@ -388,9 +387,10 @@ void tellOfChaos(api::Conditions& conditions, const ScalableApp& app,
                       now);
 }
 
+constexpr const char* kRestartPending = "RestartPending";
+
 void tellOfPendingRestarts(api::Conditions& conditions, const ScalableApp& app,
                            const std::vector<TierReport>& reports, base::WallTime now) {
-    constexpr const char* kRestartPending = "RestartPending";
     std::string tiers;
     std::string commands;
     for (const auto& report : reports) {
@@ -414,6 +414,28 @@ void tellOfPendingRestarts(api::Conditions& conditions, const ScalableApp& app,
                        .observedGeneration = app.generation,
                        .lastTransitionTime = ""},
                       now);
+}
+
+// Images carry security fixes, so a restart must not wait for ever unnoticed.
+void warnOfOverdueRestart(Verdict& out, const api::Conditions& conditions, const ScalableApp& app,
+                          const std::vector<TierReport>& reports, base::WallTime now) {
+    constexpr std::chrono::days kLongestPending{30};
+    const auto* pending = api::findCondition(conditions, kRestartPending);
+    const auto first = std::ranges::find(reports, true, &TierReport::restartPending);
+    base::WallTime since;
+    if (pending == nullptr || first == reports.end() ||
+        !base::parseTime(pending->lastTransitionTime, since)) {
+        return;
+    }
+    if (now < since + kLongestPending) {
+        sooner(out.requeueAfter, untilAfter(since + kLongestPending, now));
+        return;
+    }
+    putWarning(out.status, first->tier->name,
+               {.reason = "RestartOverdue",
+                .message = "a restart has been pending for more than 30 days, so pods may lack "
+                           "security fixes: kubectl scalableapp restart " +
+                           app.name + " -n " + app.namespace_ + " --pending"});
 }
 
 }  // namespace
@@ -448,6 +470,7 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
     for (const auto& report : reports) {
         sooner(out.requeueAfter, report.state.requeueAfter);
     }
+    warnOfOverdueRestart(out, conditions, app, reports, now);
     if (chaos) {
         sooner(out.requeueAfter, untilAfter(chaos->mustEndBy, now));
     }

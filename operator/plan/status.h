@@ -31,6 +31,8 @@
 
 namespace plan {
 
+inline constexpr size_t kMostWarnings = 32;  // that the CRD takes
+
 struct TierReport {
     const Tier* tier = nullptr;
     TierState state;

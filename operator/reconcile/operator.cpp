@@ -1,6 +1,8 @@
 #include "reconcile/operator.h"
 
 #include <algorithm>
+#include <condition_variable>
+#include <mutex>
 
 #include "api/labels.h"
 #include "reconcile/heartbeats.h"
@@ -91,6 +93,20 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
     if (options.nodeLeases) {
         watchNodeLeases(manager);
     }
+    manager.whileLeading([this](const std::stop_token& stop) { findMissingSecrets(stop); });
+}
+
+// Not in a reconcile, which an application at rest never gets.
+void Operator::findMissingSecrets(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::condition_variable_any stopped;
+    std::unique_lock lock(mutex);
+    while (!stopped.wait_for(lock, stop, 20s, [&] { return stop.stop_requested(); })) {
+        for (const auto& app : reconciler_.missingSecrets().checkDue(stop)) {
+            reconciler_.wake(app);
+            controller_.enqueue(app);
+        }
+    }
 }
 
 // The poller's thread calls members that are destroyed before it.
@@ -179,7 +195,7 @@ Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,
         return runtime::Outcome::retry(environment.error());
     }
     // What is not listed yet would be taken for missing.
-    if (environment->gatewayApi && !gatewaysSeen()) {
+    if (environment->gatewayApi && !gatewaysSeen(app.namespace_)) {
         return runtime::Outcome::after(kUnseen);
     }
     environment->configVersions = config_.versionsFor(app);
@@ -212,9 +228,11 @@ std::vector<const runtime::Store*> Operator::watchConfig(runtime::Manager& manag
     return out;
 }
 
-bool Operator::gatewaysSeen() const {
-    return std::all_of(gateways_.begin(), gateways_.end(),
-                       [](const auto* store) { return store->synced(); });
+bool Operator::gatewaysSeen(const std::string& namespace_) const {
+    return std::ranges::all_of(gateways_, [&](const runtime::Informer* informer) {
+        const auto& watched = informer->options().namespace_;
+        return informer->store().synced() || !(watched.empty() || watched == namespace_);
+    });
 }
 
 void Operator::watchGatewayApi(runtime::Manager& manager) {
@@ -224,7 +242,7 @@ void Operator::watchGatewayApi(runtime::Manager& manager) {
                                                .namespace_ = one,
                                                .labelSelector = api::kAppLabel,
                                                .fieldSelector = ""});
-            gateways_.push_back(&informer.store());
+            gateways_.push_back(&informer);
             observer_.watch(type, one, informer.store());
             // Its first list counts: what it shows may be asked for no longer.
             runtime::relate(informer, controller_,

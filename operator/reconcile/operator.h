@@ -47,9 +47,10 @@ class Operator {
                                           std::stop_token stop);
     void watchChaos(runtime::Manager& manager, const std::string& namespace_);
     void watchNodeLeases(runtime::Manager& manager);
+    void findMissingSecrets(const std::stop_token& stop);
     // Kinds that were not there when the process started.
     void watchGatewayApi(runtime::Manager& manager);
-    bool gatewaysSeen() const;
+    bool gatewaysSeen(const std::string& namespace_) const;
     std::vector<const runtime::Store*> watchConfig(runtime::Manager& manager,
                                                    const kube::ResourceType& type,
                                                    const ConfigWatch::Users& users);
@@ -63,7 +64,7 @@ class Operator {
     Poller poller_;
     Reconciler reconciler_;
     runtime::Controller& controller_;
-    std::vector<const runtime::Store*> gateways_;
+    std::vector<const runtime::Informer*> gateways_;
 };
 
 }  // namespace reconcile

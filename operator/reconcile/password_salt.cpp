@@ -4,6 +4,7 @@
 
 #include "api/labels.h"
 #include "base/json.h"
+#include "plan/stateful/secrets.h"
 
 namespace reconcile {
 namespace {
@@ -76,6 +77,7 @@ ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app
     }
     Json configMap = objectNamed("ConfigMap", key);
     configMap["metadata"]["labels"][api::kAppLabel] = app.name;
+    configMap["metadata"]["annotations"] = plan::pruneProtection();
     configMap["immutable"] = true;
     configMap["data"]["salt"] = *salt;
     auto made = client.create(configMaps, configMap, stop);

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "base/json.h"
+#include "plan/stateful/secrets.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {
@@ -85,6 +86,25 @@ kube::ApiResult<std::string> Passwords::password(const kube::ObjectKey& app,
     if (!salt) {
         return salt;
     }
+    std::string about = app.namespace_ + "/" + app.name + "/" + purpose;
+    if (!salt->empty()) {
+        about += "/" + *salt;
+    }
+    return derive(about, stop);
+}
+
+// The text of a password has slashes, so this is no part of one.
+kube::ApiResult<std::string> Passwords::keyId(const std::stop_token& stop) {
+    constexpr size_t kLength = 8;
+    auto id = derive("key-id", stop);
+    if (id) {
+        id->resize(kLength);
+    }
+    return id;
+}
+
+kube::ApiResult<std::string> Passwords::derive(const std::string& about,
+                                               const std::stop_token& stop) {
     const std::lock_guard lock(mutex_);
     if (key_.empty()) {
         auto key = load_(stop);
@@ -92,10 +112,6 @@ kube::ApiResult<std::string> Passwords::password(const kube::ObjectKey& app,
             return key;
         }
         key_ = std::move(key).value();
-    }
-    std::string about = app.namespace_ + "/" + app.name + "/" + purpose;
-    if (!salt->empty()) {
-        about += "/" + *salt;
     }
     std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
     unsigned int length = 0;
@@ -140,7 +156,10 @@ Passwords::LoadKey keyInSecret(kube::Client& client, const std::string& namespac
         }
         base::Json secret{{"apiVersion", "v1"},
                           {"kind", "Secret"},
-                          {"metadata", {{"name", kKeySecret}, {"namespace", namespace_}}},
+                          {"metadata",
+                           {{"name", kKeySecret},
+                            {"namespace", namespace_},
+                            {"annotations", plan::pruneProtection()}}},
                           {"stringData", {{kField, *key}}}};
         auto made = client.create(kSecrets, secret, stop);
         if (!made && !made.error().is(kube::ErrorKind::AlreadyExists)) {

@@ -41,6 +41,9 @@ class Passwords {
     kube::ApiResult<std::string> password(const kube::ObjectKey& app, const std::string& purpose,
                                           const std::stop_token& stop);
 
+    // Tells one key from another, and reveals nothing of it.
+    kube::ApiResult<std::string> keyId(const std::stop_token& stop);
+
     // With every "${password:PURPOSE}" replaced.
     kube::ApiResult<std::string> fill(const std::string& text, const kube::ObjectKey& app,
                                       const std::stop_token& stop);
@@ -51,6 +54,7 @@ class Passwords {
         std::optional<std::string> value;
     };
 
+    kube::ApiResult<std::string> derive(const std::string& about, const std::stop_token& stop);
     kube::ApiResult<std::string> saltOf(const kube::ObjectKey& app, const std::stop_token& stop);
 
     LoadKey load_;

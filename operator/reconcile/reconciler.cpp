@@ -14,6 +14,7 @@
 #include "reconcile/app_gauges.h"
 #include "reconcile/chaos_runs.h"
 #include "reconcile/environment.h"
+#include "reconcile/other_key.h"
 #include "reconcile/resources.h"
 #include "reconcile/status.h"
 #include "runtime/object_series.h"
@@ -52,7 +53,7 @@ plan::EventIntent eventFor(const Problem& problem) {
 plan::EventIntent loginRefused(const plan::PodRequest& command) {
     return {
         .warning = true,
-        .reason = "LoginRefused",
+        .reason = kLoginRefused,
         .action = "Apply",
         .note =
             command.tier + ": its pods refuse the operator's password: restore the Secret `" +
@@ -101,7 +102,8 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       passwords_(passwords),
       counts_(metrics),
       podEvents_(client),
-      nodeLeases_(clock) {
+      nodeLeases_(clock),
+      missingSecrets_(client, observer, clock) {
     defineAppGauges(metrics_);
     metrics_.define("scalableapp_ready", "gauge",
                     "1 when the ScalableApp's Ready condition is True, else 0");
@@ -174,7 +176,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     auto fingerprint = fingerprintOf(*object, family, runs);
     plan::Observed seen = observe(*object, *app, std::move(family),
                                   std::get<plan::Environment>(environment), context.stop);
-    plan::useFullImageNames(*app, before, seen.children);
+    plan::useFullImageNames(*app, before, seen.children, images_.registry);
     if (auto outcome = recover(*object, before, *app, seen, context)) {
         return *outcome;
     }
@@ -206,9 +208,20 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     std::erase_if(plan.commands, [&](const plan::PodRequest& one) {
         return applied.blockedTiers.contains(one.tier);
     });
+    std::vector<plan::EventIntent> refusals;
     if (!plan.commands.empty()) {
-        sendCommands(object->meta(), plan, context.stop);
+        refusals = sendCommands(object->meta(), plan, context.stop);
     }
+    if (hasOtherKey(before, plan, context.stop) &&
+        (!refusals.empty() || hasRefusedLogin(plan.status))) {
+        applied.problems.insert(applied.problems.begin(), blameOtherKey(plan.status));
+        std::erase_if(plan.events, [](const auto& event) { return event.reason == kLoginRefused; });
+        refusals.clear();
+    }
+    for (const auto& refusal : refusals) {
+        tell(object->meta(), refusal);
+    }
+    missingSecrets_.report(key, before, plan.status);
     plan::sooner(plan.requeueAfter, lookAgain);
     plan::sooner(plan.requeueAfter, whileSilent(seen));
     for (const auto& problem : applied.problems) {
@@ -288,8 +301,9 @@ void Reconciler::stopPolling(const kube::ObjectKey& key) {
 }
 
 // The next reconcile sees the effect of a command, and sends it again if necessary.
-void Reconciler::sendCommands(const kube::Meta& app, plan::Plan& plan,
-                              const std::stop_token& stop) {
+std::vector<plan::EventIntent> Reconciler::sendCommands(const kube::Meta& app, plan::Plan& plan,
+                                                        const std::stop_token& stop) {
+    std::vector<plan::EventIntent> refusals;
     auto answers = pods_ != nullptr ? pods_->send(app.key, plan.commands, stop) : PodAnswers();
     for (const auto& command : plan.commands) {
         auto answer = answers.find(command.id);
@@ -298,10 +312,21 @@ void Reconciler::sendCommands(const kube::Meta& app, plan::Plan& plan,
                                                  ? "none in time"
                                                  : std::to_string(answer->second.status)}});
         if (answer != answers.end() && answer->second.status == kUnauthorized) {
-            tell(app, loginRefused(command));
+            refusals.push_back(loginRefused(command));
         }
     }
     plan.requeueAfter = std::min(plan.requeueAfter.value_or(kAfterCommand), kAfterCommand);
+    return refusals;
+}
+
+// An application without servers needs no key, and must not cause one to be generated.
+bool Reconciler::hasOtherKey(const base::Json& before, plan::Plan& plan,
+                             const std::stop_token& stop) {
+    if (passwords_ == nullptr || base::arrayAt(plan.status, "/sets").empty()) {
+        return false;
+    }
+    const auto id = passwords_->keyId(stop);
+    return recordKey(plan.status, before, id ? *id : "", !plan.secrets.empty());
 }
 
 runtime::Outcome Reconciler::refuse(const kube::ObjectPtr& app, const std::string& message,
@@ -383,6 +408,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     levels_.forget(key);
     podEvents_.forget(key);
     nodeLeases_.forget(key);
+    missingSecrets_.forget(key);
     rewrites_.forget(key);
     changedBack_.forget(key);
     unchanged_.forget(key);

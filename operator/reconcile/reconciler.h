@@ -24,6 +24,7 @@
 #include "reconcile/apply.h"
 #include "reconcile/counts.h"
 #include "reconcile/levels.h"
+#include "reconcile/missing_secrets.h"
 #include "reconcile/node_leases.h"
 #include "reconcile/observe.h"
 #include "reconcile/passwords.h"
@@ -59,6 +60,7 @@ class Reconciler {
     bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
     NodeLeases& nodeLeases() { return nodeLeases_; }
+    MissingSecrets& missingSecrets() { return missingSecrets_; }
 
   private:
     // A whole look at an app that is there.
@@ -80,7 +82,10 @@ class Reconciler {
     void poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
               const std::stop_token& stop);
     void stopPolling(const kube::ObjectKey& key);
-    void sendCommands(const kube::Meta& app, plan::Plan& plan, const std::stop_token& stop);
+    // Returns an event for each login that was refused.
+    std::vector<plan::EventIntent> sendCommands(const kube::Meta& app, plan::Plan& plan,
+                                                const std::stop_token& stop);
+    bool hasOtherKey(const base::Json& before, plan::Plan& plan, const std::stop_token& stop);
     void tell(const kube::Meta& app, const plan::EventIntent& event);
     void measure(const kube::ObjectKey& key, const base::Json& status);
     void forget(const kube::ObjectKey& key);
@@ -103,6 +108,7 @@ class Reconciler {
     LevelBook levels_;
     PodEvents podEvents_;
     NodeLeases nodeLeases_;
+    MissingSecrets missingSecrets_;
 };
 
 }  // namespace reconcile

@@ -9,6 +9,7 @@
 #include "plan/restored.h"
 #include "plan/root_cause.h"
 #include "reconcile/observe.h"
+#include "reconcile/other_key.h"
 #include "reconcile/resources.h"
 
 namespace reconcile {
@@ -17,8 +18,9 @@ namespace {
 // A line that a person reads; the definition's own bound is far above.
 constexpr size_t kLongest = 1000;
 
-constexpr const char* kReasons[] = {kObjectConflict, kForbidden, kApplyFailed, kInvalidSpec,
-                                    plan::kRestoredElsewhere};
+constexpr const char* kReasons[] = {
+    kObjectConflict,          kForbidden,         kApplyFailed, kInvalidSpec,
+    plan::kRestoredElsewhere, kOperatorKeyChanged};
 
 api::Conditions conditionsOf(const base::Json& status) {
     return api::parseConditions(base::arrayAt(status, "/conditions"));

@@ -42,6 +42,19 @@ tests:
           - {labels: '{pod="shop-redis-0"}', value: 1}
           - {labels: '{pod="shop-edge-z2-a-a"}', value: 1}
           - {labels: '{pod="shop-pooler-a-a"}', value: 1}
+  - name: a restart that is overdue, a generated Secret that is gone, and a namespace that is not served
+    interval: 1m
+    input_series:
+      - {series: 'scalableapp_warning{namespace="ns", name="old", reason="RestartOverdue"}', values: '1x20'}
+      - {series: 'scalableapp_warning{namespace="ns", name="pruned", reason="GeneratedSecretMissing"}', values: '1x20'}
+      - {series: 'controller_namespace_served{namespace="ns"}', values: '0x20'}
+    promql_expr_test:
+      - expr: 'count by (alertname, name) (ALERTS{namespace="ns", alertstate="firing"})'
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="ScalableAppRestartOverdue", name="old"}', value: 1}
+          - {labels: '{alertname="ScalableAppSecretMissing", name="pruned"}', value: 1}
+          - {labels: '{alertname="ScalableAppNamespaceNotServed"}', value: 1}
   - name: the budget and its burn rates follow the target
     interval: 1m
     input_series:

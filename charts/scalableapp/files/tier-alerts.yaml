@@ -93,6 +93,27 @@
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} needs more pods than it may run"
     description: "The warning AtMaxReplicas in its status names the field to raise."
+- alert: ScalableAppRestartOverdue
+  expr: max by (namespace, name, reason) (scalableapp_warning{reason="RestartOverdue"})
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "A restart of {{ $labels.namespace }}/{{ $labels.name }} has been pending for 30 days"
+    description: "Its pods may lack security fixes. Run kubectl scalableapp restart --pending."
+- alert: ScalableAppSecretMissing
+  expr: max by (namespace, name, reason) (scalableapp_warning{reason="GeneratedSecretMissing"})
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "A generated Secret of {{ $labels.namespace }}/{{ $labels.name }} has been deleted"
+    description: "The warning GeneratedSecretMissing in its status names the Secret to restore."
+- alert: ScalableAppNamespaceNotServed
+  expr: min by (namespace) (controller_namespace_served) == 0
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "The namespace {{ $labels.namespace }} is in watchNamespaces, but is not served"
+    description: "A controller cannot list its objects. Restore the namespace's Role, or remove it from watchNamespaces."
 # nginx has two workers, and the others have one thread. Throttling shows a CPU limit below that.
 - alert: ScalableAppProxyCPUHigh
   expr: >-

@@ -244,6 +244,9 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
         for (const auto& app : apps) {
             askWhetherCurrent(ask, app, Verdict::Warning);
         }
+        for (auto& check : conditionChecks(apps)) {
+            ask.add(std::move(check));
+        }
         for (auto& warning : warningChecks(apps)) {
             ask.add(std::move(warning));
         }

@@ -207,6 +207,49 @@ std::vector<Check> warningChecks(const std::vector<Json>& apps) {
     return out;
 }
 
+std::vector<Check> conditionChecks(const std::vector<Json>& apps) {
+    struct Subject {
+        const char* type;
+        const char* status;
+        const char* what;
+    };
+    constexpr size_t kMostNames = 10;
+    std::vector<Check> out;
+    for (const auto& subject : {Subject{"RestartPending", "True", "a restart is pending"},
+                                Subject{"BackupReady", "False", "no current backup"},
+                                Subject{"ArchiveHealthy", "False", "the WAL archive is broken"},
+                                Subject{"RehearsalPassed", "False", "the last rehearsal failed"},
+                                Subject{"ShardsBackedUp", "False", "shards are not backed up"}}) {
+        Check check{Verdict::Warning, subject.what, ""};
+        size_t count = 0;
+        for (const auto& app : apps) {
+            const auto* condition = api::conditionOf(app, subject.type);
+            if (condition == nullptr || textAt(*condition, "/status") != subject.status ||
+                ++count > kMostNames) {
+                continue;
+            }
+            const auto name = textAt(app, "/metadata/name");
+            const auto space = textAt(app, "/metadata/namespace");
+            check.what.append(count == 1 ? ": " : ", ").append(space).append("/").append(name);
+            if (count == 1) {
+                check.remedy = std::string_view(subject.type) == "RestartPending"
+                                   ? "kubectl scalableapp restart --pending -A --dry-run"
+                                   : std::string("kubectl scalableapp status ")
+                                         .append(name)
+                                         .append(" -n ")
+                                         .append(space);
+            }
+        }
+        if (count > kMostNames) {
+            check.what += " and " + counted(count - kMostNames, "other application");
+        }
+        if (count > 0) {
+            out.push_back(std::move(check));
+        }
+    }
+    return out;
+}
+
 bool allWell(const std::vector<Check>& checks) {
     return std::none_of(checks.begin(), checks.end(),
                         [](const Check& check) { return check.verdict == Verdict::Bad; });

@@ -44,6 +44,9 @@ Check appsCheck(const std::vector<base::Json>& apps);
 Verdict verdictOfWarning(const base::Json& warning, const base::Json& status);
 // One for each reason in the applications' `status.warnings`, with the first that has it.
 std::vector<Check> warningChecks(const std::vector<base::Json>& apps);
+// One for pending restarts, and one each for failing backups, archives and rehearsals, if any
+// application has that.
+std::vector<Check> conditionChecks(const std::vector<base::Json>& apps);
 
 bool allWell(const std::vector<Check>& checks);  // warnings do not count
 std::string text(const std::vector<Check>& checks);

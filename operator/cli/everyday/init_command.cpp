@@ -3,10 +3,12 @@
 #include <iostream>
 #include <set>
 #include <sstream>
+#include <utility>
 
 #include "cli/common/manifest.h"
 #include "cli/everyday/embedded.h"
 #include "plan/common/filled.h"
+#include "plan/diff.h"
 
 namespace cli {
 namespace {
@@ -24,6 +26,16 @@ std::string templateWith(const std::set<std::string>& parts) {
     return out;
 }
 
+// A backup between 00:00 and 03:59, and a rehearsal two hours later on one day of the week.
+std::pair<std::string, std::string> spreadSchedules(const std::string& name) {
+    constexpr int kHex = 16;
+    const auto hash = std::stoull(plan::intentHash(base::Json(name)), nullptr, kHex);
+    const auto minute = std::to_string(hash % 60) + " ";
+    const auto hour = hash / 60 % 4;
+    return {minute + std::to_string(hour) + " * * *",
+            minute + std::to_string(hour + 2) + " * * " + std::to_string(hash / 240 % 7)};
+}
+
 }  // namespace
 
 base::Result<std::string> firstManifest(const InitFlags& flags) {
@@ -36,6 +48,7 @@ base::Result<std::string> firstManifest(const InitFlags& flags) {
     if (!flags.secret.empty()) {
         parts.insert("secret");
     }
+    const auto [backups, rehearsals] = spreadSchedules(flags.name);
     auto out =
         plan::filled(templateWith(parts), {{"purpose", !sessions ? "Cache"
                                                        : cache   ? "CacheAndSession"
@@ -43,6 +56,8 @@ base::Result<std::string> firstManifest(const InitFlags& flags) {
                                            {"redisVariables", !sessions ? "CACHE_URL"
                                                               : cache   ? "CACHE_URL, SESSION_URL"
                                                                         : "SESSION_URL"},
+                                           {"backupSchedule", base::dumpJson(backups)},
+                                           {"rehearsalSchedule", base::dumpJson(rehearsals)},
                                            {"name", base::dumpJson(flags.name)},
                                            {"secret", base::dumpJson(flags.secret)},
                                            {"image", base::dumpJson(flags.image)}});

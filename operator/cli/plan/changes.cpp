@@ -124,9 +124,14 @@ std::string pods(int64_t count) {
 }
 
 constexpr const char* kReplicas = "spec.replicas";
-constexpr const char* kMarks[] = {plan::kHashAnnotation, plan::kDigestAnnotation,
-                                  plan::kResizeAnnotation, "scalableapp.dev/template-hash",
-                                  "scalableapp.dev/template-inputs"};
+constexpr const char* kMarks[] = {plan::kHashAnnotation,
+                                  plan::kDigestAnnotation,
+                                  plan::kResizeAnnotation,
+                                  "scalableapp.dev/template-hash",
+                                  "scalableapp.dev/template-inputs",
+                                  "scalableapp.dev/named-image",
+                                  "scalableapp.dev/image-input",
+                                  "scalableapp.dev/proxy-image-input"};
 
 bool touches(const Change& change, const std::string& path) {
     return std::any_of(change.fields.begin(), change.fields.end(),

@@ -256,8 +256,9 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
         }
         seen.children = std::move(*found);
     }
-    plan::useDefaultImages(manifest.app, manifest.object, plan::imagesSeen(before, seen.children));
-    plan::useFullImageNames(manifest.app, manifest.object, seen.children);
+    const auto images = plan::imagesSeen(before, seen.children);
+    plan::useDefaultImages(manifest.app, manifest.object, images);
+    plan::useFullImageNames(manifest.app, manifest.object, seen.children, images.registry);
     reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
     seen.now = base::systemClock().wall();
     auto environment = reader.look(manifest.app, before, {});

@@ -6,6 +6,7 @@
 
 #include "kube/encoding.h"
 #include "plan/common/filled.h"
+#include "plan/stateful/secrets.h"
 
 namespace cli::regions {
 namespace {
@@ -21,7 +22,8 @@ base::Json emptyCopyOf(const base::Json& secret, const std::string& name,
             {"metadata",
              {{"name", name},
               {"namespace", peerNamespace},
-              {"labels", secret.at("metadata").value("labels", base::Json::object())}}},
+              {"labels", secret.at("metadata").value("labels", base::Json::object())},
+              {"annotations", plan::pruneProtection()}}},
             {"data", base::Json::object()}};
 }
 

@@ -11,6 +11,7 @@
 #include "base/json.h"
 #include "cli/common/lookup.h"
 #include "cli/common/tier_lists.h"
+#include "cli/release/restart_pending.h"
 #include "plan/stateful/kept_template.h"
 
 namespace cli {
@@ -89,6 +90,12 @@ base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
 }
 
 int restartCommand(const Globals& globals, const RestartFlags& flags) {
+    if (flags.pending) {
+        return restartPendingCommand(globals, flags);
+    }
+    if (flags.name.empty()) {
+        return complain("name is required: name a ScalableApp, or use --pending");
+    }
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         auto names = restartWorkloads(app.client, app.key, flags.tier);
         if (!names) {

@@ -13,6 +13,10 @@ namespace cli {
 struct RestartFlags {
     std::string name;
     std::string tier;  // empty: web and workers
+    bool pending = false;
+    bool allNamespaces = false;
+    bool dryRun = false;
+    int timeoutSeconds = 3600;  // for each tier
 };
 
 // A merge patch for a workload of that tier.

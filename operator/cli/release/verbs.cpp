@@ -67,9 +67,26 @@ void declarePause(CLI::App& app, CommandLine& line) {
 void declareReleases(CLI::App& app, CommandLine& line) {
     auto [restart, restartFlags] = declareVerb<RestartFlags>(
         app, line, "restart", "a rolling restart of the application's pods", restartCommand);
-    addName(*restart, restartFlags->name);
+    restart->add_option("name", restartFlags->name, "the ScalableApp; optional with --pending")
+        ->type_name("NAME");
     addChoice(*restart, "--tier", restartFlags->tier, restartableTiers(),
               "restart only this tier; servers also get pending changes of their pod template");
+    auto* pending =
+        restart
+            ->add_flag("--pending", restartFlags->pending,
+                       "restart what an operator upgrade has deferred, one application at a time")
+            ->excludes("--tier");
+    restart
+        ->add_flag("-A,--all-namespaces", restartFlags->allNamespaces,
+                   "with --pending: in every namespace")
+        ->needs(pending);
+    restart
+        ->add_flag("--dry-run", restartFlags->dryRun,
+                   "with --pending: only list what would be restarted")
+        ->needs(pending);
+    addSeconds(*restart, "--timeout", restartFlags->timeoutSeconds,
+               "with --pending: how long to wait for each tier")
+        ->needs(pending);
     addOutput(*restart, line.globals);
     auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
         app, line, "rollback", "an earlier release of the web tier runs again", rollbackCommand);

@@ -152,6 +152,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
 Json edgeInputs(const ScalableApp& app, const NginxModel& model) {
     Json out =
         templateInputs(withoutIdleTag(app.cdn->image), app.cdn->resources, app.cdn->overrides);
+    out[kImageIsDefault] = hasDefaultImage(app, "cdn");
     out["config"] = nginxInputs(model);
     out["drainSeconds"] = app.loadBalancer.drainSeconds;
     return out;

@@ -12,6 +12,7 @@
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
+#include "plan/stateful/kept_template.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
 
@@ -151,8 +152,9 @@ bool anyMemberLostStatements(const ScalableApp& app, const Observed& observed) {
 
 std::string memberImage(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
-    return db.spec.upgradeTo && members != nullptr ? serverImage(members->at("spec").at("template"))
-                                                   : db.spec.image;
+    const bool mayDiffer = db.spec.upgradeTo || hasDefaultImage(db.app, "database");
+    return mayDiffer && members != nullptr ? serverImage(members->at("spec").at("template"))
+                                           : db.spec.image;
 }
 
 int64_t memberVolumeGiB(const Cluster& db, const Observed& observed) {

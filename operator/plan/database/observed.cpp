@@ -66,6 +66,22 @@ const PodAnswer* answerOf(const Observed& observed, const std::string& id) {
                                                                           : &found->second;
 }
 
+// An answer has current positions of the member itself and of those that stream from it. The others
+// are missing, or up to a minute old.
+void takeOwnLags(DatabaseCluster& cluster, const Observed& observed) {
+    for (auto& member : cluster.members) {
+        const auto* answer = answerOf(observed, idOf(member.name, "cluster"));
+        if (answer == nullptr || member.role == "leader" ||
+            (member.streams() && member.lagBytes >= 0)) {
+            continue;
+        }
+        const auto own = clusterFrom(answer->body);
+        if (const auto* itself = own.find(member.name); itself != nullptr) {
+            member.lagBytes = itself->lagBytes;
+        }
+    }
+}
+
 }  // namespace
 
 std::vector<PodRequest> databasePolls(const Cluster& db, const Observed& observed) {
@@ -91,12 +107,14 @@ DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed) {
         auto cluster = clusterFrom(answer->body);
         const auto* primary = cluster.primary();
         if (primary != nullptr && primary->name == place.member) {
-            return cluster;
+            out = std::move(cluster);
+            break;
         }
         if (out.members.empty()) {
             out = std::move(cluster);
         }
     }
+    takeOwnLags(out, observed);
     return out;
 }
 

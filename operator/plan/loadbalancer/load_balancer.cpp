@@ -4,6 +4,7 @@
 #include <iterator>
 #include <set>
 
+#include "plan/bucket/address.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
@@ -206,6 +207,7 @@ Json balancerInputs(const ScalableApp& app, const HaproxyModel& model,
                     const std::vector<std::string>& zones) {
     const auto& spec = app.loadBalancer;
     Json out = templateInputs(withoutIdleTag(spec.image), spec.resources, spec.overrides);
+    out[kImageIsDefault] = hasDefaultImage(app, "loadBalancer");
     out["config"] = haproxyInputs(model);
     out["drainSeconds"] = spec.drainSeconds;
     out["zones"] = zones;

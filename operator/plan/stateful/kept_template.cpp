@@ -1,9 +1,11 @@
 #include "plan/stateful/kept_template.h"
 
+#include <array>
 #include <utility>
 #include <vector>
 
 #include "api/condition.h"
+#include "api/default_images.h"
 #include "plan/common/annotations.h"
 #include "plan/diff.h"
 
@@ -16,6 +18,8 @@ using base::Json;
 constexpr const char* kInputsHash = "scalableapp.dev/template-inputs";
 constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
+// On the workload: the spec chose its image, so a return to the default is a change of the spec.
+constexpr const char* kNamedImage = "scalableapp.dev/named-image";
 // On a proxy's workload: a request that 0.3 or 0.4 answered, which left no mark on the template.
 constexpr const char* kAnsweredRequest = "scalableapp.dev/restart-answered";
 // On the template: the request that it answers.
@@ -92,7 +96,59 @@ bool answerRestartRequest(Json& set, const Json& running, const Json& runningPod
     return latest != before;
 }
 
+struct ImageInput {
+    const char* name;
+    const char* container;   // null: the first
+    const char* annotation;  // has the input where the template has another text, as with a digest
+};
+
+constexpr std::array<ImageInput, 2> kImageInputs{
+    {{"image", nullptr, "scalableapp.dev/image-input"},
+     {"proxyImage", "proxy", "scalableapp.dev/proxy-image-input"}}};
+
+std::string imageInTemplate(const Json& set, const ImageInput& input) {
+    for (const auto& container : base::arrayAt(set, "/spec/template/spec/containers")) {
+        if (input.container == nullptr || base::viewAt(container, "/name") == input.container) {
+            return base::textAt(container, "/image");
+        }
+    }
+    return "";
+}
+
+void recordImageInputs(Json& set, const Json& inputs) {
+    for (const auto& input : kImageInputs) {
+        const auto image = base::textAt(inputs, std::string("/") + input.name);
+        if (image.empty() || image == imageInTemplate(set, input)) {
+            set["metadata"]["annotations"].erase(input.annotation);
+        } else {
+            set["metadata"]["annotations"][input.annotation] = image;
+        }
+    }
+}
+
+// The inputs as they would be if the operator's default images were still those of `running`.
+Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) {
+    for (const auto& input : kImageInputs) {
+        const bool isDefault = input.container != nullptr ||
+                               (imageIsDefault && annotationOf(running, kNamedImage).empty());
+        if (isDefault && inputs.contains(input.name)) {
+            const auto recorded = annotationOf(running, input.annotation);
+            inputs[input.name] = recorded.empty() ? imageInTemplate(running, input) : recorded;
+        }
+    }
+    return inputs;
+}
+
 }  // namespace
+
+bool namesImage(const Json& spec, const std::string& tier) {
+    const auto image = base::textAt(spec, "/" + tier + "/image");
+    return !image.empty() && image != api::kFormerHaproxyImage && image != api::kFormerNginxImage;
+}
+
+bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier) {
+    return app.rawSpec && !namesImage(*app.rawSpec, tier);
+}
 
 Json pairsAsInput(const std::vector<api::NameValue>& pairs) {
     auto out = Json::array();
@@ -117,7 +173,12 @@ bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition) {
 
 Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
                       std::optional<ProxyTemplate> proxy) {
-    const Json given = withoutEmpty(inputs);
+    Json given = withoutEmpty(inputs);
+    const bool hasImage = given.contains(kImageIsDefault);
+    const bool imageIsDefault = hasImage && given.at(kImageIsDefault).get<bool>();
+    if (hasImage) {
+        given.erase(kImageIsDefault);
+    }
     const auto* kept = running == nullptr ? nullptr : base::at(*running, "/spec/template");
     const bool requested =
         kept != nullptr && answerRestartRequest(set, *running, *kept, proxy.has_value());
@@ -125,13 +186,19 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
     const std::string templateHash = intentHash(set["spec"]["template"]);
     set["metadata"]["annotations"][kInputsHash] = inputsHash;
     set["metadata"]["annotations"][kTemplateHash] = templateHash;
+    if (hasImage && !imageIsDefault) {
+        set["metadata"]["annotations"][kNamedImage] = "true";
+    }
+    recordImageInputs(set, given);
 
     if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash || requested ||
         (proxy && proxy->mustBeCurrent)) {
         return set;
     }
     const std::string inputsBefore = annotationOf(*running, kInputsHash);
-    bool sameInputs = inputsBefore == inputsHash;
+    const Json inForce =
+        inputsBefore == inputsHash ? given : withRunningDefaults(given, *running, imageIsDefault);
+    bool sameInputs = inputsBefore == intentHash(inForce);
     if (inputsBefore.empty()) {
         sameInputs = proxy ? adoptsProxy(set["spec"]["template"], *kept, *proxy)
                            : !changedSinceFirstRelease(set, *running, given);
@@ -140,7 +207,9 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
         return set;
     }
     set["spec"]["template"] = *kept;
+    recordImageInputs(set, inForce);
     auto& annotations = set["metadata"]["annotations"];
+    annotations[kInputsHash] = intentHash(inForce);
     annotations[kPending] = "true";
     // It goes on describing the template in force, so a downgrade finds nothing pending.
     const std::string hashBefore = annotationOf(*running, kTemplateHash);

@@ -28,6 +28,14 @@ inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-reques
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
+// Whether the spec chooses the image of that tier. Earlier CRDs stored their default, which does not
+// count.
+bool namesImage(const base::Json& spec, const std::string& tier);
+bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);
+
+// In the inputs, beside "image". If true, a new image is a change of the operator, and waits too.
+inline constexpr const char* kImageIsDefault = "imageIsDefault";
+
 base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
 
 // Up to 0.4, proxies recorded no inputs, so their tier has to judge such a template.

@@ -39,14 +39,22 @@ bool secretMayBeMissing(const Observed& observed, const std::string& workloadKin
                        [&](const Json& child) { return waitsFor(child, secret); });
 }
 
+Json pruneProtection() {
+    return {{"argocd.argoproj.io/sync-options", "Prune=false,Delete=false"},
+            {"argocd.argoproj.io/compare-options", "IgnoreExtraneous"},
+            {"kustomize.toolkit.fluxcd.io/prune", "disabled"}};
+}
+
 SecretIntent secretOf(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                       const std::map<std::string, std::string>& values) {
-    return {.object = {
-                {"apiVersion", "v1"},
-                {"kind", "Secret"},
-                {"metadata",
-                 {{"name", name}, {"namespace", app.namespace_}, {"labels", labelsFor(app, tier)}}},
-                {"stringData", values}}};
+    return {.object = {{"apiVersion", "v1"},
+                       {"kind", "Secret"},
+                       {"metadata",
+                        {{"name", name},
+                         {"namespace", app.namespace_},
+                         {"labels", labelsFor(app, tier)},
+                         {"annotations", pruneProtection()}}},
+                       {"stringData", values}}};
 }
 
 }  // namespace plan

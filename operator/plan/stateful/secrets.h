@@ -22,6 +22,10 @@ namespace plan {
 bool secretMayBeMissing(const Observed& observed, const std::string& workloadKind,
                         const std::string& workload, const std::string& secret);
 
+// Annotations for an object without an owner. Argo CD would take it for one of its own that has left
+// Git, because of its label `app.kubernetes.io/instance`.
+base::Json pruneProtection();
+
 // Stays with the data when the app goes: it has no owner.
 SecretIntent secretOf(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                       const std::map<std::string, std::string>& values);

@@ -1,0 +1,227 @@
+#include "cli/release/restart_pending.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iostream>
+#include <string>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "api/labels.h"
+#include "api/object.h"
+#include "base/json.h"
+#include "cli/common/tier_lists.h"
+#include "plan/common/children.h"
+#include "plan/stateful/kept_template.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+
+base::Result<std::vector<Json>> workloadsToRestart(kube::Client& client,
+                                                   const kube::ObjectKey& app) {
+    kube::ListOptions options;
+    options.namespace_ = app.namespace_;
+    options.labelSelector = std::string(api::kAppLabel) + "=" + app.name;
+    std::vector<Json> out;
+    for (const auto& type : {kube::ResourceType{"apps", "v1", "statefulsets", "StatefulSet", true},
+                             kube::ResourceType{"apps", "v1", "deployments", "Deployment", true}}) {
+        const auto found = client.list(type, options, {});
+        if (!found) {
+            return base::fail(found.error().str());
+        }
+        for (const auto& item : found->items) {
+            out.push_back(item->json());
+        }
+    }
+    return out;
+}
+
+// In the order of `restart --tier`, which has the database before its pooler.
+std::vector<std::string> pendingTiersOf(const std::vector<Json>& workloads) {
+    auto out = restartableTiers();
+    std::erase_if(out, [&](const std::string& tier) {
+        return std::ranges::none_of(workloads, [&](const Json& workload) {
+            return plan::tierOf(workload) == tier && plan::restartPending(workload);
+        });
+    });
+    return out;
+}
+
+bool hasOnlyNewPods(const Json& workload) {
+    const auto count = [&](const char* field) { return base::intAt(workload, field).value_or(0); };
+    const auto wanted = count("/spec/replicas");
+    return !plan::restartPending(workload) &&
+           count("/status/observedGeneration") >= count("/metadata/generation") &&
+           count("/status/replicas") == wanted && count("/status/updatedReplicas") == wanted &&
+           count("/status/readyReplicas") == wanted;
+}
+
+// Empty: it is Ready.
+std::string whyNotReadyNow(const Json& app) {
+    if (api::hasCondition(app, "Ready")) {
+        return "";
+    }
+    const auto* ready = api::conditionOf(app, "Ready");
+    return "it is not Ready" + (ready == nullptr ? "" : ": " + base::textAt(*ready, "/message"));
+}
+
+class PendingRestarts {
+  public:
+    PendingRestarts(kube::Client& client, const RestartFlags& flags, std::ostream& progress)
+        : client_(client), flags_(flags), progress_(progress) {}
+
+    // Returns the application's line of the report.
+    Json restart(const kube::ObjectKey& key, const std::string& place) {
+        Json out{{"namespace", key.namespace_}, {"name", key.name}, {"tiers", Json::array()}};
+        const auto end = [&](const char* result, const std::string& message) {
+            progress_ << place << " " << key.str() << ": " << message << '\n' << std::flush;
+            out["result"] = result;
+            out["message"] = message;
+            return out;
+        };
+        // Read again, because earlier applications may have taken hours.
+        const auto app = client_.get(reconcile::scalableApps(), key, {});
+        if (!app) {
+            return app.error().is(kube::ErrorKind::NotFound) ? end("Current", "it was deleted")
+                                                             : end("Failed", app.error().str());
+        }
+        const auto workloads = workloadsToRestart(client_, key);
+        if (!workloads) {
+            return end("Failed", workloads.error().message);
+        }
+        const auto tiers = pendingTiersOf(*workloads);
+        out["tiers"] = tiers;
+        const Json before = (*app)->json();
+        if (base::viewAt(before, "/spec/management") == "Observe") {
+            return end("Skipped", "skipped, because it is paused");
+        }
+        if (const auto why = whyNotReadyNow(before); !why.empty()) {
+            return end("Skipped", "skipped, because " + why);
+        }
+        if (tiers.empty()) {
+            return end("Current", "no restart is pending any more");
+        }
+        std::string names;
+        for (const auto& tier : tiers) {
+            names += (names.empty() ? "" : ", ") + tier;
+        }
+        if (flags_.dryRun) {
+            return end("Pending", "would restart " + names);
+        }
+        for (const auto& tier : tiers) {
+            progress_ << place << " " << key.str() << ": restarting " << tier << '\n' << std::flush;
+            if (const auto why = restartTier(key, tier); !why.empty()) {
+                return end("Failed", std::string("the restart of ")
+                                         .append(tier)
+                                         .append(" has not finished: ")
+                                         .append(why));
+            }
+        }
+        return end("Restarted", "Ready after the restart of " + names);
+    }
+
+  private:
+    // Empty: the tier has only new pods, and the application is Ready. Otherwise, why not.
+    std::string restartTier(const kube::ObjectKey& key, const std::string& tier) {
+        if (const auto asked = restartWorkloads(client_, key, tier); !asked) {
+            return asked.error().message;
+        }
+        const auto until =
+            std::chrono::steady_clock::now() + std::chrono::seconds(flags_.timeoutSeconds);
+        while (true) {
+            // In this order: a Ready that is read first could be the one from before the restart.
+            const auto workloads = workloadsToRestart(client_, key);
+            const auto app = client_.get(reconcile::scalableApps(), key, {});
+            auto why = app ? whyNotReadyNow((*app)->json()) : app.error().str();
+            if (why.empty() && !workloads) {
+                why = workloads.error().message;
+            } else if (why.empty() && std::ranges::any_of(*workloads, [&](const Json& workload) {
+                           return plan::tierOf(workload) == tier && !hasOnlyNewPods(workload);
+                       })) {
+                why = "not all of its pods are new and ready";
+            }
+            if (why.empty() || (app && api::hasCondition((*app)->json(), "Stalled")) ||
+                std::chrono::steady_clock::now() >= until) {
+                return why;
+            }
+            std::this_thread::sleep_for(std::chrono::seconds(1));
+        }
+    }
+
+    kube::Client& client_;
+    const RestartFlags& flags_;
+    std::ostream& progress_;
+};
+
+base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session& session,
+                                                                  const RestartFlags& flags) {
+    kube::ListOptions options;
+    options.namespace_ = flags.allNamespaces ? "" : session.namespace_;
+    const auto apps = session.client->list(reconcile::scalableApps(), options, {});
+    if (!apps) {
+        return base::fail(apps.error().str());
+    }
+    std::vector<kube::ObjectKey> out;
+    bool isKnown = flags.name.empty();
+    for (const auto& app : apps->items) {
+        const auto& key = app->meta().key;
+        isKnown = isKnown || key.name == flags.name;
+        if ((flags.name.empty() || key.name == flags.name) &&
+            api::hasCondition(app->json(), "RestartPending")) {
+            out.push_back(key);
+        }
+    }
+    if (!isKnown) {
+        return base::fail("there is no ScalableApp \"" + flags.name +
+                          "\": see `kubectl get scalableapps -A`");
+    }
+    std::sort(out.begin(), out.end());
+    return out;
+}
+
+}  // namespace
+
+int restartPendingCommand(const Globals& globals, const RestartFlags& flags) {
+    const auto session = connect(globals);
+    if (!session) {
+        return complain(session.error().message);
+    }
+    const auto apps = appsWithPendingRestart(*session, flags);
+    if (!apps) {
+        return complain(apps.error().message, kFailed);
+    }
+    auto& progress = globals.output == "text" ? std::cout : std::cerr;
+    if (apps->empty()) {
+        progress << "no restart is pending"
+                 << (flags.allNamespaces ? "" : " in the namespace " + session->namespace_) << '\n';
+    }
+    PendingRestarts restarts(*session->client, flags, progress);
+    auto report = Json::array();
+    std::string problem;
+    size_t skipped = 0;
+    for (const auto& key : *apps) {
+        report.push_back(restarts.restart(key, "[" + std::to_string(report.size() + 1) + "/" +
+                                                   std::to_string(apps->size()) + "]"));
+        const auto result = base::textAt(report.back(), "/result");
+        if (result == "Skipped") {
+            problem = "applications that were skipped: " + std::to_string(++skipped) +
+                      "; run this command again when they are Ready and not paused";
+        } else if (result == "Failed") {
+            problem = "stopped at " + key.str() + ", and left " +
+                      std::to_string(apps->size() - report.size()) +
+                      " more as they are; see: kubectl scalableapp status " + key.name + " -n " +
+                      key.namespace_;
+            break;
+        }
+    }
+    if (globals.output != "text") {
+        std::cout << render({{"applications", std::move(report)}}, globals.output);
+    }
+    return problem.empty() ? kOk : complain(problem, kFailed);
+}
+
+}  // namespace cli

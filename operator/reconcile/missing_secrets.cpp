@@ -1,0 +1,147 @@
+#include "reconcile/missing_secrets.h"
+
+#include <algorithm>
+#include <exception>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "api/scalable_app.h"
+#include "base/log.h"
+#include "plan/common/children.h"
+#include "plan/plan.h"
+#include "plan/status.h"
+#include "reconcile/resources.h"
+
+namespace reconcile {
+namespace {
+
+constexpr const char* kGeneratedSecretMissing = "GeneratedSecretMissing";
+// A dry run passes the cluster's webhooks and its audit log, so it has to be rare.
+constexpr std::chrono::minutes kSecretCheckEvery{60};
+constexpr std::chrono::minutes kSecretRecheckEvery{1};
+
+void addSecretsNamedIn(const base::Json& value, std::set<std::string>& out) {
+    if (!value.is_structured()) {
+        return;
+    }
+    for (const char* name :
+         {"/secretName", "/secret/name", "/secretRef/name", "/secretKeyRef/name"}) {
+        if (auto secret = base::stringAt(value, name)) {
+            out.insert(std::move(*secret));
+        }
+    }
+    for (const auto& part : value) {
+        addSecretsNamedIn(part, out);
+    }
+}
+
+base::Json warningOfMissing(const base::Json& secret) {
+    return {
+        {"tier", plan::tierOf(secret)},
+        {"reason", kGeneratedSecretMissing},
+        {"message", "the Secret " + base::textAt(secret, "/metadata/name") +
+                        " has been deleted: restore it from a backup. Otherwise it is generated "
+                        "again when a pod that needs it starts, without rotated passwords, and "
+                        "a CA with a new key"}};
+}
+
+}  // namespace
+
+void MissingSecrets::report(const kube::ObjectKey& key, const base::Json& app, base::Json& status) {
+    const std::lock_guard lock(mutex_);
+    auto [known, isNew] = apps_.try_emplace(key);
+    if (isNew) {
+        known->second.checkedAt = clock_.steady();
+        for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+            if (base::viewAt(warning, "/reason") == kGeneratedSecretMissing) {
+                known->second.warnings.push_back(warning);
+            }
+        }
+    }
+    for (const auto& warning : known->second.warnings) {
+        if (base::arrayAt(status, "/warnings").size() < plan::kMostWarnings) {
+            status["warnings"].push_back(warning);
+        }
+    }
+}
+
+void MissingSecrets::forget(const kube::ObjectKey& key) {
+    const std::lock_guard lock(mutex_);
+    apps_.erase(key);
+}
+
+std::optional<std::vector<base::Json>> MissingSecrets::check(const kube::ObjectKey& key,
+                                                             const std::stop_token& stop) const {
+    const auto object = observer_.app(key);
+    if (object == nullptr) {
+        return std::nullopt;
+    }
+    const auto app = api::parseScalableApp(object->json(), api::UnknownFields::Ignore);
+    if (!app) {
+        return std::nullopt;
+    }
+    // Pods with the template of an earlier release never got some of today's Secrets.
+    std::set<std::string> used;
+    for (const auto& child : treesOf(observer_.family(object->meta()))) {
+        if (base::viewAt(child, "/kind") == "Pod") {
+            addSecretsNamedIn(child, used);
+        }
+    }
+    std::vector<base::Json> out;
+    if (used.empty()) {
+        return out;
+    }
+    const auto fresh =
+        plan::planApp(*app, {.children = {}, .now = clock_.wall(), .assumeServing = true});
+    for (const auto& secret : fresh.secrets) {
+        const auto name = base::textAt(secret.object, "/metadata/name");
+        if (used.erase(name) == 0) {
+            continue;
+        }
+        base::Json empty = secret.object;
+        empty.erase("stringData");
+        if (const auto tried = client_.tryCreate(kSecrets, empty, stop)) {
+            out.push_back(warningOfMissing(secret.object));
+        } else if (!tried.error().is(kube::ErrorKind::AlreadyExists)) {
+            base::logInfo("cannot tell whether a Secret exists",
+                          {{"key", key.str()}, {"secret", name}, {"error", tried.error().str()}});
+            return std::nullopt;
+        }
+    }
+    return out;
+}
+
+std::vector<kube::ObjectKey> MissingSecrets::checkDue(const std::stop_token& stop) {
+    std::vector<kube::ObjectKey> due;
+    {
+        const std::lock_guard lock(mutex_);
+        const auto now = clock_.steady();
+        for (auto& [key, known] : apps_) {
+            if (now - known.checkedAt >=
+                (known.warnings.empty() ? kSecretCheckEvery : kSecretRecheckEvery)) {
+                known.checkedAt = now;
+                due.push_back(key);
+            }
+        }
+    }
+    std::vector<kube::ObjectKey> changed;
+    for (const auto& key : due) {
+        std::optional<std::vector<base::Json>> warnings;
+        try {
+            warnings = stop.stop_requested() ? std::nullopt : check(key, stop);
+        } catch (const std::exception& error) {  // one application must not end the process
+            base::logError("cannot check the Secrets",
+                           {{"key", key.str()}, {"error", error.what()}});
+        }
+        const std::lock_guard lock(mutex_);
+        if (const auto known = apps_.find(key);
+            warnings && known != apps_.end() && known->second.warnings != *warnings) {
+            known->second.warnings = std::move(*warnings);
+            changed.push_back(key);
+        }
+    }
+    return changed;
+}
+
+}  // namespace reconcile
