@@ -56,7 +56,7 @@ ControllerCore::ControllerCore(std::string name, ControllerOptions options, Metr
       timer_(timer),
       reconcile_(std::move(reconcile)),
       count_(resolve(metrics, name_, options_.workers)),
-      queue_(clock) {
+      queue_(clock, static_cast<size_t>(options_.workers)) {
     refreshMetrics();
 }
 

@@ -1,5 +1,7 @@
 #include "runtime/fair_line.h"
 
+#include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 
@@ -43,9 +45,18 @@ void FairLine::erase(const Entry& entry) {
 }
 
 FairLine::Entry FairLine::pop() {
-    auto head = heads_.begin();
-    if (head->key.namespace_ == lastServed_ && heads_.size() > 1) {
-        ++head;
+    return pop([](const std::string&) { return true; }).value_or(Entry());
+}
+
+std::optional<FairLine::Entry> FairLine::pop(const std::function<bool(const std::string&)>& mayGo) {
+    const auto goes = [&](const Entry& entry) { return mayGo(entry.key.namespace_); };
+    auto head = std::ranges::find_if(heads_, goes);
+    if (head == heads_.end()) {
+        return std::nullopt;
+    }
+    if (head->key.namespace_ == lastServed_) {
+        const auto other = std::find_if(std::next(head), heads_.end(), goes);
+        head = other == heads_.end() ? head : other;
     }
     lastServed_ = head->key.namespace_;
     Entry next;

@@ -13,7 +13,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -35,6 +37,8 @@ class FairLine {
     void erase(const Entry& entry);
     // The line must not be empty.
     Entry pop();
+    // The same among the namespaces that `mayGo` accepts. Empty: none of them has a key.
+    std::optional<Entry> pop(const std::function<bool(const std::string&)>& mayGo);
 
     bool empty() const { return size_ == 0; }
     size_t size() const { return size_; }

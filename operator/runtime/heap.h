@@ -8,8 +8,8 @@
 
 namespace runtime {
 
-// By default each watch's thread gets an arena, whose free room no other thread can use. One arena
-// for each worker is enough to keep the workers from waiting for each other.
+// By default each watch's thread gets an arena, whose free room no other thread can use. A few
+// arenas are enough to keep the workers from waiting for each other.
 void configureHeap(int workers);
 
 // Gives the free pages that a list or a burst has left back to the kernel.

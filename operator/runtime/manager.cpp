@@ -12,8 +12,10 @@
 #include <csignal>
 #include <cstdlib>
 #include <fstream>
+#include <map>
 #include <mutex>
 #include <random>
+#include <set>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -32,6 +34,7 @@ using namespace std::chrono_literals;
 constexpr auto kLostLimit = 2s;
 // After the grace: for reconciles to notice that they are to end, events, the lease's release.
 constexpr auto kGoodbyeLimit = 5s;
+constexpr const char* kNamespaceServed = "controller_namespace_served";
 
 std::string environment(const char* name) {
     const char* value = std::getenv(name);
@@ -142,6 +145,9 @@ struct Manager::Impl {
     ServerResponse ready() const;
     bool reached(const std::string& scope, const std::string& version) const;
     std::string hungReconcile();
+    std::map<std::string, bool> namespacesServed() const;
+    bool serves(const std::string& namespace_) const;
+    void reportNamespaces(base::SteadyTime since);
     std::string missing() const;
     bool keepGoing(std::chrono::milliseconds patience);
     void tellOfProgress(Informer& informer);
@@ -170,6 +176,7 @@ struct Manager::Impl {
     size_t needed = 0;  // the first of them, without which it is not ready
     std::vector<std::unique_ptr<Controller>> controllers;
     std::atomic<bool> saidHung{false};
+    std::set<std::string> reportedNamespaces;  // of the main thread
     std::vector<std::function<void(std::stop_token)>> tasks;
     std::vector<StandbyTask> standbyTasks;
     std::vector<std::jthread> taskThreads;
@@ -212,6 +219,8 @@ Manager::Impl::Impl(ManagerOptions theOptions)
 kube::ClientOptions Manager::Impl::clientOptions() {
     kube::ClientOptions out;
     out.fieldManager = options.name;
+    // More than there can be workers, or requests that hang in one namespace would take every place.
+    out.maxInFlight = 80;
     out.observe = [this](const kube::RequestInfo& info) {
         metrics.request(info);
         // A watch is told of at its end, and may have been answered long before: its informer knows
@@ -252,13 +261,53 @@ std::string Manager::Impl::hungReconcile() {
     return "";
 }
 
-// The kinds without a first list, one a line.
+// For each namespace that is watched by name: whether all of its kinds have been listed.
+std::map<std::string, bool> Manager::Impl::namespacesServed() const {
+    std::lock_guard lock(watching);
+    std::map<std::string, bool> out;
+    for (size_t i = 0; i < needed; ++i) {
+        if (const auto& name = informers[i]->options().namespace_; !name.empty()) {
+            out.try_emplace(name, true).first->second &= informers[i]->store().synced();
+        }
+    }
+    return out;
+}
+
+bool Manager::Impl::serves(const std::string& namespace_) const {
+    std::lock_guard lock(watching);
+    return std::none_of(informers.begin(), informers.begin() + static_cast<ptrdiff_t>(needed),
+                        [&](const auto& informer) {
+                            return informer->options().namespace_ == namespace_ &&
+                                   !informer->store().synced();
+                        });
+}
+
+void Manager::Impl::reportNamespaces(base::SteadyTime since) {
+    const auto served = namespacesServed();
+    for (const auto& [name, isServed] : served) {
+        if (served.size() > 1) {
+            metrics.set(kNamespaceServed, {{"namespace", name}}, isServed ? 1 : 0);
+        }
+        if (!isServed && clock.steady() - since >= options.startTimeout &&
+            reportedNamespaces.insert(name).second) {
+            base::logError(
+                "a namespace is not served: does it exist, and may this account list and watch "
+                "there?",
+                {{"namespace", name}});
+        }
+    }
+}
+
+// The kinds without a first list, one a line. A namespace that is complete waits for no other.
 std::string Manager::Impl::missing() const {
+    const bool servesOne =
+        std::ranges::any_of(namespacesServed(), [](const auto& one) { return one.second; });
     std::lock_guard lock(watching);
     std::string out;
     for (size_t i = 0; i < needed; ++i) {
-        if (!informers[i]->store().synced()) {
-            out += "not synced: " + informers[i]->options().name() + "\n";
+        const auto& informer = *informers[i];
+        if (!informer.store().synced() && (!servesOne || informer.options().namespace_.empty())) {
+            out += "not synced: " + informer.options().name() + "\n";
         }
     }
     return out;
@@ -363,7 +412,14 @@ void Manager::Impl::awaitEnd() {
             });
     }
     constexpr auto kTrimEvery = 30s;
+    const auto since = clock.steady();
+    if (namespacesServed().size() > 1) {
+        metrics.define(kNamespaceServed, Metrics::Kind::Gauge,
+                       "1 once every kind of a watched namespace has been listed, else 0");
+    }
+    reportNamespaces(since);
     while (keepGoing(kTrimEvery)) {
+        reportNamespaces(since);
         trimHeap();
         if (started.exchange(false)) {
             lead();
@@ -438,8 +494,13 @@ Controller& Manager::controller(const std::string& name, ControllerOptions optio
             return impl->reached(scope, version);
         };
     }
+    // What has not been listed would be taken for missing.
+    auto whenServed = [impl = impl_.get(), reconcile = std::move(reconcile)](
+                          const kube::ObjectKey& key, const ReconcileContext& context) {
+        return impl->serves(key.namespace_) ? reconcile(key, context) : Outcome::after(500ms);
+    };
     return *impl_->controllers.emplace_back(std::make_unique<Controller>(
-        name, std::move(options), impl_->metrics, impl_->clock, std::move(reconcile)));
+        name, std::move(options), impl_->metrics, impl_->clock, std::move(whenServed)));
 }
 
 void Manager::whileLeading(std::function<void(std::stop_token stop)> task) {

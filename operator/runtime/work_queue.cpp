@@ -129,7 +129,16 @@ std::optional<WorkQueue::Lease> WorkQueue::take() {
     if (closed_ || ready_.empty()) {
         return std::nullopt;
     }
-    auto first = ready_.pop();
+    const size_t kept = workers_ / 8;
+    const bool isShort = kept > 0 && working_.size() + kept >= workers_;
+    const auto next = ready_.pop([&](const std::string& namespace_) {
+        const auto busy = working_.lower_bound({namespace_, ""});
+        return !isShort || busy == working_.end() || busy->first.namespace_ != namespace_;
+    });
+    if (!next) {
+        return std::nullopt;  // each worker that finishes looks again
+    }
+    const auto& first = *next;
     auto now = clock_.steady();
     const kube::ObjectKey& key = first.key;
     auto waited = now - items_.at(key).readyAt;

@@ -53,7 +53,10 @@ class WorkQueue {
         std::chrono::duration<double> waited_;
     };
 
-    explicit WorkQueue(const base::Clock& clock) : clock_(clock) {}
+    // The last eighth of `workers` is kept for namespaces that have none, so that one whose
+    // reconciles hang cannot take them all.
+    explicit WorkQueue(const base::Clock& clock, size_t workers = 0)
+        : clock_(clock), workers_(workers) {}
     WorkQueue(const WorkQueue&) = delete;
     WorkQueue& operator=(const WorkQueue&) = delete;
 
@@ -71,7 +74,7 @@ class WorkQueue {
     // Makes waiting threads read the clock again: for clocks that jump (tests).
     void wake();
 
-    // True when tryGet() would answer a key now.
+    // True when tryGet() would answer a key now, apart from the workers that are kept back.
     bool ready() const;
     // When the next delayed key is due, if one waits.
     std::optional<base::SteadyTime> nextDue() const;
@@ -106,6 +109,7 @@ class WorkQueue {
     void finish(const kube::ObjectKey& key);
 
     const base::Clock& clock_;
+    const size_t workers_;
     mutable std::mutex mutex_;
     std::condition_variable changed_;
     std::map<kube::ObjectKey, Item> items_;
