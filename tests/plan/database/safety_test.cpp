@@ -70,6 +70,22 @@ TEST(DatabaseSafety, WithoutASafeStandbyTheStatusSaysHowToPromoteOne) {
     EXPECT_THAT(ready(), HasSubstr("pod shop-pg-1 scalableapp.dev/promote=accept-data-loss"));
 }
 
+TEST(DatabaseSafety, TheStandbyToPromoteIsChosenByItsOwnPositionAndNotByThePublishedOne) {
+    auto spec = app(R"({"replicas":1})");
+    const auto withLagOfSecond = [&](int64_t bytes) {
+        return running(spec, {{"replica", {.state = "running", .lagBytes = 900}},
+                              {"replica", {.state = "running", .lagBytes = bytes}}});
+    };
+    auto seen = withLagOfSecond(5000);
+    const std::string own = "database/shop-pg-1/cluster";
+    seen.answers[own] = withLagOfSecond(100).answers.at(own);
+    spec.conditions =
+        api::parseConditions(base::arrayAt(plan::planApp(spec, seen).status, "/conditions"));
+    seen.now += std::chrono::seconds(30);
+    EXPECT_THAT(base::dumpJson(plan::planApp(spec, seen).status),
+                HasSubstr("pod shop-pg-1 scalableapp.dev/promote=accept-data-loss"));
+}
+
 TEST(DatabaseSafety, ASlowBootstrapIsNotALostPrimary) {
     auto spec = app(R"({"replicas":0})");
     auto seen = running(spec, {{"replica", {.state = "running"}}});
