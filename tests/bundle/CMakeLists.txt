@@ -83,6 +83,7 @@ foreach(class OnlyMember NoSuccessor Failover FailoverOfTwo RepositoryDown Repos
               NoRoom FailedLink ScaleDown OlderSnapshot)
   bundle_test(WholeArchive.${class} whole_archive CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
+bundle_test(QuietPods quiet_pods ENVIRONMENT ${whole_members})
 bundle_test(ShortWaits short_waits CLASSES InASwitchover InAnElection ENVIRONMENT ${whole_members})
 bundle_test(Privileges privileges CLASSES InShards InAnImport OnAMember)
 bundle_test(Privileges.On17 privileges CLASSES InShards InAnImport ENVIRONMENT POSTGRESQL=17)
