@@ -9,6 +9,7 @@ add_dependencies(plan_test shop)
 add_subdirectory(bucket)
 add_subdirectory(cache)
 add_subdirectory(database)
+add_subdirectory(model)
 add_subdirectory(released)
 
 add_test(NAME unit.Outliers.OnASimulatedClock

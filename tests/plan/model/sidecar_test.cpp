@@ -3,9 +3,9 @@
 #include <gmock/gmock.h>
 
 #include "plan/common/children.h"
-#include "plan/database/model_cluster.h"
+#include "plan/model/model_cluster.h"
 
-namespace database_test {
+namespace model_test {
 namespace {
 
 using base::Json;
@@ -22,8 +22,8 @@ constexpr const char* kIsUnready = R"({"ready": false, "state": {"running": {}}}
 constexpr const char* kIsCrashing = R"({"ready": false, "restartCount": 4,
     "state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": {"exitCode": 127}}})";
 constexpr const char* kIsBetweenCrashes = R"({"ready": true, "restartCount": 4,
-    "state": {"running": {"startedAt": "2027-01-15T07:59:59Z"}}, "lastState": {"terminated":
-    {"exitCode": 1, "startedAt": "2027-01-15T07:59:50Z", "finishedAt": "2027-01-15T07:59:51Z"}}})";
+    "state": {"running": {"startedAt": "2027-01-15T10:59:59Z"}}, "lastState": {"terminated":
+    {"exitCode": 1, "startedAt": "2027-01-15T10:59:50Z", "finishedAt": "2027-01-15T10:59:51Z"}}})";
 
 void insertAtEnd(Json& list, Json item, bool first) {
     list.insert(first ? list.begin() : list.end(), std::move(item));
@@ -109,4 +109,4 @@ TEST(SidecarsAndOwners, DoNotVouchForAWorkerThatKeepsCrashing) {
 }
 
 }  // namespace
-}  // namespace database_test
+}  // namespace model_test

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "plan/database/model_cluster.h"
+#include "plan/model/model_cluster.h"
 
-namespace database_test {
+namespace model_test {
 namespace {
 
 struct ReadyScene {
@@ -77,4 +77,4 @@ INSTANTIATE_TEST_SUITE_P(
     testing::PrintToStringParamName());
 
 }  // namespace
-}  // namespace database_test
+}  // namespace model_test

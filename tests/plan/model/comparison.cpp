@@ -1,0 +1,101 @@
+// Compares the objects of an application that was edited with those of a fresh one.
+#include <algorithm>
+#include <array>
+#include <regex>
+
+#include "api/object.h"
+#include "plan/model/promises.h"
+
+namespace model_test {
+namespace {
+
+using base::Json;
+
+struct AllowedDifference {
+    const char* pattern;  // of "Kind/name/pointer"
+    const char* reason;
+};
+
+constexpr std::array kAllowedDifferences{
+    AllowedDifference{".*/metadata/(uid|generation|creationTimestamp|ownerReferences.*)|"
+                      ".*~1(revision|intent-hash)",
+                      "Kubernetes' own records, and a hash of the rest"},
+    AllowedDifference{".*~1releases", "the history of releases"},
+    AllowedDifference{"Deployment/shop-edge.*~1epoch", "each rollout purges the edges"},
+    AllowedDifference{"Job/shop-migration-.*", "a Job cannot change, and records its migration"},
+    AllowedDifference{"StatefulSet/.*/spec/volumeClaimTemplates/.*",
+                      "they cannot change, so the PVCs grow instead"},
+    AllowedDifference{"Service/shop-pg-rw-(config|sync)",
+                      "they stay with a removed database's PVCs, and say which has every write"},
+};
+
+bool isAllowedDifference(const std::string& difference) {
+    static const std::regex kAny = [] {
+        std::string all;
+        for (const auto& allowed : kAllowedDifferences) {
+            all += (all.empty() ? "" : "|") + std::string(allowed.pattern);
+        }
+        return std::regex(all);
+    }();
+    return std::regex_match(difference, kAny);
+}
+
+std::map<std::string, const Json*> objectsOfOperator(const ModelCluster& cluster) {
+    std::map<std::string, const Json*> out;
+    for (const auto& [kind, objects] : cluster.objects()) {
+        for (const auto& [name, stored] : objects) {
+            if (api::controllerOf(stored.object).uid == cluster.app().uid) {
+                out[kind + ("/" + name)] = &stored.object;
+            }
+        }
+    }
+    return out;
+}
+
+// The backlog or another autoscaler decides it, and the model has neither.
+bool isCountOfScaledWorker(const api::ScalableApp& app, const std::string& difference) {
+    return std::ranges::any_of(app.workers, [&](const api::Worker& worker) {
+        const auto deployment = "Deployment/shop-worker-" + worker.name;
+        return (worker.followsBacklog() || worker.scaling.external) &&
+               difference == deployment + "/spec/replicas";
+    });
+}
+
+std::string excerptAt(const Json& object, const std::string& pointer) {
+    constexpr size_t kLongest = 200;
+    const auto* value = base::at(object, pointer);
+    return value == nullptr ? "nothing" : base::dumpJson(*value).substr(0, kLongest);
+}
+
+}  // namespace
+
+std::vector<std::string> differencesBetween(const ModelCluster& walked, const ModelCluster& fresh) {
+    const auto present = objectsOfOperator(walked);
+    const auto expected = objectsOfOperator(fresh);
+    std::vector<std::string> out;
+    for (const auto& [key, object] : expected) {
+        if (!present.contains(key) && !isAllowedDifference(key)) {
+            out.push_back(key + " is missing");
+        }
+    }
+    for (const auto& [key, object] : present) {
+        const auto other = expected.find(key);
+        if (other == expected.end()) {
+            if (!isAllowedDifference(key)) {
+                out.push_back(key + " is left over");
+            }
+            continue;
+        }
+        for (const auto& change : Json::diff(*other->second, *object)) {
+            const auto pointer = base::textAt(change, "/path");
+            if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
+                !isCountOfScaledWorker(walked.app(), key + pointer)) {
+                out.push_back(key + pointer + " is " + excerptAt(*object, pointer) + ", not " +
+                              excerptAt(*other->second, pointer));
+            }
+        }
+    }
+    return out;
+}
+
+}  // namespace model_test

@@ -1,0 +1,372 @@
+// The controllers of Kubernetes and the kubelet, as far as the planner can tell them apart.
+#include <algorithm>
+#include <utility>
+
+#include "api/object.h"
+#include "api/pod.h"
+#include "plan/common/annotations.h"
+#include "plan/model/model_cluster.h"
+
+namespace model_test {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr const char* kModelRevision = "deployment.kubernetes.io/revision";
+
+int64_t replicasAskedOf(const Stored& workload) {
+    return base::intAt(workload.object, "/spec/replicas").value_or(1);
+}
+
+std::string keyOfWorkload(const Stored& workload) {
+    return textAt(workload.object, "/kind") + "/" + workload.name();
+}
+
+Json referenceToController(const Stored& owner) {
+    return Json::array({{{"kind", owner.object["kind"]},
+                         {"name", owner.name()},
+                         {"uid", owner.object["metadata"]["uid"]},
+                         {"controller", true}}});
+}
+
+Json oneCondition(const char* type, const char* status, const char* reason = "") {
+    return Json::array({{{"type", type}, {"status", status}, {"reason", reason}}});
+}
+
+Json containerStateFor(PodState state, const std::string& since, const std::string& message) {
+    switch (state) {
+        case PodState::Pending:
+            return {{"waiting", {{"reason", "ContainerCreating"}}}};
+        case PodState::NoImage:
+            return {{"waiting", {{"reason", "ImagePullBackOff"}, {"message", message}}}};
+        case PodState::NoSecret:
+            return {{"waiting", {{"reason", "CreateContainerConfigError"}, {"message", message}}}};
+        case PodState::Succeeded:
+        case PodState::Failed:
+            return {{"terminated",
+                     {{"exitCode", state == PodState::Failed ? 1 : 0}, {"finishedAt", since}}}};
+        default:
+            return {{"running", {{"startedAt", since}}}};
+    }
+}
+
+const char* phaseFor(PodState state) {
+    return state == PodState::Succeeded                             ? "Succeeded"
+           : state == PodState::Failed                              ? "Failed"
+           : state == PodState::Ready || state == PodState::Unready ? "Running"
+                                                                    : "Pending";
+}
+
+int64_t countReadyPods(const std::vector<Stored*>& pods) {
+    return std::ranges::count_if(pods, &Stored::isReady);
+}
+
+int64_t countUpdatedPods(const std::vector<Stored*>& pods, const Stored& workload) {
+    return std::ranges::count(pods, workload.revision, &Stored::revision);
+}
+
+}  // namespace
+
+Stored& ModelCluster::addChild(const Stored& owner, const std::string& kind,
+                               const std::string& name, Json object) {
+    object["apiVersion"] = kind == "ReplicaSet" ? "apps/v1" : "v1";
+    object["kind"] = kind;
+    object["metadata"]["name"] = name;
+    object["metadata"]["namespace"] = "ns";
+    object["metadata"]["ownerReferences"] = referenceToController(owner);
+    return create(std::move(object));
+}
+
+Stored& ModelCluster::addPod(const Stored& owner, const Stored& workload, const std::string& name) {
+    auto object = workload.object["spec"]["template"];
+    object["metadata"]["labels"]["controller-revision-hash"] = workload.revision;
+    auto& pod = addChild(owner, "Pod", name, std::move(object));
+    pod.workload = keyOfWorkload(workload);
+    pod.revision = workload.revision;
+    setState(pod, PodState::Pending);
+    return pod;
+}
+
+// Without those that terminate.
+std::vector<Stored*> ModelCluster::podsOf(const Stored& workload) {
+    const auto key = keyOfWorkload(workload);
+    std::vector<Stored*> out;
+    for (auto& [name, pod] : real_["Pod"]) {
+        if (!pod.terminating && pod.workload == key) {
+            out.push_back(&pod);
+        }
+    }
+    return out;
+}
+
+void ModelCluster::terminate(Stored& pod) {
+    if (!std::exchange(pod.terminating, true)) {
+        set(pod, "/metadata/deletionTimestamp", base::formatTime(now_ + std::chrono::minutes(1)));
+    }
+}
+
+bool ModelCluster::setState(Stored& pod, PodState state, const std::string& message) {
+    if (std::exchange(pod.state, state) == state && pod.object.contains("status")) {
+        return false;
+    }
+    const auto since = base::formatTime(now_);
+    Json status{{"phase", phaseFor(state)},
+                {"podIP", "pod-" + pod.name()},
+                {"conditions", oneCondition("Ready", state == PodState::Ready ? "True" : "False")}};
+    status["conditions"][0]["lastTransitionTime"] = since;
+    for (const auto& container : base::arrayAt(pod.object, "/spec/containers")) {
+        status["containerStatuses"].push_back(
+            {{"name", container["name"]},
+             {"image", container["image"]},
+             {"ready", state == PodState::Ready},
+             {"state", containerStateFor(state, since, message)}});
+    }
+    pod.object["status"] = std::move(status);
+    touch(pod);
+    return true;
+}
+
+bool ModelCluster::runPod(const std::string& name) {
+    auto* pod = lookUp("Pod", name);
+    if (pod == nullptr) {
+        return false;
+    }
+    if (pod->terminating) {
+        erase("Pod", name);
+        return true;
+    }
+    const auto running = pod->tier() == failingTier_ ? PodState::Unready : PodState::Ready;
+    if (pod->state == PodState::Ready || pod->state == PodState::Unready) {
+        return setState(*pod, running);
+    }
+    if (pod->state != PodState::Pending && pod->state != PodState::NoSecret) {
+        return false;
+    }
+    if (base::viewAt(api::mainContainer(pod->object), "/image") == kBrokenImage) {
+        return setState(*pod, PodState::NoImage, "Back-off pulling image");
+    }
+    // The user's own Secrets all exist.
+    for (const auto& secret : secretsInEnvironmentOf(pod->object)) {
+        if (secret.starts_with("shop-") && !secrets_.contains(secret)) {
+            return setState(*pod, PodState::NoSecret, "secret \"" + secret + "\" not found");
+        }
+    }
+    return setState(*pod, running);
+}
+
+// ---- Deployments
+
+// Three writes, in the order of the Deployment controller.
+bool ModelCluster::syncReplicaSet(Stored& deployment) {
+    const auto name = deployment.name() + "-" + deployment.revision;
+    auto* current = lookUp("ReplicaSet", name);
+    const auto key = keyOfWorkload(deployment);
+    int64_t highest = 0;
+    for (const auto& [other, replicas] : real_["ReplicaSet"]) {
+        if (replicas.workload == key && other != name) {
+            highest = std::max<int64_t>(
+                highest, std::stol(plan::annotationOf(replicas.object, kModelRevision)));
+        }
+    }
+    Json notes = deployment.object["metadata"]["annotations"];
+    const int64_t own =
+        current == nullptr ? 0 : std::stol(plan::annotationOf(current->object, kModelRevision));
+    notes[kModelRevision] = std::to_string(std::max(own, highest + 1));
+    if (current == nullptr) {
+        const auto& pod = deployment.object["spec"]["template"];
+        addChild(deployment, "ReplicaSet", name,
+                 {{"metadata", {{"labels", pod["metadata"]["labels"]}, {"annotations", notes}}},
+                  {"spec", {{"template", pod}}}})
+            .workload = key;
+        return true;
+    }
+    return set(*current, "/metadata/annotations", notes) ||
+           set(deployment, "/metadata/annotations", notes);
+}
+
+// With a surge of all pods.
+bool ModelCluster::syncPods(Stored& deployment) {
+    const auto* current = lookUp("ReplicaSet", deployment.name() + "-" + deployment.revision);
+    if (current == nullptr) {
+        return false;
+    }
+    const int64_t before = writes_;
+    const int64_t wanted = replicasAskedOf(deployment);
+    const auto& strategy = deployment.object["spec"]["strategy"];
+    const bool recreates = base::viewAt(strategy, "/type") == "Recreate";
+    const int64_t least =
+        recreates ? 0 : wanted - base::intAt(strategy, "/rollingUpdate/maxUnavailable").value_or(0);
+    auto pods = podsOf(deployment);
+    std::ranges::stable_partition(pods, [](const Stored* pod) { return !pod->isReady(); });
+    int64_t ready = countReadyPods(pods);
+    int64_t updated = countUpdatedPods(pods, deployment);
+    for (auto* pod : pods) {
+        const bool isUpdated = pod->revision == deployment.revision;
+        if (isUpdated ? updated > wanted : !pod->isReady() || ready > least) {
+            ready -= pod->isReady() ? 1 : 0;
+            updated -= isUpdated ? 1 : 0;
+            terminate(*pod);
+        }
+    }
+    for (; updated < wanted && (!recreates || before == writes_); ++updated) {
+        addPod(*current, deployment, current->name() + "-" + std::to_string(created_));
+    }
+    return writes_ != before;
+}
+
+bool ModelCluster::syncStatus(Stored& deployment) {
+    const auto* current = lookUp("ReplicaSet", deployment.name() + "-" + deployment.revision);
+    if (current == nullptr || !base::sameJson(current->object["metadata"]["annotations"],
+                                              deployment.object["metadata"]["annotations"])) {
+        return false;
+    }
+    const auto pods = podsOf(deployment);
+    const int64_t updated = countUpdatedPods(pods, deployment);
+    const int64_t ready = countReadyPods(pods);
+    const bool complete = std::ssize(pods) == updated && ready == replicasAskedOf(deployment);
+    return set(
+        deployment, "/status",
+        {{"observedGeneration", deployment.object["metadata"]["generation"]},
+         {"replicas", pods.size()},
+         {"updatedReplicas", updated},
+         {"readyReplicas", ready},
+         {"availableReplicas", ready},
+         {"conditions", oneCondition("Progressing", "True",
+                                     complete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated")}});
+}
+
+// ---- StatefulSets
+
+bool ModelCluster::syncMembers(Stored& members) {
+    const int64_t before = writes_;
+    const int64_t wanted = replicasAskedOf(members);
+    const auto prefix = members.name() + "-";
+    syncClaims(members);
+    for (int64_t i = 0; i < wanted; ++i) {
+        if (const auto name = prefix + std::to_string(i); lookUp("Pod", name) == nullptr) {
+            addPod(members, members, name);
+        }
+    }
+    for (auto* pod : podsOf(members)) {
+        if (std::stol(pod->name().substr(prefix.size())) >= wanted) {
+            terminate(*pod);
+        }
+    }
+    const bool rolls = base::viewAt(members.object, "/spec/updateStrategy/type") != "OnDelete";
+    for (int64_t i = wanted - 1; rolls && i >= 0; --i) {
+        auto& pod = *lookUp("Pod", prefix + std::to_string(i));
+        if (pod.revision != members.revision) {
+            terminate(pod);
+        }
+        if (!pod.isReady()) {
+            break;
+        }
+    }
+    return writes_ != before;
+}
+
+bool ModelCluster::syncClaims(Stored& members) {
+    const int64_t before = writes_;
+    const bool owns =
+        base::viewAt(members.object, "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted") ==
+        "Delete";
+    for (const auto& wanted : base::arrayAt(members.object, "/spec/volumeClaimTemplates")) {
+        for (int64_t i = 0; i < replicasAskedOf(members); ++i) {
+            const auto name =
+                textAt(wanted, "/metadata/name") + "-" + members.name() + "-" + std::to_string(i);
+            auto* claim = lookUp("PersistentVolumeClaim", name);
+            if (claim == nullptr) {
+                auto object = wanted;
+                object["metadata"]["labels"] = members.object["spec"]["selector"]["matchLabels"];
+                object["status"]["phase"] = "Bound";
+                claim = &addChild(members, "PersistentVolumeClaim", name, std::move(object));
+            }
+            set(*claim, "/metadata/ownerReferences",
+                owns ? referenceToController(members) : Json::array());
+            set(*claim, "/status/capacity", Json(claim->object["spec"]["resources"]["requests"]));
+        }
+    }
+    return writes_ != before;
+}
+
+bool ModelCluster::syncMemberStatus(Stored& members) {
+    const auto pods = podsOf(members);
+    return set(members, "/status",
+               {{"observedGeneration", members.object["metadata"]["generation"]},
+                {"replicas", pods.size()},
+                {"readyReplicas", countReadyPods(pods)},
+                {"availableReplicas", countReadyPods(pods)},
+                {"updatedReplicas", countUpdatedPods(pods, members)},
+                {"updateRevision", members.revision}});
+}
+
+// ---- The others
+
+bool ModelCluster::syncJob(Stored& job) {
+    if (job.object.contains("status")) {
+        return false;
+    }
+    const auto pods = podsOf(job);
+    if (pods.empty()) {
+        addPod(job, job, job.name() + "-" + std::to_string(created_));
+        return true;
+    }
+    auto& pod = *pods.front();
+    if (pod.isReady()) {
+        const auto& arguments = base::arrayAt(api::mainContainer(pod.object), "/args");
+        const bool fails = std::ranges::count(arguments, Json(kFailingArgument)) > 0;
+        return setState(pod, fails ? PodState::Failed : PodState::Succeeded);
+    }
+    if (pod.state != PodState::Failed && pod.state != PodState::Succeeded) {
+        return false;
+    }
+    auto conditions = oneCondition(pod.state == PodState::Failed ? "Failed" : "Complete", "True");
+    conditions[0]["lastTransitionTime"] = base::formatTime(now_);
+    return set(job, "/status/conditions", conditions);
+}
+
+// There is no load, so it asks for its minimum. Zero pods switch it off.
+bool ModelCluster::syncAutoscaler(Stored& autoscaler) {
+    auto* deployment = lookUp("Deployment", autoscaler.name());
+    return set(autoscaler, "/status/conditions", oneCondition("ScalingActive", "True")) ||
+           (deployment != nullptr && replicasAskedOf(*deployment) > 0 &&
+            set(*deployment, "/spec/replicas", autoscaler.object["spec"]["minReplicas"]));
+}
+
+bool ModelCluster::syncAddress(Stored& entry) {
+    const auto kind = base::viewAt(entry.object, "/kind");
+    if (kind == "Gateway") {
+        return set(entry, "/status/addresses", Json::array({{{"value", "192.0.2.1"}}}));
+    }
+    return (kind == "Ingress" || base::viewAt(entry.object, "/spec/type") == "LoadBalancer") &&
+           set(entry, "/status/loadBalancer/ingress", Json::array({{{"ip", "192.0.2.1"}}}));
+}
+
+void ModelCluster::addControllers(std::vector<Actor>& out) {
+    using Sync = bool (ModelCluster::*)(Stored&);
+    static const std::vector<std::pair<std::string, Sync>> kControllers{
+        {"Deployment", &ModelCluster::syncReplicaSet},
+        {"Deployment", &ModelCluster::syncPods},
+        {"StatefulSet", &ModelCluster::syncMembers},
+        {"Job", &ModelCluster::syncJob},
+        {"HorizontalPodAutoscaler", &ModelCluster::syncAutoscaler},
+        {"Service", &ModelCluster::syncAddress},
+        {"Ingress", &ModelCluster::syncAddress},
+        {"Gateway", &ModelCluster::syncAddress},
+        {"Deployment", &ModelCluster::syncStatus},
+        {"StatefulSet", &ModelCluster::syncMemberStatus}};
+    for (const auto& pod : real_["Pod"]) {
+        out.emplace_back([this, name = pod.first] { return runPod(name); });
+    }
+    for (const auto& controller : kControllers) {
+        for (const auto& entry : real_[controller.first]) {
+            out.emplace_back([this, &controller, name = entry.first] {
+                auto* stored = lookUp(controller.first, name);
+                return stored != nullptr && (this->*controller.second)(*stored);
+            });
+        }
+    }
+}
+
+}  // namespace model_test

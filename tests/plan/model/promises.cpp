@@ -1,0 +1,332 @@
+#include "plan/model/promises.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "api/object.h"
+#include "api/pod.h"
+#include "plan/common/annotations.h"
+#include "plan/tier.h"
+
+namespace model_test {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+// Where a visitor's request can end.
+constexpr const char* kAtWebPod = "a web pod";
+constexpr const char* kAtPage = "the maintenance page";
+
+bool runsUsersProgram(const Stored& stored) {
+    const auto tier = stored.tier();
+    return tier == "web" || tier == "canary" || tier == "workers" || tier == "jobs";
+}
+
+const Json& templateOfWorkload(const Stored& workload) {
+    const auto* pod = base::at(workload.object, "/spec/jobTemplate/spec/template");
+    return pod == nullptr ? workload.object.at("spec").at("template") : *pod;
+}
+
+std::string migrationKey(const Json& image, const Json& command, const Json& arguments) {
+    return base::dumpJson(Json::array({image, command, arguments}));
+}
+
+// In an HAProxy configuration: "_http._tcp.shop-web.ns.svc".
+std::vector<std::string> webServicesIn(const std::string& config) {
+    const std::string before = "_tcp.";
+    std::vector<std::string> out;
+    for (auto at = config.find(before + "shop-web"); at != std::string::npos;
+         at = config.find(before + "shop-web", at + 1)) {
+        const auto begin = at + before.size();
+        out.push_back(config.substr(begin, config.find('.', begin) - begin));
+    }
+    return out;
+}
+
+}  // namespace
+
+Promises::Promises(ModelCluster& cluster) : cluster_(cluster) {
+    cluster.afterPodsChange = [this] { checkPods(); };
+    cluster.afterEachPlan = [this] {
+        if (!cluster_.refusal().empty()) {
+            throw Violation(rule::kAccepted, cluster_.refusal());
+        }
+        checkPods();
+        checkReleases();
+        checkReady();
+    };
+    noteEdit();
+}
+
+void Promises::noteEdit() {
+    const auto& app = cluster_.app();
+    closed_ = closed_ && app.maintenance.enabled;
+    since_.maintenance = since_.maintenance || app.maintenance.enabled;
+    since_.mayDeleteVolumes =
+        since_.mayDeleteVolumes || app.deletionPolicy == api::DeletionPolicy::Delete;
+    since_.mayDeleteRedisVolumes =
+        since_.mayDeleteRedisVolumes || (app.cache && !app.cache->highlyAvailable);
+    if (app.web.leastReplicas() == 0) {
+        since_.stoppable.insert("web");
+    }
+    for (const auto& worker : app.workers) {
+        if (worker.singleton || worker.fixedReplicas().value_or(0) == 0) {
+            since_.stoppable.insert("Deployment/shop-worker-" + worker.name);
+        }
+    }
+    for (const auto& tier : plan::tiers()) {
+        if (tier.bindings == nullptr || !tier.wanted(app)) {
+            continue;
+        }
+        for (const auto& binding : tier.bindings(app)) {
+            for (const auto* list :
+                 {&binding.environment, &binding.values, &binding.directEnvironment}) {
+                for (const auto& variable : *list) {
+                    bindingVariables_.insert(variable.first);
+                }
+            }
+        }
+    }
+}
+
+void Promises::noteRest() {
+    since_ = {};
+    noteEdit();
+}
+
+void Promises::checkPods() {
+    bool webIsReady = false;
+    for (const auto& [name, pod] : cluster_.all("Pod")) {
+        const auto tier = pod.tier();
+        webIsReady = webIsReady || (tier == "web" && pod.isReady());
+        if (tier == "canary" && pod.isReady()) {
+            testedProcesses_.insert(processOf(pod.object));
+        } else if (tier == "migration" && pod.state == PodState::Succeeded) {
+            const auto& task = api::mainContainer(pod.object);
+            migrations_.insert(migrationKey(task["image"], base::arrayAt(task, "/command"),
+                                            base::arrayAt(task, "/args")));
+        }
+    }
+    since_.webHadNoPod = since_.webHadNoPod || !webIsReady;
+    for (const auto& [name, members] : cluster_.all("StatefulSet")) {
+        if (base::intAt(members.object, "/spec/replicas") == 1) {
+            since_.stoppable.insert("StatefulSet/" + name);
+        }
+    }
+    checkServices();
+    checkVisitors();
+    checkData();
+}
+
+std::vector<const Stored*> Promises::podsBehind(const std::string& service) const {
+    const auto* found = cluster_.find("Service", service);
+    const auto* selector = found == nullptr ? nullptr : base::at(found->object, "/spec/selector");
+    std::vector<const Stored*> out;
+    if (selector == nullptr) {
+        return out;
+    }
+    const auto wanted = selector->get<std::map<std::string, std::string>>();
+    for (const auto& [name, pod] : cluster_.all("Pod")) {
+        if (pod.isReady() && std::ranges::includes(pod.labels, wanted)) {
+            out.push_back(&pod);
+        }
+    }
+    return out;
+}
+
+// The named interruptions are zero web pods or workers, a singleton, and a set of one member.
+void Promises::checkServices() {
+    std::map<std::string, std::set<std::string>> served;
+    for (const auto& [name, service] : cluster_.all("Service")) {
+        // Load balancers and members find single pods through headless Services.
+        if (base::viewAt(service.object, "/spec/clusterIP") == "None") {
+            continue;
+        }
+        auto& workloads = served[name];
+        for (const auto* pod : podsBehind(name)) {
+            workloads.insert(pod->tier() == "web" ? "web" : pod->workload);
+        }
+        const auto& before = served_[name];
+        if (workloads.empty() && !since_.podsFailed &&
+            !std::ranges::includes(since_.stoppable, before) &&
+            !(since_.stoppable.contains("web") && (name == "shop" || name == "shop-origin"))) {
+            throw Violation(rule::kServes,
+                            "Service " + name + " has none, and had those of " + *before.begin());
+        }
+    }
+    served_ = std::move(served);
+}
+
+void Promises::follow(const std::string& service, std::set<std::string>& ends) const {
+    std::set<std::string> revisions;
+    for (const auto* pod : podsBehind(service)) {
+        if (!revisions.insert(pod->revision).second) {
+            continue;
+        }
+        std::set<std::string> further;
+        if (pod->tier() == "cdn") {
+            follow("shop-origin", further);
+        } else if (pod->tier() != "loadBalancer") {
+            further.insert(kAtWebPod);
+        } else if (!plan::annotationOf(pod->object, "scalableapp.dev/maintenance.html").empty()) {
+            further.insert(kAtPage);
+        } else {
+            const auto config = plan::annotationOf(pod->object, "scalableapp.dev/haproxy.cfg");
+            for (const auto& name : webServicesIn(config)) {
+                follow(name, further);
+            }
+        }
+        if (further.empty()) {
+            further.insert("a dead end at " + pod->workload);
+        }
+        ends.merge(further);
+    }
+}
+
+std::set<std::string> Promises::endsOfVisitors() const {
+    std::set<std::string> out;
+    follow("shop", out);
+    return out;
+}
+
+void Promises::checkVisitors() {
+    auto ends = endsOfVisitors();
+    closed_ = closed_ || cluster_.isTrue("InMaintenance");
+    if (closed_ && ends.contains(kAtWebPod)) {
+        throw Violation(rule::kMaintenance, "a path leads to a web pod");
+    }
+    const bool answered = ends.erase(kAtWebPod) + ends.erase(kAtPage) > 0 && ends.empty();
+    if (std::exchange(visitorsWereServed_, answered) && !answered && !since_.podsFailed &&
+        !since_.stoppable.contains("web")) {
+        throw Violation(rule::kServes,
+                        "visitors reach " + (ends.empty() ? "no pod" : *ends.begin()));
+    }
+}
+
+void Promises::checkData() {
+    for (const auto& name : std::exchange(claims_, {})) {
+        const bool ofRedis =
+            name.starts_with("data-shop-redis") || name.starts_with("data-shop-sessions");
+        const bool asked = since_.mayDeleteVolumes ||
+                           (since_.mayDeleteRedisVolumes && ofRedis && !name.ends_with("-0"));
+        if (cluster_.find("PersistentVolumeClaim", name) == nullptr && !asked) {
+            throw Violation(rule::kData, "PVC " + name + " was deleted");
+        }
+    }
+    for (const auto& claim : cluster_.all("PersistentVolumeClaim")) {
+        claims_.insert(claim.first);
+    }
+    for (const auto& secret : cluster_.secrets()) {
+        secrets_.insert(secret.first);
+    }
+    if (secrets_.size() != cluster_.secrets().size()) {
+        throw Violation(rule::kData, "a Secret was deleted");
+    }
+    std::set<std::string> revisions;
+    for (const auto& [name, pod] : cluster_.all("Pod")) {
+        if (!pod.isReady() || !(runsUsersProgram(pod) || pod.tier() == "migration") ||
+            !revisions.insert(pod.revision).second) {
+            continue;
+        }
+        for (const auto& secret : secretsInEnvironmentOf(pod.object)) {
+            const auto made = cluster_.secrets().find(secret);
+            const auto host =
+                made == cluster_.secrets().end() ? "" : textAt(made->second, "/stringData/host");
+            const auto service = host.substr(0, host.find('.'));
+            if (!service.empty() && cluster_.find("Service", service) == nullptr) {
+                throw Violation(rule::kData, "a pod of " + pod.workload + " is bound to " +
+                                                 service + ", which does not exist");
+            }
+        }
+    }
+}
+
+// What the manual says that a canary tests. The variables of bindings follow their tiers.
+std::string Promises::processOf(const Json& pod) const {
+    const auto& container = api::mainContainer(pod);
+    auto out = Json::array({container["image"]});
+    for (const char* list : {"/command", "/args", "/envFrom"}) {
+        out.push_back(base::arrayAt(container, list));
+    }
+    std::ranges::copy_if(base::arrayAt(container, "/env"), std::back_inserter(out),
+                         [&](const Json& variable) {
+                             return !bindingVariables_.contains(textAt(variable, "/name"));
+                         });
+    return base::dumpJson(out);
+}
+
+// The exceptions are those of docs/releases.md.
+void Promises::checkWebRelease(const std::string& process) const {
+    const bool excepted = releasedProcesses_.empty() || releasedProcesses_.contains(process) ||
+                          since_.webHadNoPod || since_.maintenance;
+    if (cluster_.app().web.canary && !excepted && !testedProcesses_.contains(process)) {
+        throw Violation(rule::kRelease, "no canary has run " + process);
+    }
+}
+
+void Promises::checkReleases() {
+    const auto& app = cluster_.app();
+    const auto before = std::exchange(processes_, {});
+    for (const char* kind : {"Deployment", "CronJob"}) {
+        for (const auto& [name, workload] : cluster_.all(kind)) {
+            if (!runsUsersProgram(workload)) {
+                continue;
+            }
+            const auto process = processes_[name] = processOf(templateOfWorkload(workload));
+            const auto earlier = before.find(name);
+            const bool isWeb = workload.tier() == "web";
+            // A new zone gets the release that serves.
+            if (earlier == before.end() ? isWeb && releasedProcesses_.contains(process)
+                                        : earlier->second == process) {
+                continue;
+            }
+            if (app.migration && workload.tier() != "canary" &&
+                (isWeb || earlier != before.end()) &&
+                !migrations_.contains(
+                    migrationKey(app.web.image, app.migration->command, app.migration->args))) {
+                throw Violation(rule::kRelease, name + " got " + process + " before the migration");
+            }
+            if (isWeb) {
+                checkWebRelease(process);
+                releasedProcesses_.insert(process);
+            }
+        }
+    }
+}
+
+void Promises::checkReady() {
+    const auto& app = cluster_.app();
+    std::map<std::string, std::string> revisions;
+    for (const char* kind : {"Deployment", "StatefulSet"}) {
+        for (const auto& [name, workload] : cluster_.all(kind)) {
+            revisions[kind + ("/" + name)] = workload.revision;
+        }
+    }
+    if (readyGeneration_ == app.generation) {
+        for (const auto& [workload, revision] : revisions) {
+            if (readyRevisions_[workload] != revision) {
+                throw Violation(rule::kReady, workload + " was changed after Ready");
+            }
+        }
+    }
+    if (!cluster_.isReady() || since_.podsFailed || readyGeneration_ == app.generation) {
+        return;
+    }
+    readyGeneration_ = app.generation;
+    readyRevisions_ = revisions;
+    for (const auto& [name, pod] : cluster_.all("Pod")) {
+        const auto asked = revisions.find(pod.workload);
+        if (pod.isReady() && asked != revisions.end() && asked->second != pod.revision &&
+            pod.tier() != "backup") {
+            throw Violation(rule::kReady, "a pod of " + pod.workload + " is outdated");
+        }
+    }
+    const std::set<std::string> expected{app.maintenance.enabled ? kAtPage : kAtWebPod};
+    if (app.web.leastReplicas() > 0 && endsOfVisitors() != expected) {
+        throw Violation(rule::kReady, "not every visitor reaches " + *expected.begin());
+    }
+}
+
+}  // namespace model_test

@@ -1,0 +1,93 @@
+// What must hold after every step of a ModelCluster, and when it has come to rest.
+//
+//   Promises promises(cluster);
+//   cluster.edit(...);
+//   promises.noteEdit();
+//   while (cluster.stepMost(random)) {}      // throws Violation
+//
+// The checks read objects and pods, and use none of the planner's decisions.
+#pragma once
+
+#include <map>
+#include <set>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "plan/model/model_cluster.h"
+
+namespace model_test {
+
+namespace rule {
+inline constexpr const char* kServes = "a Service keeps ready pods";
+inline constexpr const char* kMaintenance = "maintenance lets no visitor in";
+inline constexpr const char* kData = "data and servers stay while they are needed";
+inline constexpr const char* kRelease = "a release waits for its migration and canary";
+inline constexpr const char* kReady = "Ready means that the generation serves";
+inline constexpr const char* kRest = "at rest it is Ready or names a remedy, and writes nothing";
+inline constexpr const char* kFresh = "it ends like a fresh application";
+inline constexpr const char* kUndo = "undoing a broken edit ends Ready";
+inline constexpr const char* kAccepted = "the API server accepts every write";
+}  // namespace rule
+
+struct Violation : std::runtime_error {
+    Violation(std::string broken, const std::string& detail)
+        : std::runtime_error(broken + ": " + detail), rule(std::move(broken)) {}
+    std::string rule;
+};
+
+class Promises {
+  public:
+    // Hooks itself into the cluster.
+    explicit Promises(ModelCluster& cluster);
+    Promises(const Promises&) = delete;
+    Promises& operator=(const Promises&) = delete;
+
+    void noteEdit();
+    void noteFailedPods() { since_.podsFailed = true; }
+    // What earlier specs asked for excuses nothing from here on.
+    void noteRest();
+
+  private:
+    // What was asked for or has happened since the cluster was last at rest.
+    struct SinceRest {
+        bool podsFailed = false;
+        bool webHadNoPod = false;
+        bool maintenance = false;
+        bool mayDeleteVolumes = false;
+        bool mayDeleteRedisVolumes = false;
+        std::set<std::string> stoppable;  // workloads that may be without a pod
+    };
+
+    void checkPods();
+    void checkServices();
+    void checkVisitors();
+    void checkData();
+    void checkReleases();
+    void checkWebRelease(const std::string& process) const;
+    void checkReady();
+    std::vector<const Stored*> podsBehind(const std::string& service) const;
+    void follow(const std::string& service, std::set<std::string>& ends) const;
+    std::set<std::string> endsOfVisitors() const;
+    std::string processOf(const base::Json& pod) const;
+
+    ModelCluster& cluster_;
+    SinceRest since_;
+    std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
+    bool visitorsWereServed_ = false;
+    bool closed_ = false;
+    std::set<std::string> claims_;
+    std::set<std::string> secrets_;
+    std::set<std::string> bindingVariables_{"SERVICE_BINDING_ROOT"};
+    std::map<std::string, std::string> processes_;  // by workload
+    std::set<std::string> releasedProcesses_;       // of web pods
+    std::set<std::string> testedProcesses_;
+    std::set<std::string> migrations_;  // that have completed
+    int64_t readyGeneration_ = 0;
+    std::map<std::string, std::string> readyRevisions_;  // by workload
+};
+
+// The differences between the objects of two clusters, apart from the named exceptions.
+std::vector<std::string> differencesBetween(const ModelCluster& walked, const ModelCluster& fresh);
+
+}  // namespace model_test

@@ -1,0 +1,291 @@
+#include "plan/model/walk.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <utility>
+
+#include "cli/common/yaml.h"
+#include "cli/status/remedies.h"
+
+namespace model_test {
+namespace {
+
+using base::Json;
+using base::textAt;
+using namespace std::chrono_literals;
+
+constexpr const char* kFirstSpecOfAWalk = R"({"web": {"image": "shop:1"}})";
+constexpr int kEditsBeforeInstall = 5;
+constexpr int kEditsAfterInstall = 12;
+constexpr int kMostRoundsUntilRest = 200;
+
+Json withBrokenField(Json spec, const std::string& pointer) {
+    if (pointer == "/migration" && spec.contains("migration")) {
+        spec["migration"]["args"] = Json::array({kFailingArgument});
+    } else if (pointer.ends_with("/image") &&
+               base::at(spec, pointer.substr(0, pointer.rfind('/'))) != nullptr) {
+        auto broken = spec;
+        broken[Json::json_pointer(pointer)] = kBrokenImage;
+        // `loadBalancer.image`, for one, needs more than its section.
+        if (api::parseScalableApp({{"apiVersion", api::kApiVersion},
+                                   {"kind", api::kKind},
+                                   {"metadata", {{"name", "shop"}}},
+                                   {"spec", broken}})) {
+            return broken;
+        }
+    }
+    return spec;
+}
+
+// `step` does one round. Time passes only when nothing else is left to do.
+void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
+    int quiet = 0;
+    for (int rounds = 0; quiet < 2; ++rounds) {
+        if (rounds > kMostRoundsUntilRest) {
+            std::string commands;
+            for (const auto& command : cluster.lastPlan().commands) {
+                commands += "; " + command.method + " " + command.path + " " + command.body;
+            }
+            throw Violation(rule::kRest, "it never comes to rest" + commands);
+        }
+        if (step()) {
+            continue;
+        }
+        const auto wait = cluster.lastPlan().requeueAfter;
+        if (!wait || *wait > 1h) {
+            break;
+        }
+        quiet = cluster.reconcileAfter(*wait) ? 0 : quiet + 1;
+    }
+}
+
+std::string reasonOfReady(const ModelCluster& cluster) {
+    const auto* ready = api::findCondition(cluster.app().conditions, "Ready");
+    return ready == nullptr ? "no condition" : ready->reason + ": " + ready->message;
+}
+
+bool namesRemedy(const ModelCluster& cluster) {
+    const auto& status = cluster.status();
+    return !textAt(status, "/rootCause/fix").empty() || !cluster.lastPlan().refusals.empty() ||
+           !cli::remedyFor(
+                textAt(status, "/rootCause/reason"),
+                {.namespace_ = "ns", .app = "shop", .tier = textAt(status, "/rootCause/tier")})
+                .empty();
+}
+
+std::string describeCluster(const ModelCluster& cluster) {
+    std::string out = "# In the end, Ready says " + reasonOfReady(cluster) + "\n# Pods:";
+    for (const auto& [name, pod] : cluster.all("Pod")) {
+        out += " " + name +
+               (pod.terminating ? " (terminating)"
+                : pod.isReady() ? ""
+                                : " (unready)");
+    }
+    out += "\n# Services:";
+    for (const auto& [name, service] : cluster.all("Service")) {
+        const auto tier = textAt(service.object, "/spec/selector/scalableapp.dev~1tier");
+        out += " " + name + (tier.empty() ? "" : " (to " + tier + ")");
+    }
+    return out + "\n";
+}
+
+class Walker {
+  public:
+    explicit Walker(const Distortion& distortion) {
+        if (distortion) {
+            cluster_.distortPlan = [this, distortion](plan::Plan& planned) {
+                distortion(cluster_, planned);
+            };
+        }
+    }
+
+    WalkResult run(const std::vector<Step>& steps) {
+        try {
+            for (const auto& step : steps) {
+                take(step);
+            }
+            if (!atRest_ || applied_ != spec_ || spec_.contains("management")) {
+                take({.edit = editByPatch("{}")});
+            }
+        } catch (const Violation& violation) {
+            result_.violation = violation;
+            result_.story += describeCluster(cluster_);
+        }
+        return std::move(result_);
+    }
+
+  private:
+    void take(const Step& step) {
+        // An operator that only observes would hide the rest of the walk.
+        spec_.erase("management");
+        if (auto next = step.edit.apply(spec_)) {
+            spec_ = std::move(*next);
+            result_.changedFields.insert(step.edit.field);
+        }
+        std::mt19937 random(step.seed);
+        if (auto manifest = withBrokenField(spec_, step.broken); manifest != applied_) {
+            applied_ = std::move(manifest);
+            cluster_.replaceSpec(applied_);
+            ++result_.edits;
+        }
+        atRest_ = false;
+        if (step.rounds == 0) {
+            return;
+        }
+        promises_.noteEdit();
+        result_.story += "---\n" + cli::toYaml({{"apiVersion", api::kApiVersion},
+                                                {"kind", api::kKind},
+                                                {"metadata", {{"name", "shop"}}},
+                                                {"spec", applied_}});
+        suffer(step.mishap, random);
+        if (step.rounds == kUntilRest) {
+            result_.story += "# It comes to rest.\n";
+            bringToRest(cluster_, [&] { return cluster_.stepMost(random); });
+            checkAtRest();
+        } else {
+            result_.story +=
+                "# The next edit comes after " + std::to_string(step.rounds) + " rounds.\n";
+            runRounds(step.rounds, random);
+        }
+    }
+
+    void runRounds(int rounds, std::mt19937& random) {
+        while (rounds-- > 0 && cluster_.stepMost(random)) {
+        }
+    }
+
+    void suffer(Mishap mishap, std::mt19937& random) {
+        if (mishap == Mishap::None) {
+            return;
+        }
+        runRounds(static_cast<int>(random() % 8), random);
+        if (mishap == Mishap::OperatorCrashes) {
+            result_.story += "# The operator crashes.\n";
+            cluster_.crashOperatorAfter(static_cast<int>(random() % 4));
+        } else if (mishap == Mishap::StatusIsLost) {
+            result_.story += "# The status is lost.\n";
+            cluster_.loseStatus();
+        } else {
+            const std::string tier = mishap == Mishap::EdgesFail ? "cdn" : "loadBalancer";
+            result_.story += "# The pods of " + tier + " are unready for a while.\n";
+            promises_.noteFailedPods();
+            cluster_.failPodsOf(tier);
+            runRounds(8, random);
+            cluster_.failPodsOf("");
+        }
+    }
+
+    void checkAtRest() {
+        if (cluster_.reconcileAfter(0s)) {
+            throw Violation(rule::kRest, "a further reconcile writes");
+        }
+        atRest_ = true;
+        if (applied_.contains("management")) {
+            return;
+        }
+        const bool isRefused = !cluster_.lastPlan().refusals.empty();
+        if (!cluster_.isReady() && !namesRemedy(cluster_)) {
+            throw Violation(rule::kRest, reasonOfReady(cluster_));
+        }
+        if (applied_ != spec_ || isRefused) {
+            return;
+        }
+        ModelCluster fresh(base::dumpJson(applied_));
+        bringToRest(fresh, [&] { return fresh.stepEverything(); });
+        if (!cluster_.isReady()) {
+            throw Violation(fresh.isReady() ? rule::kUndo : rule::kRest, reasonOfReady(cluster_));
+        }
+        promises_.noteRest();
+        std::string text;
+        for (const auto& difference : differencesBetween(cluster_, fresh)) {
+            text += "\n  " + difference;
+        }
+        if (!text.empty()) {
+            throw Violation(rule::kFresh, text);
+        }
+    }
+
+    ModelCluster cluster_{kFirstSpecOfAWalk};
+    Promises promises_{cluster_};
+    Json spec_ = base::parseJson(kFirstSpecOfAWalk).value();
+    Json applied_ = spec_;  // with its broken field
+    bool atRest_ = false;
+    WalkResult result_;
+};
+
+std::string drawBrokenField(const Json& spec, std::mt19937& random) {
+    std::vector<std::string> fields{"/web/image"};
+    for (const std::string section :
+         {"loadBalancer", "cdn", "database", "cache", "queue", "workers/0", "migration"}) {
+        if (base::at(spec, "/" + section) != nullptr) {
+            fields.push_back("/" + section + (section == "migration" ? "" : "/image"));
+        }
+    }
+    return fields[random() % fields.size()];
+}
+
+}  // namespace
+
+std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
+    constexpr std::array kMishaps{Mishap::OperatorCrashes, Mishap::OperatorCrashes,
+                                  Mishap::StatusIsLost,    Mishap::StatusIsLost,
+                                  Mishap::BalancersFail,   Mishap::EdgesFail};
+    std::mt19937 random(seed);
+    const auto sections = edits.drawSections(random);
+    auto spec = base::parseJson(kFirstSpecOfAWalk).value();
+    std::vector<Step> out;
+    std::string broken;
+    for (int i = 1; i <= kEditsBeforeInstall + kEditsAfterInstall; ++i) {
+        Step step{.edit = edits.draw(spec, sections, random),
+                  .seed = static_cast<uint32_t>(random())};
+        spec = step.edit.apply(spec).value();
+        spec.erase("management");
+        if (i < kEditsBeforeInstall) {
+            step.rounds = 0;
+        } else if (i > kEditsBeforeInstall) {
+            if (random() % (broken.empty() ? 10 : 2) == 0) {
+                broken = broken.empty() ? drawBrokenField(spec, random) : "";
+            }
+            step.broken = broken;
+            step.rounds = random() % 3 == 0 ? kUntilRest : static_cast<int>(random() % 14);
+            step.mishap =
+                random() % 4 == 0 ? kMishaps.at(random() % kMishaps.size()) : Mishap::None;
+        }
+        out.push_back(std::move(step));
+    }
+    return out;
+}
+
+WalkResult walk(const std::vector<Step>& steps, const Distortion& distortion) {
+    return Walker(distortion).run(steps);
+}
+
+std::vector<Step> shortestWalk(std::vector<Step> steps, const std::string& rule,
+                               const Distortion& distortion) {
+    const auto keepIfItFails = [&](std::vector<Step> shorter) {
+        const auto violation = walk(shorter, distortion).violation;
+        const bool fails = violation && violation->rule == rule;
+        if (fails) {
+            steps = std::move(shorter);
+        }
+        return fails;
+    };
+    for (auto i = std::ssize(steps) - 1; i >= 0; --i) {
+        auto shorter = steps;
+        shorter.erase(shorter.begin() + i);
+        if (keepIfItFails(std::move(shorter))) {
+            continue;
+        }
+        auto calmer = steps;
+        auto& step = calmer[static_cast<size_t>(i)];
+        if (step.mishap != Mishap::None || !step.broken.empty()) {
+            step.mishap = Mishap::None;
+            step.broken.clear();
+            keepIfItFails(std::move(calmer));
+        }
+    }
+    return steps;
+}
+
+}  // namespace model_test

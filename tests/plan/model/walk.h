@@ -1,0 +1,50 @@
+// Takes a ModelCluster through a sequence of edits, and checks promises.h on the way.
+//
+//   const auto steps = drawWalk(edits, seed);
+//   if (const auto result = walk(steps); result.violation) { report(shortest(steps, ...)); }
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "plan/model/edits.h"
+#include "plan/model/promises.h"
+
+namespace model_test {
+
+enum class Mishap { None, OperatorCrashes, StatusIsLost, BalancersFail, EdgesFail };
+
+inline constexpr int kUntilRest = -1;
+
+struct Step {
+    Edit edit;
+    // A field that is wrong in this step's manifest only: the pointer to an image, or "/migration".
+    std::string broken = {};
+    Mishap mishap = Mishap::None;
+    int rounds = kUntilRest;  // of ModelCluster::stepMost, before the next edit arrives
+    uint32_t seed = 1;        // for the order in which things happen
+};
+
+struct WalkResult {
+    std::optional<Violation> violation;
+    std::string story;  // each manifest, and what happened after it
+    int64_t edits = 0;
+    std::set<std::string> changedFields;
+};
+
+using Distortion = std::function<void(const ModelCluster&, plan::Plan&)>;
+
+std::vector<Step> drawWalk(const Edits& edits, uint32_t seed);
+
+// It begins with only `web.image`, and ends at rest with nothing broken.
+WalkResult walk(const std::vector<Step>& steps, const Distortion& distortion = {});
+
+// Leaves out steps and mishaps for as long as the same rule is broken.
+std::vector<Step> shortestWalk(std::vector<Step> steps, const std::string& rule,
+                               const Distortion& distortion = {});
+
+}  // namespace model_test

@@ -1,0 +1,76 @@
+// Random sequences of edits keep every promise. README.md says how to repeat and to widen a search.
+#include "plan/model/walk.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <cstdlib>
+#include <iostream>
+
+namespace model_test {
+namespace {
+
+const Edits& editsOfSchema() {
+    static const Edits kEdits(test::specSchema(CRDS));
+    return kEdits;
+}
+
+int64_t numberInEnvironment(const char* name, int64_t otherwise) {
+    const char* text = std::getenv(name);
+    return text == nullptr ? otherwise : std::stoll(text);
+}
+
+class Walks : public testing::Test {
+  protected:
+    void walkSeed(uint32_t seed) {
+        const auto steps = drawWalk(editsOfSchema(), seed);
+        auto result = walk(steps);
+        edits_ += result.edits;
+        changed_.merge(result.changedFields);
+        if (!result.violation) {
+            return;
+        }
+        if (numberInEnvironment("WALK_SHORTEN", 1) != 0) {
+            result = walk(shortestWalk(steps, result.violation->rule));
+        }
+        ADD_FAILURE() << "WALK_SEED=" << seed << ": " << result.violation->what() << "\n"
+                      << result.story;
+    }
+
+    void TearDown() override {
+        std::string unchanged;
+        size_t count = 0;
+        for (const auto& field : editsOfSchema().fields()) {
+            if (!changed_.contains(field.path)) {
+                unchanged += " " + field.path;
+                ++count;
+            }
+        }
+        std::cout << edits_ << " edits; " << count << " of " << editsOfSchema().fields().size()
+                  << " fields were never changed:" << unchanged << "\n";
+    }
+
+  private:
+    int64_t edits_ = 0;
+    std::set<std::string> changed_;
+};
+
+TEST_F(Walks, OfFixedSeedsKeepEveryPromise) {
+    for (uint32_t seed = 1; seed <= 12; ++seed) {
+        walkSeed(seed);
+    }
+}
+
+TEST_F(Walks, OfNewSeedsKeepEveryPromise) {
+    const auto end = std::chrono::steady_clock::now() +
+                     std::chrono::seconds(numberInEnvironment("WALK_SECONDS", 600));
+    auto seed = static_cast<uint32_t>(numberInEnvironment("WALK_SEED", std::random_device()()));
+    std::cout << "from seed " << seed;
+    do {
+        walkSeed(seed++);
+    } while (std::chrono::steady_clock::now() < end);
+    std::cout << " to " << seed - 1 << "\n";
+}
+
+}  // namespace
+}  // namespace model_test
