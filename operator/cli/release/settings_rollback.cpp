@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/scalable_app.h"
+#include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
 namespace cli {
@@ -87,10 +88,9 @@ void restorePrograms(Json& spec, const std::string& list, const std::vector<std:
 
 Json restoredSpec(Json spec, const Json& now, const Json& then) {
     const auto paths = plan::differingSettings(now, then);
-    for (const char* field :
-         {"env", "envFrom", "runAsUser", "fsGroup", "allowRoot", "libpqTimeouts"}) {
-        if (std::ranges::count(paths, field) > 0) {
-            restoreField(spec, "", field, then);
+    for (const auto& field : plan::sharedReleaseFields()) {
+        if (std::ranges::count(paths, field.name) > 0) {
+            restoreField(spec, "", field.name, then);
         }
     }
     restoreProgram(spec["web"], "web.", paths, then);

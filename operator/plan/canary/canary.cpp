@@ -123,6 +123,13 @@ void recoverWithdrawal(const ScalableApp& app, const Observed& observed, api::Re
     }
 }
 
+void recoverCanary(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
+    recoverWithdrawal(app, observed, out);
+    if (app.web.canary) {
+        renameEarlierReleaseId(app, observed, out.canary);
+    }
+}
+
 std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& observed) {
     const bool hasPods =
         countAt(findChild(observed, "Deployment", canaryName(app)), "/spec/replicas") > 0;
@@ -167,7 +174,7 @@ Tier canaryTier() {
             .wanted = [](const ScalableApp& app) { return app.web.canary.has_value(); },
             .intents = canaryIntents,
             .state = canaryState,
-            .recover = recoverWithdrawal,
+            .recover = recoverCanary,
             .probePort = kWebPort,
             .polls = canaryPolls,
             .statusMetrics = {{"scalableapp_canary_step",

@@ -10,6 +10,7 @@
 #include "plan/diff.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
 namespace plan {
@@ -42,6 +43,27 @@ bool startsSameProgram(const Json& wanted, const Json& running) {
     return same("image") && same("command") && same("args") && same("env") && same("envFrom");
 }
 
+bool hasProgramOfSpec(const api::ScalableApp& app, const Json& deployment) {
+    const auto wanted = webTemplate(app, zoneOf(deployment));
+    const auto* running = base::at(deployment, "/spec/template");
+    return wanted && running != nullptr && startsSameProgram(*wanted, *running);
+}
+
+// All that operators up to 0.6 put into the id. Stored ids depend on every key.
+Json firstDigestContent(const api::ScalableApp& app) {
+    return {{"image", app.web.image},
+            {"command", app.web.command},
+            {"args", app.web.args},
+            {"env", environmentOf(app.web.env)},
+            {"envFrom", environmentSourcesOf(app.web.parts.envFrom)},
+            {"sharedEnv", environmentOf(app.env)},
+            {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}};
+}
+
+std::string releaseIdOf(const Json& content) {
+    return intentHash(content).substr(0, kReleaseIdDigits);
+}
+
 }  // namespace
 
 bool canary_step::isAccepted(std::string_view step) {
@@ -53,14 +75,39 @@ std::string canaryName(const api::ScalableApp& app) {
 }
 
 std::string canaryReleaseId(const api::ScalableApp& app) {
-    return intentHash({{"image", app.web.image},
-                       {"command", app.web.command},
-                       {"args", app.web.args},
-                       {"env", environmentOf(app.web.env)},
-                       {"envFrom", environmentSourcesOf(app.web.parts.envFrom)},
-                       {"sharedEnv", environmentOf(app.env)},
-                       {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}})
-        .substr(0, kReleaseIdDigits);
+    auto content = firstDigestContent(app);
+    for (const auto& field : sharedReleaseFields()) {
+        if (field.inDigest != InDigest::IfSet) {
+            continue;
+        }
+        if (auto value = field.inSpec(app); !value.is_null()) {
+            content[field.name] = std::move(value);
+        }
+    }
+    return releaseIdOf(content);
+}
+
+void renameEarlierReleaseId(const api::ScalableApp& app, const Observed& observed, Json& record) {
+    const auto earlier = releaseIdOf(firstDigestContent(app));
+    const auto present = canaryReleaseId(app);
+    if (earlier == present) {
+        return;
+    }
+    // The same id also stands for the spec without the new field, so only the pods can tell.
+    const auto rename = [&](const char* field, const Json& deployment, const Json& annotated) {
+        if (base::viewAt(record, std::string("/") + field) == earlier &&
+            annotationOf(annotated, kReleaseIdAnnotation) == earlier &&
+            hasProgramOfSpec(app, deployment)) {
+            record[field] = present;
+        }
+    };
+    const auto* canary = findChild(observed, "Deployment", canaryName(app));
+    if (const auto* pod = canary == nullptr ? nullptr : base::at(*canary, "/spec/template")) {
+        rename("release", *canary, *pod);
+    }
+    for (const auto* web : liveWebDeployments(observed)) {
+        rename("stableRelease", *web, *web);
+    }
 }
 
 std::vector<const Json*> liveWebDeployments(const Observed& observed) {
@@ -75,12 +122,8 @@ std::vector<const Json*> liveWebDeployments(const Observed& observed) {
 // The annotation ignores variables that the operator adds for bindings. The template covers a
 // Deployment from before `web.canary` was set.
 bool runsRequestedRelease(const api::ScalableApp& app, const Json& webDeployment) {
-    if (annotationOf(webDeployment, kReleaseIdAnnotation) == canaryReleaseId(app)) {
-        return true;
-    }
-    const auto wanted = webTemplate(app, zoneOf(webDeployment));
-    const auto* running = base::at(webDeployment, "/spec/template");
-    return wanted && running != nullptr && startsSameProgram(*wanted, *running);
+    return annotationOf(webDeployment, kReleaseIdAnnotation) == canaryReleaseId(app) ||
+           hasProgramOfSpec(app, webDeployment);
 }
 
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {

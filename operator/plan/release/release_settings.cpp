@@ -7,6 +7,7 @@
 
 #include "plan/pod/environment.h"
 #include "plan/release/release_record.h"
+#include "plan/release/shared_fields.h"
 
 namespace plan {
 namespace {
@@ -216,16 +217,53 @@ Json dataTiersInSpec(const api::ScalableApp& app) {
     return out;
 }
 
+Json sharedValueAsInSpec(bool value) {
+    return value ? Json(true) : Json();
+}
+
+Json sharedValueAsInSpec(const std::optional<int64_t>& number) {
+    return numberIfSet(number);
+}
+
+Json sharedValueAsInSpec(const std::vector<api::EnvVar>& variables) {
+    return variables.empty() ? Json() : variablesAsInSpec(variables);
+}
+
+Json sharedValueAsInSpec(const std::vector<api::EnvSource>& sources) {
+    return sources.empty() ? Json() : environmentSourcesOf(sources);
+}
+
+template <auto Member>
+SharedReleaseField sharedField(const char* name, InDigest inDigest = InDigest::IfSet) {
+    using App = api::ScalableApp;
+    return {.name = name,
+            .inSpec = [](const App& app) { return sharedValueAsInSpec(app.*Member); },
+            .copy = [](const App& from, App& to) { to.*Member = from.*Member; },
+            .inDigest = inDigest};
+}
+
 }  // namespace
 
+// A canary tests the image, the command and the environment (docs/releases.md), and not the user.
+const std::vector<SharedReleaseField>& sharedReleaseFields() {
+    using App = api::ScalableApp;
+    static const std::vector<SharedReleaseField> kFields{
+        sharedField<&App::env>("env", InDigest::Always),
+        sharedField<&App::envFrom>("envFrom", InDigest::Always),
+        sharedField<&App::runAsUser>("runAsUser", InDigest::Never),
+        sharedField<&App::fsGroup>("fsGroup", InDigest::Never),
+        sharedField<&App::allowRoot>("allowRoot", InDigest::Never),
+        sharedField<&App::libpqTimeouts>("libpqTimeouts")};
+    return kFields;
+}
+
 Json releaseSettings(const api::ScalableApp& app) {
-    auto out = withoutUnsetFields({{"env", variablesAsInSpec(app.env)},
-                                   {"envFrom", environmentSourcesOf(app.envFrom)},
-                                   {"runAsUser", numberIfSet(app.runAsUser)},
-                                   {"fsGroup", numberIfSet(app.fsGroup)},
-                                   {"allowRoot", app.allowRoot},
-                                   {"libpqTimeouts", app.libpqTimeouts},
-                                   {release_fact::kTiers, dataTiersInSpec(app)}});
+    auto shared = Json::object();
+    for (const auto& field : sharedReleaseFields()) {
+        shared[field.name] = field.inSpec(app);
+    }
+    shared[release_fact::kTiers] = dataTiersInSpec(app);
+    auto out = withoutUnsetFields(shared);
     const auto put = [&](const std::string& prefix, const Json& program) {
         const auto fields = withoutUnsetFields(program);
         for (const auto& field : fields.items()) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
 namespace plan {
@@ -28,12 +29,9 @@ bool bindsDatabaseOf(const ScalableApp& recorded, const ScalableApp& spec) {
 
 // Pod counts are not part of a release.
 void useServingPrograms(const ScalableApp& recorded, ScalableApp& out) {
-    out.env = recorded.env;
-    out.envFrom = recorded.envFrom;
-    out.runAsUser = recorded.runAsUser;
-    out.fsGroup = recorded.fsGroup;
-    out.allowRoot = recorded.allowRoot;
-    out.libpqTimeouts = recorded.libpqTimeouts;
+    for (const auto& field : sharedReleaseFields()) {
+        field.copy(recorded, out);
+    }
     out.jobs = recorded.jobs;
     const auto web = std::exchange(out.web, recorded.web);
     out.web.replicas = web.replicas;
