@@ -9,6 +9,7 @@
 #include "plan/common/children.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/names.h"
+#include "plan/common/rollout.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/pod/web_pods.h"
 #include "plan/tier.h"
@@ -30,14 +31,30 @@ const Tier& tierCalled(std::string_view name) {
                          [&](const Tier& tier) { return tier.name == name; });
 }
 
-// The Service leads to the first tier from `outermost` inwards that can take its requests.
-const char* nextEntry(const ScalableApp& app, const Observed& observed, const std::string& service,
-                      const char* outermost) {
+// A load balancer without the edges' key takes all visitors of an edge for one client.
+bool balancersKnowEdges(const Observed& observed) {
+    const auto balancers = readyPodsOf(childrenOf(observed, kBalancerTier));
+    return !edgesHaveKey(observed) || std::ranges::all_of(balancers, [](const Json* pod) {
+        return haveEdgeKey(base::arrayAt(*pod, "/spec/containers"));
+    });
+}
+
+// A tier that has requests through either Service keeps them when edges come or go, even while it is
+// rolled out for that change. Otherwise they would pass its limits and its maintenance page.
+bool takesRequests(const Tier& tier, const ScalableApp& app, const Observed& observed) {
+    const bool isBalancer = tier.name == std::string_view(kBalancerTier);
+    if (leadsTo(app, observed, tier.name)) {
+        return (isBalancer && app.maintenance.enabled) || tier.proxy->serves(app, observed);
+    }
+    return tier.proxy->rolledOut(app, observed) &&
+           (isBalancer || !leadsTo(app, observed, kBalancerTier) || balancersKnowEdges(observed));
+}
+
+// A Service leads to the first tier from `outermost` inwards that can take its requests.
+const char* nextEntry(const ScalableApp& app, const Observed& observed, const char* outermost) {
     const Tier* tier = &tierCalled(outermost);
     for (; tier->proxy; tier = &tierCalled(tier->proxy->behind)) {
-        auto* takesRequests =
-            entryAt(observed, service) == tier->name ? tier->proxy->serves : tier->proxy->rolledOut;
-        if (tier->wanted(app) && (observed.assumeServing || takesRequests(app, observed))) {
+        if (tier->wanted(app) && (observed.assumeServing || takesRequests(*tier, app, observed))) {
             break;
         }
     }
@@ -109,7 +126,7 @@ void annotateWayIn(const ScalableApp& app, Json& object) {
 }
 
 Json publicService(const ScalableApp& app, const Observed& observed) {
-    const char* entry = nextEntry(app, observed, app.name, kEdgeTier);
+    const char* entry = nextEntry(app, observed, kEdgeTier);
     Json out = serviceTo(app, app.name, kWebTier, entry);
     if (app.loadBalancer.exposure == api::Exposure::LoadBalancer) {
         out["spec"]["type"] = "LoadBalancer";
@@ -136,8 +153,7 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
 }
 
 Json originService(const ScalableApp& app, const Observed& observed) {
-    const char* entry =
-        nextEntry(app, observed, originName(app), tierCalled(kEdgeTier).proxy->behind);
+    const char* entry = nextEntry(app, observed, tierCalled(kEdgeTier).proxy->behind);
     return serviceTo(app, originName(app), kEdgeTier, entry);
 }
 

@@ -7,7 +7,8 @@
 //
 // It leads to the outermost tier that is asked for and serves, and changes over only when all pods
 // of the next one are ready; what it led to before goes only when it does so no longer. When no
-// load balancer is left, it leads to the web pods: less resilience is better than no answer.
+// load balancer is left, it leads to the web pods: less resilience is better than no answer,
+// except in maintenance.
 // Thread safety: pure functions.
 #pragma once
 

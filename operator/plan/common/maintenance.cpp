@@ -24,10 +24,24 @@ std::vector<const Json*> activePodsOfTier(const Observed& observed, const char* 
     return out;
 }
 
-// A terminating balancer of the earlier configuration still forwards on the connections that it has.
+// The pods may be seen late. If maintenance was just ended and begun again, only their Deployment
+// shows that some without the page are on their way.
+bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& observed) {
+    const auto* before = api::findCondition(app.conditions, "InMaintenance");
+    const bool wasInForce = before != nullptr && before->status == api::kTrue;
+    return std::ranges::all_of(childrenOf(observed, "loadBalancer"), [&](const Json* child) {
+        const auto* pod = base::at(*child, "/spec/template");
+        return base::viewAt(*child, "/kind") != "Deployment" || pod == nullptr ||
+               (servesMaintenancePage(*pod) && (wasInForce || hasOnlyCurrentPods(*child)));
+    });
+}
+
+// A terminating balancer of the earlier configuration still forwards on the connections that it has,
+// and so does an edge that is being removed.
 bool visitorsGetThePage(const api::ScalableApp& app, const Observed& observed) {
     const auto pods = activePodsOfTier(observed, "loadBalancer");
-    return innerEntryOf(app, observed) == "loadBalancer" && !readyPodsOf(pods).empty() &&
+    return innerEntryOf(app, observed) == "loadBalancer" && !leadsTo(app, observed, "web") &&
+           !readyPodsOf(pods).empty() && balancersHaveOnlyThePage(app, observed) &&
            std::ranges::all_of(pods, [](const Json* pod) { return servesMaintenancePage(*pod); });
 }
 
