@@ -10,7 +10,9 @@
 #include "plan/common/filled.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
+#include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
+#include "plan/database/sets.h"
 #include "plan/root_cause.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/volumes.h"
@@ -117,6 +119,14 @@ Json writeService(const Cluster& db) {
     return out;
 }
 
+// The only standby is about to be replaced, promoted or removed. The Service would have no pod until
+// the operator has seen that.
+bool losesOnlyStandby(const Cluster& db, const Observed& observed) {
+    const auto view = observeSet(databaseSet(db), observed);
+    return countAt(view.statefulSet, "/spec/replicas") <= 2 &&
+           (db.spec.replicas == 0 || !outdatedMembers(view).empty());
+}
+
 // Standbys, as long as one is ready: reading goes on at the primary otherwise.
 Json readSelector(const Cluster& db, const Observed& observed) {
     Json out = selectorFor(db.app, db.tier());
@@ -125,7 +135,7 @@ Json readSelector(const Cluster& db, const Observed& observed) {
         return base::textAt(*pod, "/kind") == "Pod" && api::isReadyPod(*pod) &&
                (*pod)["metadata"]["labels"].value(api::kRoleLabel, "") == "replica";
     });
-    if (standbys) {
+    if (standbys && !losesOnlyStandby(db, observed)) {
         out[api::kRoleLabel] = "replica";
     }
     return out;
