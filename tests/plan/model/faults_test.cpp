@@ -1,0 +1,224 @@
+// Short walks: the faults that random walks have found, and a broken planner for each promise.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+
+#include "plan/model/walk.h"
+
+namespace model_test {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr const char* kEnterMaintenance = R"({"maintenance": {"enabled": true}})";
+constexpr const char* kAddEdges = R"({"cdn": {"paths": [{"match": "/a", "ttlSeconds": 60}]}})";
+constexpr const char* kRemoveEdges = R"({"cdn": null})";
+constexpr const char* kSecondImage = R"({"web": {"image": "shop:2"}})";
+constexpr const char* kOneWebPod = R"({"web": {"replicas": 1}})";
+constexpr const char* kWithCanary = R"({"web": {"canary": {}}})";
+constexpr const char* kWithDatabase = R"({"database": {"replicas": 0}})";
+
+Step stepOf(const char* patch, int rounds = kUntilRest, Mishap mishap = Mishap::None) {
+    return {.edit = editByPatch(patch), .mishap = mishap, .rounds = rounds};
+}
+
+// In several orders of events.
+void expectEveryPromiseKept(std::vector<Step> steps, uint32_t orders = 2) {
+    for (uint32_t seed = 1; seed <= orders; ++seed) {
+        for (size_t i = 0; i < steps.size(); ++i) {
+            steps[i].seed = seed * 100 + static_cast<uint32_t>(i);
+        }
+        if (const auto result = walk(steps); result.violation) {
+            FAIL() << result.violation->what() << "\n" << result.story;
+        }
+    }
+}
+
+TEST(FaultsOfWalks, EdgesThatComeInMaintenanceLeadToThePage) {
+    expectEveryPromiseKept({stepOf(kEnterMaintenance), stepOf(kAddEdges)});
+}
+
+TEST(FaultsOfWalks, EdgesThatGoInMaintenanceLeaveThePage) {
+    expectEveryPromiseKept({stepOf(kAddEdges, 0), stepOf(kEnterMaintenance), stepOf(kRemoveEdges)});
+}
+
+TEST(FaultsOfWalks, LoadBalancersThatFailInMaintenanceAreNotBypassed) {
+    expectEveryPromiseKept(
+        {stepOf(kEnterMaintenance), stepOf("{}", kUntilRest, Mishap::BalancersFail)});
+}
+
+TEST(FaultsOfWalks, MaintenanceThatBeginsAgainWaitsForTheBalancersOfItsPause) {
+    for (const int rounds : {2, 3, 4}) {
+        expectEveryPromiseKept({stepOf(R"({"loadBalancer": {"algorithm": "RoundRobin"}})", 0),
+                                stepOf(kEnterMaintenance),
+                                stepOf(R"({"maintenance": null})", rounds),
+                                stepOf(kEnterMaintenance)});
+    }
+}
+
+TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
+    expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
+}
+
+TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
+    expectEveryPromiseKept({stepOf(R"({"database": {"replicas": 1}})"),
+                            stepOf(R"({"database": {"resources": {"requests": {"cpu": "2"}}}})")});
+}
+
+// New edges must not get visitors while a load balancer would count each edge as one client.
+TEST(FaultsOfWalks, RateLimitsHoldWhileEdgesComeAndGo) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"},
+                             "loadBalancer": {"algorithm": "RoundRobin"}})");
+    cluster.settle();
+    const auto tierBehind = [&](const char* service) {
+        return textAt(cluster.find("Service", service)->object,
+                      "/spec/selector/scalableapp.dev~1tier");
+    };
+    cluster.afterEachPlan = [&] {
+        const bool throughEdges = tierBehind("shop") == "cdn";
+        ASSERT_EQ(tierBehind(throughEdges ? "shop-origin" : "shop"), "loadBalancer");
+    };
+    cluster.edit(R"({"loadBalancer": {"image": "broken:1"}})");
+    cluster.edit(kAddEdges);
+    cluster.settle();
+    EXPECT_EQ(tierBehind("shop"), "loadBalancer") << "its pods do not know the edges yet";
+    cluster.edit(R"({"loadBalancer": {"image": null}})");
+    cluster.settle();
+    EXPECT_EQ(tierBehind("shop"), "cdn");
+    cluster.edit(kRemoveEdges);
+    cluster.settle();
+    EXPECT_TRUE(cluster.isReady()) << cluster.status();
+}
+
+// ---- Each promise can fail
+
+Json* intentNamed(plan::Plan& planned, const std::string& kind, const std::string& name) {
+    const auto found = std::ranges::find_if(planned.intents, [&](const plan::Intent& intent) {
+        return intent.object["kind"] == kind && intent.object["metadata"]["name"] == name;
+    });
+    return found == planned.intents.end() ? nullptr : &found->object;
+}
+
+// The planner works until the first edit after the installation.
+std::string ruleBrokenBy(const std::vector<Step>& steps, const Distortion& distortion) {
+    const auto result = walk(steps, [&](const ModelCluster& cluster, plan::Plan& planned) {
+        if (cluster.app().generation > 2) {
+            distortion(cluster, planned);
+        }
+    });
+    return result.violation ? result.violation->rule : "none";
+}
+
+Distortion leadingVisitorsTo(const std::string& tier) {
+    return [tier](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        (*intentNamed(planned, "Service", "shop"))["spec"]["selector"]["scalableapp.dev/tier"] =
+            tier;
+    };
+}
+
+Distortion removingObject(const std::string& kind, const std::string& name) {
+    return [=](const ModelCluster& cluster, plan::Plan& planned) {
+        const auto* stored = cluster.find(kind, name);
+        planned.removals.push_back(
+            {"v1", kind, "ns", name,
+             stored == nullptr ? "" : textAt(stored->object, "/metadata/uid")});
+    };
+}
+
+void rollOutAtOnce(const ModelCluster& cluster, plan::Plan& planned) {
+    (*intentNamed(planned, "Deployment",
+                  "shop-web"))["spec"]["template"]["spec"]["containers"][0]["image"] =
+        cluster.app().web.image;
+}
+
+TEST(BrokenPlanner, ThatSwitchesToPodsBeforeTheyAreReadyIsFound) {
+    EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kAddEdges)}, leadingVisitorsTo("cdn")),
+              rule::kServes);
+}
+
+TEST(BrokenPlanner, ThatBypassesThePageIsFound) {
+    EXPECT_EQ(
+        ruleBrokenBy({stepOf(kEnterMaintenance), stepOf(kSecondImage)}, leadingVisitorsTo("web")),
+        rule::kMaintenance);
+}
+
+TEST(BrokenPlanner, ThatRemovesDataOrAServerIsFound) {
+    for (const auto& distortion :
+         {removingObject("PersistentVolumeClaim", "data-shop-pg-0"),
+          removingObject("Secret", "shop-database"), removingObject("Service", "shop-pg-rw")}) {
+        EXPECT_EQ(ruleBrokenBy({stepOf(kWithDatabase), stepOf(kSecondImage)}, distortion),
+                  rule::kData);
+    }
+}
+
+TEST(BrokenPlanner, ThatHoldsNoReleaseIsFound) {
+    for (const char* holder : {kWithCanary, R"({"migration": {"command": ["migrate"]}})"}) {
+        EXPECT_EQ(ruleBrokenBy({stepOf(holder), stepOf(kSecondImage)}, rollOutAtOnce),
+                  rule::kRelease);
+    }
+}
+
+TEST(BrokenPlanner, ThatIsReadyTooEarlyIsFound) {
+    const auto alwaysReady = [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        planned.status["conditions"][0]["status"] = "True";
+    };
+    EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kSecondImage)}, alwaysReady), rule::kReady);
+}
+
+TEST(BrokenPlanner, ThatKeepsWritingOrNamesNoRemedyIsFound) {
+    const auto counting = [](const ModelCluster& cluster, plan::Plan& planned) {
+        planned.status["count"] = base::intAt(cluster.status(), "/count").value_or(0) + 1;
+    };
+    EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kSecondImage)}, counting), rule::kRest);
+    const auto silent = [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        planned.status.erase("rootCause");
+    };
+    EXPECT_EQ(
+        ruleBrokenBy({stepOf(kOneWebPod), {.edit = editByPatch("{}"), .broken = "/web/image"}},
+                     silent),
+        rule::kRest);
+}
+
+TEST(BrokenPlanner, ThatLeavesObjectsBehindIsFound) {
+    const auto removingNothing = [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        planned.removals.clear();
+    };
+    EXPECT_EQ(ruleBrokenBy({stepOf(R"({"web": {"ports": [{"name": "grpc", "port": 9090}]}})"),
+                            stepOf(R"({"web": {"ports": null}})")},
+                           removingNothing),
+              rule::kFresh);
+}
+
+TEST(BrokenPlanner, ThatCannotUndoABrokenImageIsFound) {
+    const auto stuck = [](const ModelCluster& cluster, plan::Plan& planned) {
+        if (textAt(cluster.find("Deployment", "shop-web")->object,
+                   "/spec/template/spec/containers/0/image") == kBrokenImage) {
+            planned.intents.clear();
+            planned.status["rootCause"]["fix"] = "delete the Deployment";
+        }
+    };
+    EXPECT_EQ(ruleBrokenBy(
+                  {stepOf(kOneWebPod), {.edit = editByPatch("{}"), .broken = "/web/image"}}, stuck),
+              rule::kUndo);
+}
+
+TEST(BrokenPlanner, IsReportedWithOnlyTheEditsThatItNeeds) {
+    const auto withCanary = [](const ModelCluster& cluster, plan::Plan& planned) {
+        if (cluster.app().web.canary) {
+            rollOutAtOnce(cluster, planned);
+        }
+    };
+    const auto steps =
+        shortestWalk({stepOf(R"({"progressDeadlineSeconds": 90})", 0), stepOf(kWithCanary),
+                      stepOf(R"({"runAsUser": 7})", 2), stepOf(kSecondImage)},
+                     rule::kRelease, withCanary);
+    EXPECT_EQ(steps.size(), 2U);
+    EXPECT_THAT(
+        walk(steps, withCanary).story,
+        testing::AllOf(testing::HasSubstr("kind: ScalableApp"), testing::HasSubstr("shop:2"),
+                       testing::Not(testing::HasSubstr("runAsUser"))));
+}
+
+}  // namespace
+}  // namespace model_test
