@@ -105,3 +105,8 @@ add_test(NAME e2e.Everyday.ThePageWorksAsWritten
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/page_test.py $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:shop>
                  $<TARGET_FILE:migrate> ${migration_file})
 set_tests_properties(e2e.Everyday.ThePageWorksAsWritten PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})
+
+foreach(seed 1 7 12)
+  add_test(NAME e2e.EditWalk.Seed${seed} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/walk/walk_test.py $<TARGET_FILE:kubectl-scalableapp> ${seed})
+  set_tests_properties(e2e.EditWalk.Seed${seed} PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)
+endforeach()
