@@ -103,6 +103,22 @@ std::string explained(const std::string& problem) {
            "m, or put it in quotes";
 }
 
+// A pipeline keeps these errors, and the line's number is enough to find the value.
+std::string withoutValueOfVariable(std::string problem) {
+    static const std::string kInvalidValue = ": Invalid value";
+    const auto path = pathOf(problem);
+    const auto field = path.substr(path.rfind('.') + 1);
+    const bool isVariable = field == "env" || field.starts_with("env[") ||
+                            (field == "value" && path.find(".env[") != std::string::npos);
+    const auto begin = path.size() + kInvalidValue.size();
+    const auto end = problem.rfind(": must ");
+    if (isVariable && problem.starts_with(path + kInvalidValue) && end != std::string::npos &&
+        end > begin) {
+        problem.erase(begin, end - begin);
+    }
+    return problem;
+}
+
 void addOne(Manifests& manifests, const std::string& name, const YamlDocument& document,
             const std::string& namespace_) {
     auto origin = [&](int line) { return name + ":" + std::to_string(line); };
@@ -145,7 +161,7 @@ void addOne(Manifests& manifests, const std::string& name, const YamlDocument& d
         std::istringstream lines(app.error().message);
         for (std::string line; std::getline(lines, line);) {
             manifests.errors.push_back(origin(document.lineOf(pathOf(line))) + ": " +
-                                       explained(line));
+                                       withoutValueOfVariable(explained(line)));
         }
         return;
     }

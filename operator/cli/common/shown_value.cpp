@@ -17,6 +17,20 @@ bool suggestsSecret(const std::string& name) {
         [&](const char* word) { return lower.find(word) != std::string::npos; });
 }
 
+// After the first `NAME=` or `--option ` that suggests a secret, or npos.
+size_t startOfSecretValue(const std::string& word) {
+    size_t begin = 0;
+    for (auto end = word.find_first_of("= \t\n"); end != std::string::npos;
+         end = word.find_first_of("= \t\n", begin)) {
+        const auto name = word.substr(begin, end - begin);
+        if (suggestsSecret(name) && (word[end] == '=' || name.starts_with('-'))) {
+            return end + 1;
+        }
+        begin = end + 1;
+    }
+    return std::string::npos;
+}
+
 // A word may be a whole shell command, where nothing says how far a value goes.
 void hideSecretArguments(base::Json& words) {
     bool followsSecretOption = false;
@@ -26,8 +40,8 @@ void hideSecretArguments(base::Json& words) {
         const bool isSecret = suggestsSecret(word.substr(0, equals));
         if (followsSecretOption && !word.starts_with("--")) {
             item = kValueNotShown;
-        } else if (isSecret && equals != std::string::npos) {
-            item = word.substr(0, equals + 1) + kValueNotShown;
+        } else if (const auto start = startOfSecretValue(word); start != std::string::npos) {
+            item = word.substr(0, start) + kValueNotShown;
         }
         followsSecretOption = isSecret && equals == std::string::npos && word.starts_with('-');
     }

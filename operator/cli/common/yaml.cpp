@@ -284,8 +284,9 @@ class Converter {
         const std::string& tag = node.Tag();
         bool known = tag.empty() || tag == "?" || tag == "!" || tag == "tag:yaml.org,2002:str";
         if (!known) {
-            error =
-                at(node.Mark()) + "the tag " + tag + " is not supported: write the value plainly";
+            // Not its name, which may be a password that begins with an exclamation mark.
+            error = at(node.Mark()) +
+                    "the tag is not supported: remove it, or quote a value that begins with !";
             return nullptr;
         }
         base::Json value = scalarValue(node);

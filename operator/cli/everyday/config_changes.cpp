@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/labels.h"
+#include "api/object.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "cli/release/restart_command.h"
@@ -122,6 +123,11 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
     for (const auto& deployment : deployments().valueOr({})) {
         templates_[textAt(deployment, "/metadata/name")] = podTemplateIn(deployment);
     }
+    if (hasDocuments()) {
+        for (const auto& pod : podsOf(client_, app_, selectorOfTiers(programTiers())).valueOr({})) {
+            earlierPods_.insert(textAt(pod, "/metadata/uid"));
+        }
+    }
 }
 
 base::Result<std::vector<Json>> ConfigChanges::deployments() const {
@@ -150,24 +156,35 @@ Json ConfigChanges::read(const std::string& object) const {
     return base::parseJson(text.valueOr("")).valueOr(Json());
 }
 
-bool ConfigChanges::anyWasReplaced() const {
-    return std::ranges::any_of(before_, [&](const auto& entry) {
-        return !entry.second.empty() &&
-               entry.second != base::viewAt(read(entry.first), "/metadata/resourceVersion");
-    });
+std::vector<std::string> ConfigChanges::replaced() const {
+    std::vector<std::string> out;
+    for (const auto& [object, version] : before_) {
+        if (!version.empty() && version != textAt(read(object), "/metadata/resourceVersion")) {
+            out.push_back(object);
+        }
+    }
+    return out;
 }
 
 // The times also tell of a change whose command was interrupted, or failed before the restart.
 bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& object,
                                  const Json& content) const {
     const auto then = templates_.find(textAt(deployment, "/metadata/name"));
-    if (then == templates_.end() || !base::sameJson(then->second, podTemplateIn(deployment))) {
-        return false;  // it gets new pods anyway
+    if (then == templates_.end()) {
+        return false;
+    }
+    auto pods = podsOf(client_, app_, selectorOfPods(deployment)).valueOr({});
+    // It gets new pods anyway, unless it returns to those that a failed release left serving.
+    if (!base::sameJson(then->second, podTemplateIn(deployment))) {
+        std::erase_if(pods, [&](const Json& pod) {
+            return api::isDeleting(pod) || !earlierPods_.contains(textAt(pod, "/metadata/uid"));
+        });
+        if (pods.empty() || !plan::hasOnlyCurrentPods(deployment)) {
+            return false;
+        }
     }
     return before_.at(object) != base::viewAt(content, "/metadata/resourceVersion") ||
-           (object.starts_with("Secret/") &&
-            hasChangedSinceStart(content,
-                                 podsOf(client_, app_, selectorOfPods(deployment)).valueOr({})));
+           (object.starts_with("Secret/") && hasChangedSinceStart(content, pods));
 }
 
 ConfigVersions ConfigChanges::outdatedIn(const Json& deployment, const Json& app) const {
@@ -202,7 +219,7 @@ bool ConfigChanges::awaitsOperator(const Json& app) {
 base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json& app) {
     const auto all = deployments();
     const auto byHand = "kubectl scalableapp restart " + app_.name + " -n " + app_.namespace_;
-    if (!all && !before_.empty()) {
+    if (!all && hasDocuments() && warnedOf_.insert("").second) {
         std::cerr << "warning: pods may still have the earlier content of " << objectsIn(before_)
                   << " (" << all.error().message << "); to restart them: " << byHand << '\n';
     }
@@ -211,6 +228,9 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
         const auto name = textAt(deployment, "/metadata/name");
         const auto outdated = outdatedIn(deployment, app);
         if (!outdated.empty() && !followsConfig(app)) {
+            if (!warnedOf_.insert(name).second) {
+                continue;
+            }
             std::cerr << "warning: " << name << " keeps the earlier content of "
                       << objectsIn(outdated) << ", because "
                       << (base::viewAt(app, "/spec/management") == "Observe"

@@ -12,6 +12,7 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,8 +46,10 @@ class ConfigChanges {
     // forbids that. Returns the Deployments to wait for.
     base::Result<std::vector<std::string>> restartReaders(const base::Json& app);
 
-    // Whether the content of one of the documents' objects was replaced.
-    bool anyWasReplaced() const;
+    bool hasDocuments() const { return !before_.empty(); }
+
+    // Those of the documents' objects whose content was replaced, as "Secret/NAME".
+    std::vector<std::string> replaced() const;
 
   private:
     base::Result<std::vector<base::Json>> deployments() const;
@@ -60,6 +63,8 @@ class ConfigChanges {
     kube::ObjectKey app_;
     ConfigVersions before_;                        // of the documents; empty text: it did not exist
     std::map<std::string, base::Json> templates_;  // of the Deployments, at that time
+    std::set<std::string> earlierPods_;            // by UID, at that time
+    std::set<std::string> warnedOf_;               // Deployments; empty text: all of them
     std::optional<std::chrono::steady_clock::time_point> operatorDeadline_;
 };
 

@@ -9,6 +9,7 @@
 #include "cli/common/manifest.h"
 #include "cli/everyday/config_changes.h"
 #include "cli/everyday/documents.h"
+#include "cli/everyday/secret_target.h"
 #include "cli/plan/plan_command.h"
 #include "plan/common/job_runs.h"
 #include "plan/release/migrated.h"
@@ -70,9 +71,32 @@ bool repeatFailedMigration(const NamedApp& app, const Json& before) {
     return any;
 }
 
-int followDeployed(Globals globals, DeployedApp& deployed, int timeoutSeconds) {
+// The database, or an application that is not in the file, may read a Secret of the file.
+void warnOfOtherReaders(const NamedApp& app, const ConfigChanges& config,
+                        const std::vector<Manifest>& inFile) {
+    for (const auto& object : config.replaced()) {
+        if (!object.starts_with("Secret/")) {
+            continue;
+        }
+        const auto target = findSecretTarget(app, object.substr(object.find('/') + 1));
+        if (!target) {
+            continue;
+        }
+        for (const auto& warning : target->warnings) {
+            if (std::ranges::none_of(inFile, [&](const Manifest& one) {
+                    return warning.starts_with(one.app.name + " reads ");
+                })) {
+                std::cerr << "warning: " << object << ": " << warning << '\n';
+            }
+        }
+    }
+}
+
+int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Manifest>& inFile,
+                   int timeoutSeconds) {
     globals.namespace_ = deployed.key.namespace_;
     const int code = withApp(globals, deployed.key.name, [&](const NamedApp& app) {
+        warnOfOtherReaders(app, deployed.config, inFile);
         return followRollout(app,
                              {.image = deployed.image,
                               .timeoutSeconds = timeoutSeconds,
@@ -81,7 +105,7 @@ int followDeployed(Globals globals, DeployedApp& deployed, int timeoutSeconds) {
                               .config = &deployed.config,
                               .repeatsMigration = repeatFailedMigration(app, deployed.before)});
     });
-    if (code == kFailed && deployed.config.anyWasReplaced()) {
+    if (code == kFailed && !deployed.config.replaced().empty()) {
         std::cerr
             << "  no rollback restores the file's ConfigMaps and Secrets, which any pod reads "
                "at its next start: deploy the earlier file for that\n";
@@ -116,7 +140,7 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
     }
     int outcome = kOk;
     for (auto& app : deployed) {
-        outcome = std::max(outcome, followDeployed(globals, app, timeoutSeconds));
+        outcome = std::max(outcome, followDeployed(globals, app, manifests.apps, timeoutSeconds));
         if (outcome > kFailed) {
             break;
         }

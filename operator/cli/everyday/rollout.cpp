@@ -151,6 +151,12 @@ class RolloutFollower {
         }
         const auto unfinished = unfinishedDeployment();
         if (!unfinished && !awaitsConfig_) {
+            // Only the end of the rollout shows which of the earlier pods stay.
+            if (goal_.config != nullptr && goal_.config->hasDocuments() && !checkedConfigAgain_) {
+                checkedConfigAgain_ = true;
+                awaitsConfig_ = true;
+                return std::nullopt;
+            }
             reportRollout(app_, before_, now);
             return kOk;
         }
@@ -363,6 +369,7 @@ class RolloutFollower {
     bool hadImage_ = false;
     bool held_ = false;
     bool awaitsConfig_ = goal_.config != nullptr;
+    bool checkedConfigAgain_ = false;
     int failedPolls_ = 0;
     RolloutFailure last_;
     std::string shown_;

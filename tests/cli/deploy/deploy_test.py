@@ -189,13 +189,47 @@ def a_secret_comes_with_an_image(shop: Shop) -> None:
     assert all(check() for check in checks)
 
 
+def a_secret_comes_with_the_return_to_the_serving_image(shop: Shop) -> None:
+    shop.deploy()
+    shop.deploy("--image", "shop:crash", code=1)
+    in_force = shop.change("secret", "second")
+    shop.deploy()
+    assert in_force()
+
+
+def another_application_reads_the_secret(shop: Shop) -> None:
+    shop.deploy()
+    shop.cluster.api.call("POST", "scalableapps", shop.namespace, body={
+        "apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": "blog"},
+        "spec": {"web": {"image": "blog:1", "replicas": 1}, "envFrom": [{"secretRef": {"name": "keys"}}]}})
+    assert "blog reads" not in shop.deploy()
+    shop.change("secret", "second")
+    assert "Secret/keys: blog reads this Secret too" in shop.deploy()
+
+
+def a_shell_command_has_secrets(shop: Shop) -> None:
+    shop.deploy()
+    shop.spec["web"]["command"] = ["sh", "-c", "A=1 API_TOKEN=hush run"]
+    shop.spec["workers"][0]["command"] = ["sh", "-c", "run --token hush"]
+    said = shop.deploy()
+    assert "API_TOKEN=(not shown)" in said and "--token (not shown)" in said
+
+
+def a_variable_is_miswritten(shop: Shop) -> None:
+    for env in (["API_TOKEN=hush"], "API_TOKEN=hush", [{"name": "API_TOKEN", "value": 98765432}]):
+        shop.spec["env"] = env
+        said = shop.deploy(code=1)
+        assert "spec.env" in said and "Invalid value: must be" in said and "98765432" not in said
+    shop.run("deploy", "-f", "-", code=1, stdin="value: !hush\n")
+
+
 def restarts_are_turned_off(shop: Shop) -> None:
     shop.spec["web"]["restartOnConfigChange"] = False
     shop.deploy()
     unchanged = shop.change("nothing", "")
     shop.change("secret", "second")
     shop.change("configmap", "second")
-    assert "shop-web keeps the earlier content of ConfigMap/settings, Secret/keys" in shop.deploy()
+    assert shop.deploy().count("shop-web keeps the earlier content of ConfigMap/settings, Secret/keys") == 1
     assert unchanged()
 
 
@@ -304,7 +338,8 @@ def cases() -> dict[str, Callable[[Shop], None]]:
     stories = [a_secret_comes_with_an_image, restarts_are_turned_off, a_secret_was_applied_by_an_interrupted_deploy,
                another_tool_has_changed_a_configmap, a_missing_secret_is_created, a_secret_is_set_while_a_migration_has_failed,
                an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces,
-               a_rollback_ends_a_hold_with_a_changed_configmap]
+               a_rollback_ends_a_hold_with_a_changed_configmap, a_secret_comes_with_the_return_to_the_serving_image,
+               another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}
