@@ -112,6 +112,23 @@ TEST(Checks, OnlyBadOnesFailTheCommandAndEveryLineHasItsRemedy) {
     EXPECT_EQ(base::stringAt(cli::json(checks), "/1/verdict"), "warning");
 }
 
+TEST(Checks, PendingRestartsAndFailingBackupsAreListedForTheFleet) {
+    const auto app = *base::parseJson(R"({"metadata": {"name": "shop", "namespace": "ns"},
+        "status": {"conditions": [{"type": "RestartPending", "status": "True"},
+            {"type": "BackupReady", "status": "False"}, {"type": "ArchiveHealthy", "status": "False"},
+            {"type": "RehearsalPassed", "status": "False"}]}})");
+    const auto well = *base::parseJson(R"({"status": {"conditions": [
+        {"type": "BackupReady", "status": "True"}, {"type": "RehearsalPassed", "status": "Unknown"}]}})");
+    EXPECT_TRUE(cli::conditionChecks({well}).empty());
+    const auto checks = cli::conditionChecks({well, app, app});
+    ASSERT_EQ(checks.size(), 4U);
+    EXPECT_EQ(checks[0].what, "a restart is pending: ns/shop, ns/shop");
+    EXPECT_THAT(checks[0].remedy, HasSubstr("restart --pending"));
+    EXPECT_EQ(checks[3].remedy, "kubectl scalableapp status shop -n ns");
+    EXPECT_THAT(cli::conditionChecks(std::vector(12, app))[1].what,
+                testing::EndsWith("ns/shop and 2 other applications"));
+}
+
 TEST(Checks, EachKindOfWarningIsNamedOnce) {
     const auto app = *base::parseJson(R"({"metadata": {"name": "shop", "namespace": "ns"},
         "status": {"warnings": [{"reason": "NoResourceRequests", "message": "set them"}]}})");

@@ -2,6 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
+
 #include "cli/everyday/secret_values.h"
 #include "cli/stub_cluster.h"
 
@@ -80,6 +82,28 @@ TEST_F(Everyday, InitPrintsAManifestWithoutWarnings) {
     }
     EXPECT_THAT(cluster_.run({"init", "My Shop", "--image", "a:1"}).err,
                 HasSubstr("metadata.name"));
+}
+
+TEST_F(Everyday, InitGivesEachNameItsOwnTimesForBackupsAndRehearsals) {
+    const auto schedulesOf = [&](const std::string& name) {
+        const auto manifest =
+            cluster_.run({"init", name, "--image", "a:1", "--with", "database"}).out;
+        const auto planned =
+            Json::parse(cluster_.run({"plan", "-f", "-", "-o", "json"}, manifest).out);
+        std::set<std::string> out;
+        for (const auto& object : planned.at("items")) {
+            if (object.at("kind") == "CronJob") {
+                out.insert(base::textAt(object, "/spec/schedule"));
+            }
+        }
+        return out;
+    };
+    std::set<std::string> all;
+    for (const char* name : {"app-0", "app-1", "app-2", "app-3", "app-4", "app-5"}) {
+        all.merge(schedulesOf(name));
+    }
+    EXPECT_EQ(all.size(), 12U);
+    EXPECT_EQ(schedulesOf("shop"), schedulesOf("shop"));
 }
 
 TEST_F(Everyday, DeployTrustsNoReadyOfAnotherImageOrGeneration) {
