@@ -1,16 +1,10 @@
 """page_test.py PLUGIN SHOP MIGRATE MIGRATION_FILE: runs every command of docs/everyday.md, in order, on the local cluster."""
 import base64
-import os
 import re
-import shutil
-import subprocess
-import sys
-import tempfile
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
-PLUGIN, SHOP, MIGRATE, MIGRATION_FILE = map(Path, sys.argv[1:])
-CLUSTER = os.environ.get("CLUSTER")
+from terminal import ROOT, run_in_namespace, shell
+
 NAMESPACE = "e2e-everyday"
 MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)",
               2: "ALTER TABLE notes ADD IF NOT EXISTS body text",
@@ -18,16 +12,6 @@ MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)",
 PAGE = (ROOT / "docs/everyday.md").read_text().replace("REGISTRY", "everyday")
 SECTIONS = [(text.split("\n")[0], "".join(re.findall(r"```sh\n(.*?)```", text, re.DOTALL)).splitlines())
             for text in PAGE.split("\n## ")[1:]]
-
-
-def shell(line, code=0):
-    print("$", line, flush=True)
-    script = f"KUBECONFIG=$PWD/kubeconfig PATH={PLUGIN.parent}:$PATH; {line}"
-    done = subprocess.run([CLUSTER, "exec", "--", "bash", "-o", "pipefail", "-c", script],
-                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=400)
-    print(done.stdout, flush=True)
-    assert done.returncode == code, f"exit code {done.returncode}"
-    return done.stdout
 
 
 def follow(title, code=0):
@@ -51,14 +35,6 @@ def expect_serving(release):
 
 def secret_key():
     return base64.b64decode(shell("kubectl get secret shop-keys -o 'jsonpath={.data.SECRET_KEY}'")).decode()
-
-
-def load_images():
-    for release, sql in MIGRATIONS.items():
-        MIGRATION_FILE.write_text(sql)
-        subprocess.run([ROOT / "tests/cluster/image", "--strip", "--name", f"everyday/shop:{release}", "--entrypoint", "/usr/bin/shop",
-                        "--copy", MIGRATION_FILE, "--out", "image.tar", SHOP, MIGRATE], check=True)
-        subprocess.run([CLUSTER, "load-image", "image.tar"], check=True)
 
 
 def follow_the_page():
@@ -110,15 +86,4 @@ def follow_the_page():
     assert not SECTIONS
 
 
-if not CLUSTER:
-    print("SKIP: it loads images into the local cluster")
-    sys.exit(77)
-with tempfile.TemporaryDirectory() as folder:
-    os.chdir(folder)
-    load_images()
-    shutil.copy(subprocess.check_output([CLUSTER, "kubeconfig"], text=True).strip(), "kubeconfig")
-    shell(f"kubectl create namespace {NAMESPACE} && kubectl config set-context --current --namespace {NAMESPACE}")
-    try:
-        follow_the_page()
-    finally:
-        subprocess.run([ROOT / "tests/e2e/support/remove-namespace", NAMESPACE], check=True)
+run_in_namespace(NAMESPACE, {f"everyday/shop:{release}": sql for release, sql in MIGRATIONS.items()}, follow_the_page)
