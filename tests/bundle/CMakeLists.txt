@@ -80,7 +80,7 @@ foreach(class Archive Switchover Drain StandbyRestart DeadPrimary LostPackets Ne
   bundle_test(Backlogs.${class} backlogs CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 foreach(class OnlyMember NoSuccessor Failover FailoverOfTwo RepositoryDown RepositoryDownForTwo LostLock InterruptedRewind NearlyFull
-              NoRoom FailedLink ScaleDown OlderSnapshot)
+              NoRoom FailedLink TwoFailovers ScaleDown OlderSnapshot)
   bundle_test(WholeArchive.${class} whole_archive CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 bundle_test(QuietPods quiet_pods ENVIRONMENT ${whole_members})

@@ -214,6 +214,25 @@ class RepositoryDownForTwo(Failovers):
         self.row(self.take_repository_down, replicas=1, durability="Synchronous")
 
 
+class TwoFailovers(Failovers):
+    def test_the_timeline_between_them_is_archived_with_its_history(self) -> None:
+        first, second, third = self.begin()
+        self.take_repository_down(first)
+        self.fail_over(first, second)
+        eventually("the third member can take over", lambda: self.synchronous() is third, 120)
+        for _ in range(BACKLOG_SEGMENTS):
+            self.order(second)
+        self.fail_over(second, third)
+        for former in (first, second):
+            former.launch()
+            self.await_following(former, third)
+        self.start_backup_pod()
+        self.archive_all_of(third)
+        eventually("both have sent their WAL", lambda: not any(glob.glob(one.path("unarchived-wal/*")) for one in (first, second)))
+        self.assertTrue(list(pathlib.Path(self.backup.path("repository")).glob("archive/app/*/00000002.history")))
+        self.expect_every_row_in_a_restore()
+
+
 class LostLock(Failovers):
     def test_a_primary_that_becomes_a_standby_without_a_clean_shutdown(self) -> None:
         former, successor = self.begin(replicas=1)

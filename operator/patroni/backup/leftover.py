@@ -88,6 +88,7 @@ class Leftover:
         self._advanced_at = time.monotonic()
         self._next_attempt = 0.0
         self._is_rewinding = False
+        self._pushed_histories: set[str] = set()
 
     def _segments(self) -> list[str]:
         return sorted(glob.glob(os.path.join(glob.escape(self._folder), SEGMENT)))
@@ -230,8 +231,16 @@ class Leftover:
         remove(path)
         self._advanced_at = time.monotonic()
 
+    def _push_histories(self, paths: list[str]) -> None:
+        """Only the member that began a timeline archives its history file, without which no restore follows that timeline."""
+        for timeline in {os.path.basename(path)[:8] for path in paths} - self._pushed_histories:
+            if os.path.exists(history := os.path.join(self._wal, timeline + ".history")):
+                self._configuration.run("archive-push", "--no-archive-async", history, timeout=120)
+            self._pushed_histories.add(timeline)
+
     def _send(self, paths: list[str], in_bucket: bool) -> None:
         """The server of a backup PVC admits one sender at a time and fails the others. The primary gets half of its time."""
+        self._push_histories(paths)
         if in_bucket:
             with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
                 list(pool.map(self._push, paths))
