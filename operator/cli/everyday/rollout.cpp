@@ -48,6 +48,9 @@ bool imageIsRefused(const plan::Told& cause) {
 }
 
 bool releaseIsHeld(const Json& app) {
+    if (api::hasCondition(app, "Ready")) {
+        return false;
+    }
     const auto step = base::viewAt(app, "/status/canary/step");
     return (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
            (base::at(app, "/spec/web/canary") != nullptr && !step.empty() &&
