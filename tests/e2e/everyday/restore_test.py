@@ -9,7 +9,8 @@ from terminal import ROOT, run_in_namespace, shell
 NAMESPACE = "e2e-restore-page"
 SECTION = (ROOT / "docs/backup.md").read_text().split("## Undo a bad migration or a wrong DELETE\n")[1].split("\n## ")[0]
 FIND, RESTORE, SWAP = (block.splitlines() for block in re.findall(r"```sh\n(.*?)```", SECTION, re.DOTALL))
-MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)", 2: "DELETE FROM products WHERE id > 1"}
+MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)",
+              2: "DELETE FROM product_details; DELETE FROM products WHERE id > 1"}
 
 
 def deploy(release: int, **more: object) -> None:
