@@ -152,7 +152,12 @@ bool ModelCluster::runPod(const std::string& name) {
             return setState(*pod, PodState::NoSecret, "secret \"" + secret + "\" not found");
         }
     }
-    return setState(*pod, running);
+    setState(*pod, running);
+    // Patroni labels its pod with the role before it reports it as ready.
+    if (pod->tier() == "database") {
+        electPrimary();
+    }
+    return true;
 }
 
 // ---- Deployments

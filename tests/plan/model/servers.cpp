@@ -3,6 +3,7 @@
 #include <sstream>
 #include <utility>
 
+#include "api/default_images.h"
 #include "plan/canary/record.h"
 #include "plan/cdn/groups.h"
 #include "plan/common/annotations.h"
@@ -177,7 +178,8 @@ std::optional<plan::PodAnswer> ModelCluster::answerAsBroker(const std::string& p
     const plan::PodAnswer notFound{.status = 404, .body = ""};
     auto list = Json::array();
     if (path == "/api/overview") {
-        return answerWith({{"rabbitmq_version", "4.1.0"}});
+        const std::string image = api::kRabbitmqImage;
+        return answerWith({{"rabbitmq_version", image.substr(image.find(':') + 1)}});
     }
     if (path == policies) {
         for (const auto& [declared, policy] : declared_) {
