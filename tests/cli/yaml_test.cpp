@@ -99,13 +99,19 @@ TEST(Yaml, LinesOfFields) {
     EXPECT_EQ(second.lineOf("nothing"), second.line);
 }
 
+TEST(Yaml, StandardTagsAreReadAsKubectlDoes) {
+    EXPECT_EQ(one("{a: !!binary aGk=, b: !!int '7', c: !!bool 'true'}"),
+              (Json{{"a", "hi"}, {"b", 7}, {"c", true}}));
+}
+
 TEST(Yaml, BadTextNamesItsLine) {
     for (const auto& [text, expected] : std::vector<std::pair<std::string, std::string>>{
              {"a: 1\nb: [1, 2\n", "line 3: "},
              {"a: 1\na: 2\n", "line 2: the key \"a\" is given twice"},
              {"a:\n  b: 1\n c: 2\n", "line 3: "},
              {"? [x]\n: 1\n", "line 1: a key has to be a plain word"},
-             {"a: !!binary aGk=\n", "line 1: the tag "},
+             {"a: !secret aGk=\n", "line 1: the tag "},
+             {"a: !!binary $\n", "line 1: the value of !!binary "},
              {"a: .inf\n", "line 1: JSON has no number \".inf\""},
              {"x: *nowhere\n", "line 1: "}}) {
         auto documents = cli::parseYaml(text);

@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "base/line_ends.h"
+#include "kube/encoding.h"
 
 namespace cli {
 namespace {
@@ -282,7 +283,20 @@ class Converter {
 
     base::Json scalar(const YAML::Node& node) {
         const std::string& tag = node.Tag();
-        bool known = tag.empty() || tag == "?" || tag == "!" || tag == "tag:yaml.org,2002:str";
+        const std::string standard = "tag:yaml.org,2002:";
+        if (tag == standard + "binary") {
+            if (auto text = kube::base64Decode(node.Scalar())) {
+                return std::move(*text);
+            }
+            error = at(node.Mark()) + "the value of !!binary is not base64";
+            return nullptr;
+        }
+        if (auto typed = plainScalar(node.Scalar());
+            (tag == standard + "int" && typed.is_number_integer()) ||
+            (tag == standard + "bool" && typed.is_boolean())) {
+            return typed;
+        }
+        bool known = tag.empty() || tag == "?" || tag == "!" || tag == standard + "str";
         if (!known) {
             // Not its name, which may be a password that begins with an exclamation mark.
             error = at(node.Mark()) +

@@ -39,6 +39,14 @@ struct DeployedApp {
     ConfigChanges config;
 };
 
+constexpr const char* kConfigStaysChanged =
+    "  no rollback restores the file's ConfigMaps and Secrets, which any pod reads at its next "
+    "start: deploy the earlier file for that\n";
+
+bool keepsChangedConfig(const DeployedApp& deployed) {
+    return !deployed.config.replaced().empty();
+}
+
 // The remedy of a failed migration may be a Secret or the data, which the operator does not see. So
 // a new deployment of the same release is a new attempt. Returns whether a Job was deleted.
 bool repeatFailedMigration(const NamedApp& app, const Json& before) {
@@ -105,10 +113,8 @@ int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Man
                               .config = &deployed.config,
                               .repeatsMigration = repeatFailedMigration(app, deployed.before)});
     });
-    if (code == kFailed && !deployed.config.replaced().empty()) {
-        std::cerr
-            << "  no rollback restores the file's ConfigMaps and Secrets, which any pod reads "
-               "at its next start: deploy the earlier file for that\n";
+    if (code == kFailed && keepsChangedConfig(deployed)) {
+        std::cerr << kConfigStaysChanged;
     }
     return code;
 }
@@ -132,11 +138,15 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
         objects.push_back(manifest.object);
     }
     // The release may need the file's ConfigMaps and Secrets, so it does not start without them.
-    if (const int code = applyDocuments(*kubectl, manifests.others); code != kOk) {
-        return code;
+    int applied = applyDocuments(*kubectl, manifests.others);
+    if (applied == kOk) {
+        applied = applyDocuments(*kubectl, objects);
     }
-    if (const int code = applyDocuments(*kubectl, objects); code != kOk) {
-        return code;
+    if (applied != kOk) {
+        if (std::ranges::any_of(deployed, keepsChangedConfig)) {
+            std::cerr << kConfigStaysChanged;
+        }
+        return applied;
     }
     int outcome = kOk;
     for (auto& app : deployed) {

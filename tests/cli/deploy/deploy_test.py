@@ -145,6 +145,13 @@ def is_refused(what: str, shop: Shop) -> None:
     assert unchanged() and shop.app()["metadata"]["generation"] == 1
 
 
+def a_secret_is_applied_before_a_refused_application(shop: Shop) -> None:
+    shop.deploy()
+    shop.change("secret", "second")
+    shop.change("image", "refused")
+    assert "no rollback restores" in shop.deploy(code=1)
+
+
 def is_withdrawn(what: str, shop: Shop) -> None:
     shop.spec["web"]["canary"] = {}
     shop.spec["loadBalancer"] = {"algorithm": "RoundRobin"}
@@ -339,7 +346,8 @@ def cases() -> dict[str, Callable[[Shop], None]]:
                another_tool_has_changed_a_configmap, a_missing_secret_is_created, a_secret_is_set_while_a_migration_has_failed,
                an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces,
                a_rollback_ends_a_hold_with_a_changed_configmap, a_secret_comes_with_the_return_to_the_serving_image,
-               another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten]
+               another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten,
+               a_secret_is_applied_before_a_refused_application]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}
