@@ -175,6 +175,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "CertificateExpiring",
                                 "CertificateNotValid",
                                 "RemovalPending",
+                                "ProgramsOnRestoredData",
+                                "RestartOverdue",
                                 "EarlierDatabase",
                                 "EarlierRepository",
                                 "EdgeConfigOutdated",
