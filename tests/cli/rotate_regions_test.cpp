@@ -65,10 +65,14 @@ class RotateInRegions : public testing::Test {
     }
 
     e2e::RunResult rotate(const std::string& own, const std::string& peer, int seconds = 60) const {
-        auto done = e2e::run({"/usr/bin/env", "PATH=" + folder_, KUBECTL_SCALABLEAPP, "rotate",
-                              "shop", "--kubeconfig", folder_ + "/config", "-n", own,
-                              "--peer-namespace", peer, "--timeout", std::to_string(seconds)},
-                             "");
+        std::vector<std::string> argv{"/usr/bin/env", "PATH=" + folder_, KUBECTL_SCALABLEAPP,
+                                      "rotate", "shop"};
+        argv.insert(argv.end(), {"--kubeconfig", folder_ + "/config", "-n", own, "--timeout",
+                                 std::to_string(seconds)});
+        if (!peer.empty()) {
+            argv.insert(argv.end(), {"--peer-namespace", peer});
+        }
+        auto done = e2e::run(argv, "");
         const std::lock_guard lock(mutex_);  // orders the server's writes before the test's reads
         return done;
     }

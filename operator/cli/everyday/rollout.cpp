@@ -163,6 +163,10 @@ class RolloutFollower {
             reportRollout(app_, before_, now);
             return kOk;
         }
+        // A hold has just ended, and the next poll shows whether the operator restarts pods.
+        if (!unfinished && !held_ && !goal_.config->awaitsOperator(now)) {
+            return std::nullopt;
+        }
         return unfinished ? judgePods(now, *unfinished)
                           : judgeCause(now, {.message = "waiting for the operator to restart pods"},
                                        false);
