@@ -27,13 +27,14 @@ TypedCommands typedCommands(const CLI::App& app) {
 
 // Null unless one of the commands has declared that its arguments are secret.
 const std::string* secretArgumentAdvice(const TypedCommands& typed, const CommandLine& line) {
-    for (auto command = typed.rbegin(); command != typed.rend(); ++command) {
-        if (const auto found = line.secretArguments.find(*command);
+    const std::string* innermost = nullptr;
+    for (const auto& command : typed) {
+        if (const auto found = line.secretArguments.find(command);
             found != line.secretArguments.end()) {
-            return &found->second;
+            innermost = &found->second;
         }
     }
-    return nullptr;
+    return innermost;
 }
 
 std::vector<std::string> longFlagsOf(const TypedCommands& typed) {

@@ -242,8 +242,9 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
                                             kube::PatchType::MergePatch,
                                             restartWithVersions(deployment, outdated), {});
             if (!done) {
-                return base::fail(name + " still has the earlier content of " +
-                                  objectsIn(outdated) + " (" + done.error().str() + "): " + byHand);
+                return base::fail((name + " still has the earlier content of " +
+                                   objectsIn(outdated) + " (" + done.error().str() + "): ")
+                                      .append(byHand));
             }
             std::cout << "Restarting " << name << " for " << objectsIn(outdated) << '\n';
             out.push_back(name);

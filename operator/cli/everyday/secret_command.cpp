@@ -81,8 +81,9 @@ base::Result<SecretChange> changeThatSets(const NamedApp& app, const SecretTarge
     }
     for (const auto& [key, readers] : readersAfter(app, target, out.data)) {
         for (const auto& [source, processes] : readers.otherSources) {
-            out.warnings.push_back(key + " has no effect on " + namesWithCommas(processes) +
-                                   ", where another source overrides it: " + source);
+            out.warnings.push_back((key + " has no effect on " + namesWithCommas(processes) +
+                                    ", where another source overrides it: ")
+                                       .append(source));
         }
         if (!readers.any && readers.otherSources.empty() && !target.readers.empty()) {
             out.warnings.push_back("no process gets " + key + ", because only other keys of " +
@@ -121,8 +122,9 @@ base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTar
         }
         out.results.push_back(key + " is removed");
         for (const auto& [source, processes] : readers.otherSources) {
-            out.warnings.push_back(key + " is still set for " + namesWithCommas(processes) +
-                                   ", by another source: " + source);
+            out.warnings.push_back(
+                (key + " is still set for " + namesWithCommas(processes) + ", by another source: ")
+                    .append(source));
         }
     }
     return out;

@@ -168,13 +168,17 @@ base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
             return base::fail(passphraseRefusal(secret));
         }
         if (!isOwn) {
-            return base::fail("the Secret " + secret + " is used by " + name + ", not by " +
-                              app.key.name + ": name that application, or another Secret");
+            return base::fail(std::string("the Secret ")
+                                  .append(secret)
+                                  .append(" is used by ")
+                                  .append(name)
+                                  .append(", not by ")
+                                  .append(app.key.name)
+                                  .append(": name that application, or another Secret"));
         }
-        target.warnings.push_back(name +
-                                  " reads this Secret too, and is not restarted: kubectl "
-                                  "scalableapp restart " +
-                                  name + " -n " + app.key.namespace_);
+        const auto restart = "kubectl scalableapp restart " + name + " -n " + app.key.namespace_;
+        target.warnings.push_back(
+            (name + " reads this Secret too, and is not restarted: ").append(restart));
     }
     return {};
 }
