@@ -20,6 +20,10 @@ void readMonitoring(Fields& spec, Monitoring& out) {
         requirePattern(from, "availabilityTarget", out.availabilityTarget,
                        "^9[0-9]([.][0-9]{1,4})?$",
                        "must be a percentage from 90 to 99.9999, without the percent sign");
+        from.integer("slowMilliseconds", out.slowMilliseconds, 1, 600000,
+                     "The load balancers count a response that starts later than this as slow, and "
+                     "the chart's rules warn of a lasting share of them. Streams and WebSockets do "
+                     "not count. A change rolls out the load balancers.");
     });
 }
 

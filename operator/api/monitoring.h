@@ -5,6 +5,7 @@
 // Thread safety: plain values, pure functions.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 namespace api {
@@ -15,6 +16,7 @@ struct Monitoring {
     bool exporters = false;
     bool requestLogs = false;
     std::string availabilityTarget = {};  // a percentage such as "99.99"; empty: none
+    int64_t slowMilliseconds = 1000;
     bool operator==(const Monitoring&) const = default;
 };
 
