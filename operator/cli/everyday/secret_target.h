@@ -18,7 +18,7 @@ struct SecretTarget {
     // The pod templates that read it, by process, including those of a release that serves while
     // the spec's is held.
     std::map<std::string, base::Json> readers;
-    // Whoever else may read it, and is not restarted.
+    // About other workloads that may read the Secret, and are not restarted.
     std::vector<std::string> warnings;
 };
 
