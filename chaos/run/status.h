@@ -222,6 +222,7 @@ struct JourneyMeasure {
     int64_t failed = 0;
     int64_t errorSeconds = 0;  // from the first second with a failure to the last, inclusive
     std::vector<StepMeasure> steps = {};
+    std::optional<int64_t> sharedSessions = {};
     bool operator==(const JourneyMeasure&) const = default;
 };
 
@@ -263,6 +264,7 @@ struct Measurements {
     std::optional<LoadStepMeasure> loadStep = {};
     std::vector<JourneyMeasure> journeys = {};
     std::optional<int64_t> relayedConnections = {};  // of a Dependency fault
+    std::optional<int64_t> uncheckedRedirects = {};  // that counted as successes
     // The lower bound of a measure that is `most`; the same where it was seen.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;

@@ -47,6 +47,7 @@ struct JourneyStep {
     std::map<std::string, std::string> headers;
     std::optional<int64_t> expectStatus;  // empty: any 2xx
     std::string expectBody;
+    std::string expectLocation;
     std::vector<JourneyCapture> captures;
     bool operator==(const JourneyStep&) const = default;
 };
