@@ -1,4 +1,4 @@
-"""Real drivers through the pooler, and across a pause. Prints the rows of the table in docs/pooler.md.
+"""Real drivers through the pooler, and across a pause. Prints the rows of the table in docs/figures.md.
 
 Each program in drivers/ goes through the IDs below ROWS on eight connections to DATABASE_URL. It reads the even ones and deletes the odd
 ones, each by a statement with a parameter that returns the ID. For each it prints a line: "ok", "wrong", or the error."""
