@@ -45,6 +45,18 @@ foreach(file cache client)
                                                   python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
   set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)
 endforeach()
+foreach(test whole_site.AnyHeaders whole_site.Steps whole_site.Browsers whole_site.Rushes kept.Kept
+             sites.Django sites.Rails sites.SocketIo sites.Next)
+  string(REGEX MATCH "(.*)[.](.*)" _ ${test})
+  add_test(NAME unit.Http.Edge.${CMAKE_MATCH_2}
+           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
+  set_tests_properties(unit.Http.Edge.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 900 SKIP_REGULAR_EXPRESSION "OK .skipped=")
+endforeach()
+foreach(file whole_site kept)
+  add_test(NAME unit.Proxies.Http.${file} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies
+                                                  python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
+  set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)
+endforeach()
 
 add_test(NAME unit.ServerStart.OnAnyCluster COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyCluster)
 add_test(NAME unit.ServerStart.OnAnyVolume COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyVolume)

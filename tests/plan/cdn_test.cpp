@@ -223,6 +223,21 @@ TEST(CdnEpoch, AnEdgeOnALostNodeStartsNoPurge) {
     EXPECT_NE(ready().reason, "Purging");
 }
 
+// With so short a timeout, nothing else of the edges' configuration changes.
+TEST(Cdn, KeepsConnectionsOnlyWhileThereIsALoadBalancer) {
+    const char* balanced = R"({"cdn":{"paths":[{"match":"/static/*","ttlSeconds":60}]},
+                               "resilience":{"timeoutSeconds":5}})";
+    Simulation cluster(app(kWeb, kCdn));
+    for (const char* spec : {kCdn, balanced, kCdn}) {
+        cluster.spec(app(kWeb, spec));
+        cluster.settle();
+        const auto config =
+            base::textAt(*cluster.find("Deployment", "shop-edge"),
+                         "/spec/template/metadata/annotations/scalableapp.dev~1nginx.conf");
+        EXPECT_EQ(config.find("upstream balancers") != std::string::npos, spec == balanced);
+    }
+}
+
 TEST(Cdn, ScratchVolumesKeepNoNodeFromBeingRemoved) {
     const std::string key = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
     Simulation cluster(app(kWeb, kCdn));

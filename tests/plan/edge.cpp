@@ -61,6 +61,7 @@ void writeConfig(const std::string& folder, const plan::NginxModel& model, int p
         std::ofstream(file) << std::regex_replace(text.str(), std::regex(pattern),
                                                   "[::1]:" + std::to_string(given));
     }
+    fs::create_directory(folder + "/cache");
     std::ofstream(folder + "/resolver.conf") << "resolver 127.0.0.1:1; resolver_timeout 1s;\n";
 }
 

@@ -224,8 +224,13 @@ TEST_F(Edge, TheLongestConfigurationFitsIntoAnAnnotation) {
             cdn.paths.push_back(path);
         }
     });
+    longest.keepsConnections = true;
     EXPECT_LT(plan::nginxConfig(longest).size(), 248U << 10);
     RecordProperty("bytes", static_cast<int>(plan::nginxConfig(longest).size()));
+    for (auto& path : longest.cdn.paths) {
+        path.ttlFromOrigin = true;
+    }
+    EXPECT_LT(plan::nginxConfig(longest).size(), 248U << 10);
 }
 
 TEST_F(Edge, AConfigurationThatIsWrongIsFound) {
@@ -616,6 +621,8 @@ TEST_F(Edge, AnEdgeThatLeavesSaysSo) {
     EdgeProcess edge(edgeModel(), web.port());
     edge.get("/static/a?x=%2F");
     edge.leave();
+    // The edge looks for the file once a second.
+    std::this_thread::sleep_for(std::chrono::milliseconds(1100));
     auto answer = edge.get("/static/a?x=%2F");
     EXPECT_EQ(cache(answer), "HIT");
     EXPECT_EQ(answer.header("Connection"), "close");

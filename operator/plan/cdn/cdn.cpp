@@ -65,7 +65,8 @@ NginxModel edgeModel(const ScalableApp& app) {
             .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
             .cdn = *app.cdn,
             .limits = edgeLimits(*app.cdn),
-            .trustedProxies = app.loadBalancer.trustedProxies};
+            .trustedProxies = app.loadBalancer.trustedProxies,
+            .keepsConnections = app.hasLoadBalancerTier()};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {
@@ -149,7 +150,15 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
     return done;
 }
 
-Json edgeInputs(const ScalableApp& app, const NginxModel& model) {
+// Edges up to 0.6 keep no connections, so that input must not replace them.
+bool predatesKeptConnections(const Json* running) {
+    const char* script = "/spec/template/spec/containers/0/command/2";
+    return running != nullptr &&
+           base::viewAt(*running, script).find("web-server.conf") == std::string_view::npos;
+}
+
+Json edgeInputs(const ScalableApp& app, NginxModel model, const Json* running) {
+    model.keepsConnections = model.keepsConnections && !predatesKeptConnections(running);
     Json out =
         templateInputs(withoutIdleTag(app.cdn->image), app.cdn->resources, app.cdn->overrides);
     out[kImageIsDefault] = hasDefaultImage(app, "cdn");
@@ -185,7 +194,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
     const auto* running = findChild(observed, "Deployment", group.name);
-    return withKeptTemplate(std::move(out), running, edgeInputs(app, model),
+    return withKeptTemplate(std::move(out), running, edgeInputs(app, model, running),
                             ProxyTemplate{.adoptable = edgesAreAdoptable(app, model, running)});
 }
 

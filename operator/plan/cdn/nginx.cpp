@@ -46,7 +46,7 @@ int64_t longestStay(const api::Cdn& cdn) {
 std::string commonPart(const NginxModel& model) {
     return filled(withoutComments(kCdnHttpConf),
                   {{"headerKiB", number(kHeaderRoom >> 10)},
-                   {"readSeconds", number(std::max<int64_t>(3600, model.originSeconds))},
+                   {"readSeconds", number(nginx::passedSeconds(model))},
                    {"cacheFolder", kEdgeCacheFolder},
                    {"cacheMiB", number(model.cdn.cacheSizeMiB)},
                    {"inactiveSeconds", number(longestStay(model.cdn))}});
@@ -58,7 +58,7 @@ std::string visitorMaps(const NginxModel& model) {
     const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
     return filled(withoutComments(kCdnVisitorConf),
                   {{"trustedHops", proxies == 0 ? "" : "$http_x_forwarded_for"},
-                   {"laterHops", "{" + number(std::max<int64_t>(0, proxies - 1)) + "}"},
+                   {"later", number(std::max<int64_t>(0, proxies - 1))},
                    {"trustedHost", model.behindController ? "$http_x_forwarded_host" : ""}});
 }
 
@@ -273,6 +273,9 @@ base::Json nginxInputs(const NginxModel& model) {
     if (model.trustedProxies) {
         out["trustedProxies"] = *model.trustedProxies;
     }
+    if (model.keepsConnections) {
+        out["keepsConnections"] = true;
+    }
     for (const auto& origin : cdn.origins) {
         out["origins"].push_back(Json::array({origin.name, origin.host, origin.port}));
     }
@@ -290,6 +293,9 @@ std::string nginxConfig(const NginxModel& model) {
                       withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
                       visitorMaps(model) + nginx::keptMaps(cdn) + nginx::priorityMaps(model) +
                       nginx::admissionMaps(model.limits);
+    if (model.keepsConnections) {
+        out += withoutComments(kCdnBalancersConf);
+    }
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }

@@ -14,8 +14,9 @@
 //   volume's `..data` link leads to ($realpath_root): the kubelet swaps link and file at once, so
 //   that what an edge reports and what it gives out cannot differ, and no epoch that comes back
 //   finds what was kept under it before.
-// - Connections to origins are not kept: each request is balanced anew, and a web pod that leaves
-//   cuts nobody off.
+// - Connections are kept only to a load balancer, briefly, and only for GET and HEAD (balancers.conf).
+//   Every other request is balanced anew, and a web pod that leaves cuts nobody off.
+// - README.md has the order of steps for `ttlFromOrigin`. The next two points are about `ttlSeconds`.
 // - A miss is fetched once, however slow the origin: the others wait as long as it may take. nginx
 //   lets them wait in vain, one after the other, where nothing is kept in the end; a rule that
 //   lately had such an answer leaves a file, and its visitors wait for five seconds at most. A second
@@ -65,6 +66,7 @@ struct NginxModel {
     api::Cdn cdn = {};
     ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
     std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
+    bool keepsConnections = false;               // the web origin is a load balancer
 };
 
 std::string nginxConfig(const NginxModel& model);

@@ -6,30 +6,47 @@
 namespace plan::nginx {
 namespace {
 
-// Counts the fetch, and marks the rule and the URL if the response is not stored.
-std::string noted(const std::string& index) {
-    return tally("fetched", "") + filled(withoutComments(kCdnCacheNoteConf), {{"index", index}});
+// The grace of a response ends only for connections that break, not for errors that are sent. So
+// where there is an old copy, an error becomes a broken connection.
+constexpr const char* kErrorsBreak =
+    "            proxy_intercept_errors on;\n"
+    "            error_page 500 501 502 503 504 = @broken;\n";
+
+std::string toOrigins(const api::CdnPath& path, const std::string& index) {
+    return "            proxy_pass http://origins-0$edge_lane" +
+           (path.ttlFromOrigin && path.cacheKey.query ? "$edge_sent_uri_" + index : "") + ";\n";
 }
 
+// What the locations inherit. A response that is not stored leaves marks for the next visitors.
 std::string pathRules(const NginxModel& model, const api::CdnPath& path, const std::string& index) {
-    auto out = sharedRequestMark(model) +
+    auto out = sharedRequestMark(model, "$edge_for_all") +
                filled(withoutComments(kCdnCacheFetchConf),
                       {{"originSeconds", number(model.originSeconds)}, {"index", index}});
-    if (path.ttlFromOrigin) {  // before 1.23, nginx follows the first of Cache-Control and Expires
-        out += "            add_header Expires $upstream_http_expires always;\n";
-    }
     if (!headersHandledByEdge(path).empty()) {
         out += "            proxy_hide_header Vary;\n            add_header Vary $edge_vary_" +
                index + " always;\n";
     }
-    return out + tally("failed", "edge_failed") + tally("refused", "edge_refused") + noted(index) +
-           "            proxy_pass http://origins-0$edge_lane;\n";
+    out += tally("failed", "edge_failed") + tally("refused", "edge_refused") +
+           tally("fetched", "edge_miss");
+    if (!path.ttlFromOrigin) {
+        return out + filled(kCdnCacheNoteConf, {{"index", index}});
+    }
+    return out + filled(withoutComments(kCdnStepsFetchConf), {{"index", index},
+                                                              {"url", uriOf(path, index)},
+                                                              {"epochFolder", kEdgeEpochFolder},
+                                                              {"counted", tally("fetched", "")},
+                                                              {"breaks", kErrorsBreak},
+                                                              {"pass", toOrigins(path, index)}});
 }
 
-// After the status 461, the public server sends the request again, with all that the visitor sent.
-std::string againLocations(const std::string& index) {
-    return filled(withoutComments(kCdnCacheAgainConf),
-                  {{"noted", noted(index)}, {"counted", tally("fetched", "")}});
+// A visitor's own page may hold a secret, which its compressed size can reveal.
+std::string fetchRules(const api::CdnPath& path, const std::string& index) {
+    return std::string(path.compress && path.ttlFromOrigin
+                           ? "            if ($edge_for_all = \"\") {\n"
+                             "                gzip off;\n"
+                             "            }\n"
+                           : "") +
+           toOrigins(path, index);
 }
 
 // The cache would otherwise keep a copy for each value of a header that the origin did not get.
@@ -58,38 +75,28 @@ std::vector<std::string> headersHandledByEdge(const api::CdnPath& path) {
     return out;
 }
 
-// The grace of an answer ends for connections that break only, not for errors that are answered:
-// where there is an old copy, an error is made a broken connection.
+// After the status 461, the public server sends the request again, with all that the visitor sent.
 std::string pathServer(const NginxModel& model, const api::CdnPath& path,
                        const std::string& index) {
     std::string out = varyMaps(path, index) + upstream("path-" + index, member("path-" + index)) +
                       serverOn("path-" + index) + std::string(path.compress ? kCdnGzipConf : "") +
                       // "X_Original_URL" must not get past kLeftOut into an answer for everybody.
                       "        underscores_in_headers off;\n"
-                      "        ignore_invalid_headers on;\n";
-    if (model.cdn.staleIfErrorSeconds == 0 && !path.ttlFromOrigin) {
-        return out + "        location / {\n" + pathRules(model, path, index) + "        }\n" +
-               againLocations(index) + "    }\n";
+                      "        ignore_invalid_headers on;\n" +
+                      pathRules(model, path, index) +
+                      filled(withoutComments(kCdnCacheAgainConf),
+                             {{"counted", path.ttlFromOrigin ? "" : tally("fetched", "")}}) +
+                      "        location / {\n";
+    if (path.ttlFromOrigin) {
+        out += divert("$http_x_edge_step = renewal", 419, "@renewal") +
+               "            proxy_read_timeout " + number(passedSeconds(model)) + "s;\n";
+    } else if (model.cdn.staleIfErrorSeconds == 0) {
+        return out + fetchRules(path, index) + "        }\n    }\n";
     }
-    return out + againLocations(index) +
-           "        recursive_error_pages on;\n"
-           "        location / {\n"
-           "            error_page 418 = @expired;\n"
-           "            if ($http_x_edge_cache = EXPIRED) {\n"
-           "                return 418;\n"
-           "            }\n" +
-           pathRules(model, path, index) +
-           "        }\n"
-           "        location @expired {\n"
-           "            proxy_intercept_errors on;\n"
-           "            error_page 500 501 502 503 504 = @broken;\n" +
-           pathRules(model, path, index) +
-           "        }\n"
-           "        location @broken {\n" +
-           tally("fetched", "") + tally("failed", "") +
-           "            return 444;\n"
-           "        }\n"
-           "    }\n";
+    return out + divert("$http_x_edge_cache = EXPIRED", 418, "@expired") + fetchRules(path, index) +
+           "        }\n        location @expired {\n" + kErrorsBreak + fetchRules(path, index) +
+           "        }\n        location @broken {\n" + tally("fetched", "") + tally("failed", "") +
+           "            return 444;\n        }\n    }\n";
 }
 
 }  // namespace plan::nginx

@@ -15,11 +15,6 @@ constexpr int64_t kStaleClientSeconds = 5;
 // How long visitors wait for each other's miss where it may have been in vain.
 constexpr int64_t kShortLockSeconds = 5;
 
-// What is asked for of the origin, and what the key holds.
-std::string uriOf(const api::CdnPath& path, const std::string& index) {
-    return path.cacheKey.query ? "$edge_uri_" + index : "$request_uri";
-}
-
 std::string uriMap(const api::CdnPath& path, const std::string& index) {
     if (!path.cacheKey.query) {
         return "";
@@ -27,8 +22,13 @@ std::string uriMap(const api::CdnPath& path, const std::string& index) {
     std::string kept =
         path.cacheKey.query->empty() ? "$edge_path" : "$edge_path$edge_query_" + index;
     std::string whole = path.cacheKey.query->empty() ? "" : "        yes $request_uri;\n";
-    return "    map $edge_list $edge_uri_" + index + " {\n" + whole + "        default " + kept +
-           ";\n    }\n";
+    std::string out = "    map $edge_list $edge_uri_" + index + " {\n" + whole +
+                      "        default " + kept + ";\n    }\n";
+    if (path.ttlFromOrigin) {  // a response that is never stored gets the whole query
+        out += "    map $edge_for_all $edge_sent_uri_" + index +
+               " {\n        \"\" $request_uri;\n        default $edge_uri_" + index + ";\n    }\n";
+    }
+    return out;
 }
 
 // What an outer hop says of its own way in. Answers have it in their links, and it is the same for
@@ -97,20 +97,41 @@ bool anyPathCompresses(const api::Cdn& cdn) {
 }
 
 std::string responseMaps(const api::Cdn& cdn) {
-    auto out =
-        filled(withoutComments(kCdnRefusalsConf),
-               {{"refusal", R"(~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b))"},
-                {"tooLarge", moreThan(mostKeptBytes(cdn))}});
-    if (std::ranges::any_of(cdn.paths, &api::CdnPath::ttlFromOrigin)) {
-        out += filled(withoutComments(kCdnLifetimesConf),
-                      {{"directive", R"(~*^(?:(?:[^",]|"[^"]*")*+,)*? *)"},
-                       {"seconds", R"("?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$))"},
-                       {"staleIfError", number(cdn.staleIfErrorSeconds)}});
+    const auto tooLarge = moreThan(mostKeptBytes(cdn));
+    return filled(withoutComments(kCdnRefusalsConf),
+                  {{"refusal", R"(~*^\x0a?.*(private|no-store|no-cache|s-maxage\s*=\s*"?0+\b))"},
+                   {"tooLarge", tooLarge}}) +
+           filled(withoutComments(kCdnLifetimesConf),
+                  {{"directive", R"(~*^(?:(?:[^",]|"[^"]*")*+,)*? *)"},
+                   {"seconds", R"("?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$))"},
+                   {"staleIfError", number(cdn.staleIfErrorSeconds)},
+                   {"tooLarge", tooLarge}});
+}
+
+// They go with a visitor's own request, and with a range that nginx does not cache.
+constexpr const char* kRangeHeaders[] = {"Range", "If-Range", "If-Match", "If-Unmodified-Since"};
+
+// The variable with what the origin gets of a request header.
+std::string sentVariableOf(const std::string& header) {
+    return "$edge_sent_" + variableOf(header).substr(std::string_view("$http_").size());
+}
+
+std::string stepMaps() {
+    std::string out = withoutComments(kCdnStepsConf);
+    for (const char* header : kRangeHeaders) {
+        out += filled(
+            "    map $edge_as_sent$edge_far {{sent}} {\n        volatile;\n        \"\" \"\";\n"
+            "        default {{header}};\n    }\n",
+            {{"sent", sentVariableOf(header)}, {"header", variableOf(header)}});
     }
     return out;
 }
 
 }  // namespace
+
+std::string uriOf(const api::CdnPath& path, const std::string& index) {
+    return path.cacheKey.query ? "$edge_uri_" + index : "$request_uri";
+}
 
 // Of all rules. An answer that is one visitor's is asked for again, with the cookie that was
 // withheld from the origin: by the header that sends nginx elsewhere, from the hop that sees it.
@@ -120,7 +141,7 @@ std::string keptMaps(const api::Cdn& cdn) {
         way += "\\n" + variableOf(header);
     }
     std::string out = filled(withoutComments(kCdnCacheMapsConf), {{"wayIn", way}}) + urlHashMaps() +
-                      responseMaps(cdn) +
+                      responseMaps(cdn) + stepMaps() +
                       (anyPathCompresses(cdn) ? withoutComments(kCdnVariantsConf) : "");
     std::map<std::string, std::string> numbers;
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
@@ -154,13 +175,13 @@ std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::s
     int64_t gone = std::min(path.clientTTLSeconds, path.negativeTTLSeconds);
     int64_t stale = std::min(path.clientTTLSeconds, kStaleClientSeconds);
     std::string out = uriMap(path, index) + "    map \"\" $edge_key_" + index +
-                      " {\n        default " + keyOf(path, index) + ";\n    }\n" +
-                      filled(withoutComments(kCdnCacheMarksConf), {{"index", index}});
+                      " {\n        default " + keyOf(path, index) + ";\n    }\n";
     if (path.ttlFromOrigin) {
         return out + "    map \"\" $edge_keep_" + index +
                " {\n        default $edge_origin_keep;\n    }\n";
     }
-    out += "    map $edge_private/$status $edge_keep_" + index +
+    out += filled(withoutComments(kCdnCacheMarksConf), {{"index", index}}) +
+           "    map $edge_private/$status $edge_keep_" + index +
            " {\n"
            "        ~^/(200|203|300|301|304|308)$ \"max-age=" +
            number(path.ttlSeconds) +
@@ -215,8 +236,15 @@ std::string asked(const NginxModel& model, const api::CacheKey& key,
     bool cookie = key.hasHeader("Cookie");
     if (!cookie) {
         // What an origin does not see, its answer cannot depend on.
-        set("Cookie", "\"\"");
+        set("Cookie", sentVariableOf("Cookie"));
     }
+    for (const char* header : {"If-None-Match", "If-Modified-Since"}) {
+        set(header, sentVariableOf(header));
+    }
+    for (const char* header : kRangeHeaders) {
+        set(header, sentVariableOf(header));
+    }
+    set("X-Edge-Step", "$edge_step");
     set("X-Edge-Withheld", cookie ? "\"\"" : "$edge_withheld");
     if (anyPathCompresses(model.cdn)) {
         set("Accept-Encoding", "$edge_encoding");
@@ -256,15 +284,59 @@ std::string keptRules(const NginxModel& model, const api::CdnPath& path, const s
     for (const auto& header : headersHandledByEdge(path)) {
         out += "            add_header Vary " + header + " always;\n";
     }
-    if (path.ttlFromOrigin) {  // nginx sends no Age, so clients compute it from the stored Date
-        out += "            proxy_pass_header Date;\n";
+    // The step is not known yet, so with `ttlFromOrigin` the path's server shortens the query.
+    const std::string uri = path.ttlFromOrigin ? "$request_uri" : uriOf(path, index);
+    if (path.ttlFromOrigin) {
+        out +=
+            "            proxy_ignore_headers X-Accel-Redirect X-Accel-Limit-Rate "
+            "X-Accel-Charset;\n"
+            "            add_header Age $edge_age always;\n";
     }
     return out + requestIdHeader(model) + "            add_header Cache-Control " +
            (path.ttlFromOrigin ? "$upstream_http_x_edge_cache_control" : "$edge_client_" + index) +
            " always;\n"
            "            add_header X-Cache $edge_cache always;\n"
            "            proxy_pass http://path-" +
-           index + "$edge_lane" + uriOf(path, index) + ";\n";
+           index + "$edge_lane" + uri + ";\n";
+}
+
+// Ends the location before it, and begins a named one.
+std::string nextLocation(const std::string& name, const std::string& index) {
+    return "        }\n        location @" + name + "-" + index + " {\n";
+}
+
+// One visitor's miss is fetched, and the others wait for it as long as an origin may take: it is a
+// slow one that many must not ask at once. Whom nothing kept comes of lets in the next of them, one
+// after the other and each only when it looks again, twice a second: under a rule that lately had
+// such an answer nobody waits for long, and nobody at all who has a cookie, as what is not kept is
+// theirs for the most part.
+std::string fixedLifetimeRules(const NginxModel& model, const api::CdnPath& path,
+                               const std::string& index) {
+    return filled(withoutComments(kCdnCacheLockConf),
+                  {{"index", index}, {"url", uriOf(path, index)}}) +
+           keptRules(model, path, index, model.originSeconds) + nextLocation("unkept", index) +
+           keptRules(model, path, index, kShortLockSeconds) + nextLocation("own", index) +
+           keptRules(model, path, index, 0);
+}
+
+// The step of a request with cookies (steps.conf). A cookie that is in the key needs none.
+std::string cookieStepOf(const api::CdnPath& path) {
+    if (path.cacheKey.hasHeader("Cookie")) {
+        return "";
+    }
+    return path.bypassCookies.empty() ? "varying" : "personal";
+}
+
+std::string originLifetimeRules(const NginxModel& model, const api::CdnPath& path,
+                                const std::string& index) {
+    const auto collapsed = keptRules(model, path, index, kShortLockSeconds);
+    return filled(withoutComments(kCdnStepsFirstConf), {{"index", index},
+                                                        {"url", uriOf(path, index)},
+                                                        {"cookieStep", cookieStepOf(path)}}) +
+           collapsed + nextLocation("own", index) +
+           filled(withoutComments(kCdnStepsAloneConf), {{"index", index}}) +
+           keptRules(model, path, index, 0) + nextLocation("shared", index) +
+           "            set $edge_turn shared;\n" + collapsed;
 }
 
 std::string handOver(const std::string& condition) {
@@ -281,19 +353,15 @@ std::string keptCommon(const NginxModel& model) {
            admitCached(model.limits);
 }
 
-// One visitor's miss is fetched, and the others wait for it as long as an origin may take: it is a
-// slow one that many must not ask at once. Whom nothing kept comes of lets in the next of them, one
-// after the other and each only when it looks again, twice a second: under a rule that lately had
-// such an answer nobody waits for long, and nobody at all who has a cookie, as what is not kept is
-// theirs for the most part.
 std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                          const std::string& index) {
     std::string begin = "        location ~ " + path.pattern() + " {\n";
     if (!path.isCached()) {
         return begin + kPassWhole + "        }\n";
     }
-    return begin + "            error_page 418 = @unkept-" + index +
-           ";\n"
+    return begin +
+           // A new mark has to count at once.
+           "            open_file_cache_errors off;\n"
            "            error_page 461 = @whole;\n"
            "            error_page 462 = @own-" +
            index + ";\n" + handOver("$edge_whole") +
@@ -302,15 +370,9 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
                 ? ""
                 : handOver("$http_cookie ~ \"" + path.bypassPattern() + "\"")) +
            (path.compress ? "            set $edge_encoding $edge_gzip;\n" : "") +
-           filled(withoutComments(kCdnCacheLockConf),
-                  {{"index", index}, {"url", uriOf(path, index)}}) +
-           keptRules(model, path, index, model.originSeconds) +
-           "        }\n"
-           "        location @unkept-" +
-           index + " {\n" + keptRules(model, path, index, kShortLockSeconds) +
-           "        }\n"
-           "        location @own-" +
-           index + " {\n" + keptRules(model, path, index, 0) + "        }\n";
+           (path.ttlFromOrigin ? originLifetimeRules(model, path, index)
+                               : fixedLifetimeRules(model, path, index)) +
+           "        }\n";
 }
 
 }  // namespace plan::nginx

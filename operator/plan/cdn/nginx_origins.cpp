@@ -40,10 +40,26 @@ std::string attemptLocations(const std::string& pass, bool hasNextOrigin = false
     return out;
 }
 
-std::string webServer(const std::string& name, const std::string& settings,
+std::string toKeptAttempt(const NginxModel& model, const std::string& condition) {
+    return model.keepsConnections ? divert(condition, 466, "@kept") : "";
+}
+
+// It takes the place of the first attempt.
+std::string keptAttempt(const NginxModel& model, const std::string& rules, bool hasNextOrigin) {
+    if (!model.keepsConnections) {
+        return "";
+    }
+    return "        location @kept {\n" + withoutComments(kCdnKeptAttemptConf) +
+           (hasNextOrigin ? "            error_page 503 = @next-origin;\n" : "") + rules +
+           "            proxy_pass http://balancers$request_uri;\n        }\n";
+}
+
+std::string webServer(const NginxModel& model, const std::string& name, const std::string& settings,
                       const std::string& pass) {
-    return serverOn(name) + settings + withoutComments(kCdnFirstAttemptConf) + pass +
-           "        }\n" + attemptLocations(pass) + "    }\n";
+    return serverOn(name) + settings +
+           filled(kCdnFirstAttemptConf, {{"kept", toKeptAttempt(model, "$edge_step_keeps")}}) +
+           pass + "        }\n" + keptAttempt(model, "", false) + attemptLocations(pass) +
+           "    }\n";
 }
 
 }  // namespace
@@ -54,13 +70,15 @@ std::string wholeLocations(const NginxModel& model) {
     }
     // The origin's own server would double the cost of a request.
     const bool hasNext = !hasOnlyWebOrigin(model.cdn);
-    const std::string direct = passRules(model, hasNext) + withoutComments(kCdnOriginHeadersConf) +
-                               "            include /tmp/edge-key.conf;\n"
-                               "            proxy_set_header X-Edge-Withheld \"\";\n"
-                               "            proxy_pass http://$edge_origin:80$request_uri;\n";
+    const std::string rules = passRules(model, hasNext) + withoutComments(kCdnOriginHeadersConf) +
+                              "            include /tmp/edge-key.conf;\n";
+    const std::string direct =
+        rules + "            proxy_pass http://$edge_origin:80$request_uri;\n";
     return filled(kCdnDirectConf, {{"host", model.webHost},
+                                   {"kept", toKeptAttempt(model, "$edge_keeps")},
                                    {"when", hasNext ? "$edge_plain_read" : "$edge_repeatable"}}) +
-           (hasNext ? passed(model) : direct) + "        }\n" + attemptLocations(direct, hasNext) +
+           (hasNext ? passed(model) : direct) + "        }\n" + keptAttempt(model, rules, hasNext) +
+           attemptLocations(direct, hasNext) +
            (hasNext ? filled(withoutComments(kCdnDirectNextConf),
                              {{"pass", passed(model, "origins-1")}})
                     : "");
@@ -97,7 +115,7 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
     std::string pass = std::string("            proxy_pass ") + (tls ? "https" : "http") +
                        "://$edge_origin:" + port + ";\n";
     std::string name = "origin-" + origin.name;
-    return origin.isWeb() ? webServer(name, out, pass) : inner(name, out + pass);
+    return origin.isWeb() ? webServer(model, name, out, pass) : inner(name, out + pass);
 }
 
 }  // namespace plan::nginx

@@ -45,6 +45,11 @@ std::string inner(const std::string& name, const std::string& body) {
     return serverOn(name) + "        location / {\n" + body + "        }\n    }\n";
 }
 
+std::string divert(const std::string& condition, int status, const std::string& location) {
+    return "            error_page " + number(status) + " = " + location + ";\n            if (" +
+           condition + ") {\n                return " + number(status) + ";\n            }\n";
+}
+
 std::string tally(const char* name, const char* condition) {
     std::string out =
         std::string("            access_log /tmp/tally/") + name + " tally buffer=4k flush=1s";
@@ -71,10 +76,10 @@ std::string requestIdHeader(const NginxModel& model) {
                              : "";
 }
 
-std::string sharedRequestMark(const NginxModel& model) {
-    return model.marksSharedRequests
-               ? std::string("            proxy_set_header ") + kSharedRequestHeader + " yes;\n"
-               : "";
+std::string sharedRequestMark(const NginxModel& model, const std::string& value) {
+    return model.marksSharedRequests ? std::string("            proxy_set_header ") +
+                                           kSharedRequestHeader + " " + value + ";\n"
+                                     : "";
 }
 
 std::string priorityMaps(const NginxModel& model) {
@@ -89,6 +94,10 @@ std::string priorityMark(const NginxModel& model, const std::string& value) {
     return model.marksPriority ? std::string("            proxy_set_header ") +
                                      kEdgePriorityHeader + " " + value + ";\n"
                                : "";
+}
+
+int64_t passedSeconds(const NginxModel& model) {
+    return std::max<int64_t>(3600, model.originSeconds);
 }
 
 std::string forwarded(const NginxModel& model) {
@@ -106,6 +115,7 @@ std::string passRules(const NginxModel& model, bool interceptsErrors) {
 
 std::string passed(const NginxModel& model, const std::string& upstream) {
     return passRules(model) +
+           "            proxy_set_header X-Edge-Step \"\";\n"
            "            proxy_set_header Upgrade $http_upgrade;\n"
            "            proxy_set_header Connection $edge_connection;\n"
            "            proxy_pass http://" +

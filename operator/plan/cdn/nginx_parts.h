@@ -25,8 +25,13 @@ std::string member(const std::string& name, const char* more = "");
 std::string serverOn(const std::string& name);
 std::string inner(const std::string& name, const std::string& body);
 
+// Goes on in a named location if the condition holds. The status serves only to get there.
+std::string divert(const std::string& condition, int status, const std::string& location);
+
 // Counts the request where `condition` names a variable that is set; empty: always.
 std::string tally(const char* name, const char* condition);
+// How long the response to a visitor's own request may take to begin, or pause.
+int64_t passedSeconds(const NginxModel& model);
 // Who asked, for whom is asked.
 std::string forwarded(const NginxModel& model);
 // Hands a request and its answer on as they are, and keeps nothing.
@@ -43,6 +48,8 @@ std::string requestLogFormat(const NginxModel& model);
 std::string requestLog(const NginxModel& model);       // beside access_log and proxy_hide_header
 std::string requestIdHeader(const NginxModel& model);  // beside add_header
 
+// The URI that a rule's key holds, and that is fetched for all visitors.
+std::string uriOf(const api::CdnPath& path, const std::string& index);
 // The rules of what is kept: what makes another answer, for how long, for whom.
 std::string keptMaps(const api::Cdn& cdn);
 std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::string& index);
@@ -60,7 +67,7 @@ std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);
 std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
 // For requests on behalf of no single visitor, which the load balancer keeps from a canary.
-std::string sharedRequestMark(const NginxModel& model);
+std::string sharedRequestMark(const NginxModel& model, const std::string& value = "yes");
 
 // With `marksPriority`, else empty (common/edge_priority.h). The maps define `$edge_first`.
 std::string priorityMaps(const NginxModel& model);

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Starts nginx with the name servers and the certificates of the node.
 set -e
-rm -f /tmp/*.sock /tmp/leaving # of a container that ended before it could clean up
+rm -f /tmp/*.sock /tmp/leaving /tmp/nginx.pid # of a container that ended before it could clean up
 mkdir -p /tmp/tally /tmp/unkept
 names='' family=''
 while read -r word address _; do
@@ -13,10 +13,21 @@ while read -r word address _; do
     fi
 done </etc/resolv.conf
 echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
-# The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
-address=$(timeout 5 getent hosts "{{webHost}}." | { read -r first _ && echo "$first"; }) || address="{{webHost}}"
-case $address in *:*) address="[$address]" ;; esac
-echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+# Kept connections need the origin's address. It is also the fallback for when DNS does not answer, as when one of its replicas
+# was in a lost zone.
+echo "map \"\" \$edge_web_address { default {{webHost}}; }" >/tmp/web-address.conf
+echo 'server unix:/tmp/unknown.sock down;' >/tmp/web-server.conf
+look_up() {
+    found=$(timeout 5 getent hosts "{{webHost}}.") || return 1
+    address=${found%% *}
+    case $address in *:*) address="[$address]" ;; esac
+    server="server $address:80 max_fails=0;"
+    read -r known </tmp/web-server.conf
+    [ "$server" != "$known" ] || return 0
+    echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+    echo "$server" >/tmp/web-server.conf
+    if [ -s /tmp/nginx.pid ]; then kill -HUP "$(cat /tmp/nginx.pid)"; fi
+}
 # Load balancers believe the address of a visitor from those who have the key.
 echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
 for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do
@@ -25,17 +36,12 @@ done
 for port in "{{port}}" "{{adminPort}}"; do
     if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
 done
-# DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
-if [ "$address" = "{{webHost}}" ]; then
-    rm -f /tmp/nginx.pid
-    {
-        until [ -s /tmp/nginx.pid ] && found=$(timeout 5 getent hosts "$address."); do sleep 2; done
-        address=${found%% *}
-        case $address in *:*) address="[$address]" ;; esac
-        echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
-        kill -HUP "$(cat /tmp/nginx.pid)"
-    } >/dev/null 2>&1 &
+# DNS may not answer yet when a node has just rebooted. nginx then gets the address with a reload.
+if ! look_up; then
+    until [ -s /tmp/nginx.pid ] && look_up; do sleep 2; done >/dev/null 2>&1 &
 fi
+# A Service that was deleted and created again has another address.
+while sleep 30; do look_up || true; done >/dev/null 2>&1 &
 # Counters start anew before they need room, and what was not kept is forgotten.
 while sleep 60; do
     find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'

@@ -105,8 +105,8 @@ class Proxy(contextlib.ExitStack):
                 (r"/tmp\b|/etc/scalableapp|/var/cache/edge|/etc/resolv.conf|/proc/net/if_inet6", rf"{self.folder}\g<0>"),
                 (r"(bind|listen) :?8080\b", rf"\1 127.0.0.1:{self.port}"), (r"(bind|listen) :?840[45]\b", rf"\1 127.0.0.1:{self.admin}"),
                 (r"abns@", f"abns@{self.port}-"), (r"    server-template (\S+) .*\n", servers), (r" init-addr none resolvers cluster", ""),
-                (r"shop-origin\.ns\.svc\.cluster\.local", "127.0.0.1"), (r"getent hosts", "echo 127.0.0.2"),
-                (r"(edge_origin|127\.0\.0\.1):80\b", rf"\1:{self.web_ports[0]}"), (r"worker_rlimit_nofile \d+;", ""),
+                (r"shop-origin\.ns\.svc\.cluster\.local", "127.0.0.1"), (r"getent hosts", "echo 127.0.0.1"),
+                (r"(edge_origin|\$address|127\.0\.0\.1):80\b", rf"\1:{self.web_ports[0]}"), (r"worker_rlimit_nofile \d+;", ""),
                 (r"\bhaproxy(?= -)", HAPROXY), (r"\bnginx(?= -)", NGINX), (r"/dev/termination-log", f"{self.folder}/termination-log")):
             text = re.sub(pattern, replacement, text)
         return text

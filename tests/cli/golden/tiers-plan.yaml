@@ -1911,8 +1911,8 @@ metadata:
     scalableapp.dev/zone: z1
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: ca4bebac178afcfa
+    scalableapp.dev/template-inputs: 81ba581cda615278
+    scalableapp.dev/template-hash: dd1b7c9b912aa17f
 spec:
   selector:
     matchLabels:
@@ -1991,7 +1991,8 @@ spec:
               proxy_set_header Host $edge_host;
               proxy_set_header Upgrade $http_upgrade;
               proxy_set_header Connection $edge_connection;
-              proxy_cache_path /var/cache/edge levels=1:2 keys_zone=edge:16m use_temp_path=off max_size=512m inactive=90000s;
+              proxy_cache_path /var/cache/edge/renewals keys_zone=renewals:1m use_temp_path=off max_size=32m inactive=2s;
+              proxy_cache_path /var/cache/edge/kept levels=1:2 keys_zone=edge:16m use_temp_path=off max_size=512m inactive=90000s;
               map $http_upgrade $edge_connection {
                   "" close;
                   default upgrade;
@@ -2040,8 +2041,8 @@ spec:
                   default .b;
               }
               map "$http_x_forwarded_for" $edge_visitor {
-                  "~(^|,) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0}$" $edge_hop;
-                  "~(^|,) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0}$" $edge_hop;
+                  "~(^|,(?=[^,]*(,[^,]*){0}$)) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0,0}$" $edge_hop;
+                  "~(^|,(?=[^,]*(,[^,]*){0}$)) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0,0}$" $edge_hop;
                   default $remote_addr;
               }
               map $http_x_forwarded_for $edge_forwarded_for {
@@ -2064,9 +2065,12 @@ spec:
                   "" "";
                   default yes;
               }
-              map $http_range $edge_alone {
+              map $http_range $edge_far {
                   "~*^bytes= *(-|[0-9]{7})" yes;
                   default "";
+              }
+              map "" $edge_alone {
+                  default $edge_far;
               }
               map $status $edge_url_mark {
                   ~^(206|304|408|412|416|429|499|5) "";
@@ -2107,15 +2111,170 @@ spec:
                   "~^20[03]/([8-9][0-9]{7}|[0-9]{9,})$" large;
                   default "";
               }
-              map $upstream_http_x_accel_buffering/$upstream_http_content_type $edge_unstorable {
-                  ~*^(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) stream;
+              map $status/$upstream_http_content_length/$upstream_http_x_accel_buffering/$edge_all_directives $edge_unbuffered {
+                  '~*^(?!304)...//no/(?!.*max-?age="?0*[1-9])' stream;
                   default $edge_large;
+              }
+              map "" $edge_all_directives {
+                  default $sent_http_cache_control,$upstream_http_cdn_cache_control,$upstream_http_surrogate_control;
+              }
+              map $upstream_http_content_type $edge_unstorable {
+                  ~*^(text/event-stream|multipart/x-mixed-replace) stream;
+                  default $edge_unbuffered;
               }
               map $http_x_edge_withheld/$status/$edge_own/$edge_unstorable $edge_again {
                   ~/(/large|stream)$ @unstorable;
                   ~^yes/[234]../private/ @again;
                   ~^yes/(302|303|307|401|403)/ @again;
                   default "";
+              }
+              map $upstream_http_surrogate_control $edge_surrogate {
+                  "~*(^|,) *max-age=(?<edge_seconds>[0-9]+)([+][0-9]+)? *(,|$)" max-age=$edge_seconds;
+                  default $sent_http_cache_control;
+              }
+              map $upstream_http_cdn_cache_control $edge_directives {
+                  "~*(^|,) *(max-age|s-maxage)=[0-9]" $upstream_http_cdn_cache_control;
+                  default $edge_surrogate;
+              }
+              map $upstream_http_expires $edge_expires {
+                  "~^[A-Z][a-z]{2}, [0-9]{2} [A-Z][a-z]{2} [2-9][0-9]{3} [0-9]{2}:[0-9]{2}:[0-9]{2} GMT$" public;
+                  default "";
+              }
+              map $edge_directives $edge_lifetime {
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *s-maxage="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' max-age=$edge_seconds;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *s-maxage' "";
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *max-age="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' max-age=$edge_seconds;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *max-age' "";
+                  default $edge_expires;
+              }
+              map $edge_directives $edge_while_revalidating {
+                  ~*(must|proxy)-revalidate 0;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *stale-while-revalidate="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' $edge_seconds;
+                  default 0;
+              }
+              map $edge_directives $edge_if_error {
+                  ~*(must|proxy)-revalidate 0;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *stale-if-error="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' $edge_seconds;
+                  ~*stale-if-error|s-maxage 0;
+                  default 86400;
+              }
+              map $upstream_http_content_range $edge_large_part {
+                  "~/([8-9][0-9]{7}|[0-9]{9,})$" large;
+                  default "";
+              }
+              map $edge_own$edge_unstorable$edge_large_part/$status/$edge_lifetime/$upstream_http_age $edge_reuse {
+                  ~^/304// unchanged;
+                  "~^/(40[1378]|41[26]|42[59]|5..)/|^/.../[^/]*/0*[1-9][0-9]* *([,;]|$)" no-store;
+                  ~^/.../[^/] "$edge_lifetime, stale-while-revalidate=$edge_while_revalidating, stale-if-error=$edge_if_error";
+                  default no-store;
+              }
+              map $http_x_edge_step/$status $edge_keep {
+                  ~^/ "";
+                  ~^((plain|refill)/(?!206|304)|renewal/(?!206)) $edge_reuse;
+                  default no-store;
+              }
+              map $http_x_edge_step/$http_x_edge_withheld/$status/$edge_large/$edge_reuse/$upstream_http_vary $edge_next_step {
+                  "~*^varying/.*[/, ]cookie *(,|$)" "";
+                  ~^(personal|varying)/[a-z]*/...//max-age @shared;
+                  ~^(refill|renewal)/[a-z]*/.../large/ @unstorable;
+                  ~^(refill|renewal)/yes/(5..|...//(max-age|unchanged)) "";
+                  ~^refill/yes/ @unstorable;
+                  ~^renewal/yes/ @again;
+                  default "";
+              }
+              map $http_x_edge_step $edge_next {
+                  "" $edge_again;
+                  default $edge_next_step;
+              }
+              map "" $edge_turn {
+                  default "";
+              }
+              map "" $edge_cookie_step {
+                  default "";
+              }
+              map $edge_turn/$upstream_cache_status $edge_as_sent {
+                  volatile;
+                  first/EXPIRED "";
+                  ~^(first|alone)/ yes;
+                  default "";
+              }
+              map $http_cookie $edge_by_cookie {
+                  "" "";
+                  default $edge_cookie_step;
+              }
+              map $request_method$http_range$http_if_none_match$http_if_modified_since$http_if_match$http_if_unmodified_since $edge_partial {
+                  GET "";
+                  default yes;
+              }
+              map $edge_turn/$edge_as_sent/$upstream_cache_status/$edge_far/$edge_by_cookie/$edge_partial $edge_step {
+                  volatile;
+                  ~^/ "";
+                  ~^[a-z]+//EXPIRED/ renewal;
+                  ~^[a-z]+// refill;
+                  ~/yes/[a-z]*/yes$ last;
+                  ~/varying/ varying;
+                  ~///$ plain;
+                  default personal;
+              }
+              map $edge_as_sent $edge_sent_cookie {
+                  volatile;
+                  yes $http_cookie;
+                  default "";
+              }
+              map $edge_as_sent $edge_sent_if_none_match {
+                  volatile;
+                  yes $http_if_none_match;
+                  default $upstream_cache_etag;
+              }
+              map $edge_as_sent $edge_sent_if_modified_since {
+                  volatile;
+                  yes $http_if_modified_since;
+                  default $upstream_cache_last_modified;
+              }
+              map $edge_stale $edge_age {
+                  1 2147483647;
+                  default "";
+              }
+              map $http_x_edge_step $edge_for_all {
+                  ~^(personal|varying|last)$ "";
+                  default yes;
+              }
+              map $upstream_http_x_edge_keep $edge_origin_keep {
+                  "" no-store;
+                  unchanged "";
+                  default $upstream_http_x_edge_keep;
+              }
+              map $edge_origin_keep/$upstream_http_x_accel_buffering/$upstream_http_content_type $edge_buffering {
+                  ~*^no-store/(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) no;
+                  default "";
+              }
+              map $status/$upstream_http_x_edge_keep $edge_origin_mark {
+                  ~^(408|412|416|429|499|5|.../(max-age|unchanged)) "";
+                  default url-$edge_url_0$edge_url_1$edge_url_2;
+              }
+              map $edge_origin_keep/$upstream_http_content_length $edge_not_shared {
+                  "~^no-store|/[0-9]{8,}$" yes;
+                  default "";
+              }
+              map $edge_as_sent$edge_far $edge_sent_range {
+                  volatile;
+                  "" "";
+                  default $http_range;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_range {
+                  volatile;
+                  "" "";
+                  default $http_if_range;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_match {
+                  volatile;
+                  "" "";
+                  default $http_if_match;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_unmodified_since {
+                  volatile;
+                  "" "";
+                  default $http_if_unmodified_since;
               }
               map $http_accept $edge_events {
                   text/event-stream 1;
@@ -2151,6 +2310,22 @@ spec:
                   1 $edge_full;
                   default 0;
               }
+              upstream balancers {
+                  include /tmp/web-server.conf;
+                  keepalive 32;
+                  keepalive_requests 100;
+                  keepalive_timeout 1s;
+                  keepalive_time 2s;
+              }
+              map $request_method$http_transfer_encoding$http_content_length$edge_stream $edge_keeps {
+                  GET 1;
+                  HEAD 1;
+                  default 0;
+              }
+              map $http_x_edge_step $edge_step_keeps {
+                  ~^(plain|personal|varying|last)$ $edge_keeps;
+                  default 0;
+              }
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
@@ -2184,65 +2359,46 @@ spec:
                   listen unix:/tmp/path-0.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
+                      root /tmp;
+                      recursive_error_pages on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header Connection close;
+                      proxy_set_header X-Edge-Cache "";
+                      proxy_set_header If-None-Match $http_if_none_match;
+                      proxy_set_header If-Modified-Since $http_if_modified_since;
+                      proxy_read_timeout 60s;
+                      proxy_send_timeout 60s;
+                      proxy_buffering off;
+                      proxy_request_buffering off;
+                      proxy_hide_header Cache-Control;
+                      proxy_hide_header Expires;
+                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+                      add_header Cache-Control $edge_keep_0 always;
+                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s if=$edge_miss;
+                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                   location @again {
                       set $edge_private private;
                       add_header Cache-Control no-store always;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       return 461;
                   }
                   location @unstorable {
-                      add_header Cache-Control max-age=60 always;
+                      add_header X-Accel-Expires 60 always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
-                  recursive_error_pages on;
                   location / {
                       error_page 418 = @expired;
                       if ($http_x_edge_cache = EXPIRED) {
                           return 418;
                       }
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_0 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
                       error_page 500 501 502 503 504 = @broken;
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_0 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -2284,65 +2440,46 @@ spec:
                   listen unix:/tmp/path-1.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
+                      root /tmp;
+                      recursive_error_pages on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header Connection close;
+                      proxy_set_header X-Edge-Cache "";
+                      proxy_set_header If-None-Match $http_if_none_match;
+                      proxy_set_header If-Modified-Since $http_if_modified_since;
+                      proxy_read_timeout 60s;
+                      proxy_send_timeout 60s;
+                      proxy_buffering off;
+                      proxy_request_buffering off;
+                      proxy_hide_header Cache-Control;
+                      proxy_hide_header Expires;
+                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+                      add_header Cache-Control $edge_keep_1 always;
+                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s if=$edge_miss;
+                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                   location @again {
                       set $edge_private private;
                       add_header Cache-Control no-store always;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       return 461;
                   }
                   location @unstorable {
-                      add_header Cache-Control max-age=60 always;
+                      add_header X-Accel-Expires 60 always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
-                  recursive_error_pages on;
                   location / {
                       error_page 418 = @expired;
                       if ($http_x_edge_cache = EXPIRED) {
                           return 418;
                       }
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_1 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
                       error_page 500 501 502 503 504 = @broken;
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_1 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -2367,12 +2504,15 @@ spec:
                       proxy_request_buffering off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Edge-Cache-Control $sent_http_cache_control always;
-                      add_header X-Accel-Redirect $edge_again always;
-                      proxy_set_header X-Edge-Withheld "";
+                      proxy_hide_header X-Edge-Keep;
+                      add_header X-Edge-Keep $edge_keep always;
+                      add_header X-Accel-Redirect $edge_next always;
                       include /tmp/edge-key.conf;
                       proxy_set_header Host $edge_host;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2386,11 +2526,23 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   recursive_error_pages on;
                   location / {
+                      error_page 466 = @kept;
+                      if ($edge_step_keeps) {
+                          return 466;
+                      }
                       error_page 463 = @attempt-1;
                       if ($edge_repeatable) {
                           return 463;
                       }
                       proxy_pass http://$edge_origin:80;
+                  }
+                  location @kept {
+                      set $edge_connection "";
+                      proxy_connect_timeout 250ms;
+                      proxy_next_upstream error;
+                      proxy_next_upstream_timeout 100ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_pass http://balancers$request_uri;
                   }
                   location @attempt-1 {
                       resolver_timeout 500ms;
@@ -2476,11 +2628,14 @@ spec:
                       proxy_request_buffering off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Edge-Cache-Control $sent_http_cache_control always;
-                      add_header X-Accel-Redirect $edge_again always;
-                      proxy_set_header X-Edge-Withheld "";
+                      proxy_hide_header X-Edge-Keep;
+                      add_header X-Edge-Keep $edge_keep always;
+                      add_header X-Accel-Redirect $edge_next always;
                       proxy_set_header Host spare.example;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2541,7 +2696,14 @@ spec:
                       proxy_set_header X-HTTP-Method "";
                       proxy_set_header X-HTTP-Method-Override "";
                       proxy_set_header X-Method-Override "";
-                      proxy_set_header Cookie "";
+                      proxy_set_header Cookie $edge_sent_cookie;
+                      proxy_set_header If-None-Match $edge_sent_if_none_match;
+                      proxy_set_header If-Modified-Since $edge_sent_if_modified_since;
+                      proxy_set_header Range $edge_sent_range;
+                      proxy_set_header If-Range $edge_sent_if_range;
+                      proxy_set_header If-Match $edge_sent_if_match;
+                      proxy_set_header If-Unmodified-Since $edge_sent_if_unmodified_since;
+                      proxy_set_header X-Edge-Step $edge_step;
                       proxy_set_header X-Edge-Withheld $edge_withheld;
                       access_log /tmp/tally/hit tally buffer=4k flush=1s if=$edge_hit;
                       access_log /tmp/tally/stale tally buffer=4k flush=1s if=$edge_stale;
@@ -2551,6 +2713,9 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   keepalive_requests 100000;
                   keepalive_timeout 650s;
+                  open_file_cache max=256 inactive=2s;
+                  open_file_cache_valid 1s;
+                  open_file_cache_errors on;
                   if (-f /tmp/leaving) {
                       rewrite ^ /.edge-leaving$uri last;
                   }
@@ -2563,7 +2728,7 @@ spec:
                       rewrite ^/\.edge-leaving(/.*)$ $1 last;
                   }
                   location ~ ^/static/.*$ {
-                      error_page 418 = @unkept-0;
+                      open_file_cache_errors off;
                       error_page 461 = @whole;
                       error_page 462 = @own-0;
                       if ($edge_whole) {
@@ -2572,6 +2737,7 @@ spec:
                       if ($http_authorization) {
                           return 461;
                       }
+                      error_page 418 = @unkept-0;
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-0) {
                           set $edge_url $request_uri;
@@ -2616,7 +2782,7 @@ spec:
                       proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location ~ ^/api/.*$ {
-                      error_page 418 = @unkept-1;
+                      open_file_cache_errors off;
                       error_page 461 = @whole;
                       error_page 462 = @own-1;
                       if ($edge_whole) {
@@ -2625,6 +2791,7 @@ spec:
                       if ($http_authorization) {
                           return 461;
                       }
+                      error_page 418 = @unkept-1;
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-1) {
                           set $edge_url $request_uri;
@@ -2673,6 +2840,10 @@ spec:
                   }
                   location @whole {
                       set $edge_origin shop-origin.here.svc.cluster.local;
+                      error_page 466 = @kept;
+                      if ($edge_keeps) {
+                          return 466;
+                      }
                       error_page 463 = @attempt-1;
                       if ($edge_plain_read) {
                           return 463;
@@ -2689,9 +2860,45 @@ spec:
                       limit_conn streams 8904;
                       limit_conn requests 9782;
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-0$edge_lane$request_uri;
+                  }
+                  location @kept {
+                      set $edge_connection "";
+                      proxy_connect_timeout 250ms;
+                      proxy_next_upstream error;
+                      proxy_next_upstream_timeout 100ms;
+                      error_page 502 504 = @attempt-2;
+                      error_page 503 = @next-origin;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_pass http://balancers$request_uri;
                   }
                   location @attempt-1 {
                       error_page 503 = @next-origin;
@@ -2713,6 +2920,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2723,7 +2932,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-2 {
@@ -2752,6 +2960,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2762,7 +2972,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-3 {
@@ -2791,6 +3000,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2801,7 +3012,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-4 {
@@ -2830,6 +3040,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2840,7 +3052,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-5 {
@@ -2867,6 +3078,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -2877,7 +3090,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @next-origin {
@@ -2896,6 +3108,7 @@ spec:
                       limit_conn streams 8904;
                       limit_conn requests 9782;
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-1$edge_lane$request_uri;
@@ -3012,7 +3225,7 @@ spec:
           #!/bin/sh
           # Starts nginx with the name servers and the certificates of the node.
           set -e
-          rm -f /tmp/*.sock /tmp/leaving # of a container that ended before it could clean up
+          rm -f /tmp/*.sock /tmp/leaving /tmp/nginx.pid # of a container that ended before it could clean up
           mkdir -p /tmp/tally /tmp/unkept
           names='' family=''
           while read -r word address _; do
@@ -3024,10 +3237,21 @@ spec:
               fi
           done </etc/resolv.conf
           echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
-          # The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
-          address=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local." | { read -r first _ && echo "$first"; }) || address="shop-origin.here.svc.cluster.local"
-          case $address in *:*) address="[$address]" ;; esac
-          echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+          # Kept connections need the origin's address. It is also the fallback for when DNS does not answer, as when one of its replicas
+          # was in a lost zone.
+          echo "map \"\" \$edge_web_address { default shop-origin.here.svc.cluster.local; }" >/tmp/web-address.conf
+          echo 'server unix:/tmp/unknown.sock down;' >/tmp/web-server.conf
+          look_up() {
+              found=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local.") || return 1
+              address=${found%% *}
+              case $address in *:*) address="[$address]" ;; esac
+              server="server $address:80 max_fails=0;"
+              read -r known </tmp/web-server.conf
+              [ "$server" != "$known" ] || return 0
+              echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+              echo "$server" >/tmp/web-server.conf
+              if [ -s /tmp/nginx.pid ]; then kill -HUP "$(cat /tmp/nginx.pid)"; fi
+          }
           # Load balancers believe the address of a visitor from those who have the key.
           echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
           for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do
@@ -3036,17 +3260,12 @@ spec:
           for port in "8080" "8405"; do
               if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
           done
-          # DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
-          if [ "$address" = "shop-origin.here.svc.cluster.local" ]; then
-              rm -f /tmp/nginx.pid
-              {
-                  until [ -s /tmp/nginx.pid ] && found=$(timeout 5 getent hosts "$address."); do sleep 2; done
-                  address=${found%% *}
-                  case $address in *:*) address="[$address]" ;; esac
-                  echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
-                  kill -HUP "$(cat /tmp/nginx.pid)"
-              } >/dev/null 2>&1 &
+          # DNS may not answer yet when a node has just rebooted. nginx then gets the address with a reload.
+          if ! look_up; then
+              until [ -s /tmp/nginx.pid ] && look_up; do sleep 2; done >/dev/null 2>&1 &
           fi
+          # A Service that was deleted and created again has another address.
+          while sleep 30; do look_up || true; done >/dev/null 2>&1 &
           # Counters start anew before they need room, and what was not kept is forgotten.
           while sleep 60; do
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'
@@ -3176,8 +3395,8 @@ metadata:
     scalableapp.dev/zone: z2
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: 8d2011d2522e26c6
+    scalableapp.dev/template-inputs: 81ba581cda615278
+    scalableapp.dev/template-hash: dbceb0b131d7a74b
 spec:
   selector:
     matchLabels:
@@ -3256,7 +3475,8 @@ spec:
               proxy_set_header Host $edge_host;
               proxy_set_header Upgrade $http_upgrade;
               proxy_set_header Connection $edge_connection;
-              proxy_cache_path /var/cache/edge levels=1:2 keys_zone=edge:16m use_temp_path=off max_size=512m inactive=90000s;
+              proxy_cache_path /var/cache/edge/renewals keys_zone=renewals:1m use_temp_path=off max_size=32m inactive=2s;
+              proxy_cache_path /var/cache/edge/kept levels=1:2 keys_zone=edge:16m use_temp_path=off max_size=512m inactive=90000s;
               map $http_upgrade $edge_connection {
                   "" close;
                   default upgrade;
@@ -3305,8 +3525,8 @@ spec:
                   default .b;
               }
               map "$http_x_forwarded_for" $edge_visitor {
-                  "~(^|,) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0}$" $edge_hop;
-                  "~(^|,) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0}$" $edge_hop;
+                  "~(^|,(?=[^,]*(,[^,]*){0}$)) *(?<edge_hop>[0-9]+[.][0-9.]+)(:[0-9]+)? *(,[^,]*){0,0}$" $edge_hop;
+                  "~(^|,(?=[^,]*(,[^,]*){0}$)) *\[?(?<edge_hop>[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)(\](:[0-9]+)?)? *(,[^,]*){0,0}$" $edge_hop;
                   default $remote_addr;
               }
               map $http_x_forwarded_for $edge_forwarded_for {
@@ -3329,9 +3549,12 @@ spec:
                   "" "";
                   default yes;
               }
-              map $http_range $edge_alone {
+              map $http_range $edge_far {
                   "~*^bytes= *(-|[0-9]{7})" yes;
                   default "";
+              }
+              map "" $edge_alone {
+                  default $edge_far;
               }
               map $status $edge_url_mark {
                   ~^(206|304|408|412|416|429|499|5) "";
@@ -3372,15 +3595,170 @@ spec:
                   "~^20[03]/([8-9][0-9]{7}|[0-9]{9,})$" large;
                   default "";
               }
-              map $upstream_http_x_accel_buffering/$upstream_http_content_type $edge_unstorable {
-                  ~*^(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) stream;
+              map $status/$upstream_http_content_length/$upstream_http_x_accel_buffering/$edge_all_directives $edge_unbuffered {
+                  '~*^(?!304)...//no/(?!.*max-?age="?0*[1-9])' stream;
                   default $edge_large;
+              }
+              map "" $edge_all_directives {
+                  default $sent_http_cache_control,$upstream_http_cdn_cache_control,$upstream_http_surrogate_control;
+              }
+              map $upstream_http_content_type $edge_unstorable {
+                  ~*^(text/event-stream|multipart/x-mixed-replace) stream;
+                  default $edge_unbuffered;
               }
               map $http_x_edge_withheld/$status/$edge_own/$edge_unstorable $edge_again {
                   ~/(/large|stream)$ @unstorable;
                   ~^yes/[234]../private/ @again;
                   ~^yes/(302|303|307|401|403)/ @again;
                   default "";
+              }
+              map $upstream_http_surrogate_control $edge_surrogate {
+                  "~*(^|,) *max-age=(?<edge_seconds>[0-9]+)([+][0-9]+)? *(,|$)" max-age=$edge_seconds;
+                  default $sent_http_cache_control;
+              }
+              map $upstream_http_cdn_cache_control $edge_directives {
+                  "~*(^|,) *(max-age|s-maxage)=[0-9]" $upstream_http_cdn_cache_control;
+                  default $edge_surrogate;
+              }
+              map $upstream_http_expires $edge_expires {
+                  "~^[A-Z][a-z]{2}, [0-9]{2} [A-Z][a-z]{2} [2-9][0-9]{3} [0-9]{2}:[0-9]{2}:[0-9]{2} GMT$" public;
+                  default "";
+              }
+              map $edge_directives $edge_lifetime {
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *s-maxage="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' max-age=$edge_seconds;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *s-maxage' "";
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *max-age="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' max-age=$edge_seconds;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *max-age' "";
+                  default $edge_expires;
+              }
+              map $edge_directives $edge_while_revalidating {
+                  ~*(must|proxy)-revalidate 0;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *stale-while-revalidate="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' $edge_seconds;
+                  default 0;
+              }
+              map $edge_directives $edge_if_error {
+                  ~*(must|proxy)-revalidate 0;
+                  '~*^(?:(?:[^",]|"[^"]*")*+,)*? *stale-if-error="?0*(?<edge_seconds>[1-9][0-9]{0,8})[0-9]*"? *(,|$)' $edge_seconds;
+                  ~*stale-if-error|s-maxage 0;
+                  default 86400;
+              }
+              map $upstream_http_content_range $edge_large_part {
+                  "~/([8-9][0-9]{7}|[0-9]{9,})$" large;
+                  default "";
+              }
+              map $edge_own$edge_unstorable$edge_large_part/$status/$edge_lifetime/$upstream_http_age $edge_reuse {
+                  ~^/304// unchanged;
+                  "~^/(40[1378]|41[26]|42[59]|5..)/|^/.../[^/]*/0*[1-9][0-9]* *([,;]|$)" no-store;
+                  ~^/.../[^/] "$edge_lifetime, stale-while-revalidate=$edge_while_revalidating, stale-if-error=$edge_if_error";
+                  default no-store;
+              }
+              map $http_x_edge_step/$status $edge_keep {
+                  ~^/ "";
+                  ~^((plain|refill)/(?!206|304)|renewal/(?!206)) $edge_reuse;
+                  default no-store;
+              }
+              map $http_x_edge_step/$http_x_edge_withheld/$status/$edge_large/$edge_reuse/$upstream_http_vary $edge_next_step {
+                  "~*^varying/.*[/, ]cookie *(,|$)" "";
+                  ~^(personal|varying)/[a-z]*/...//max-age @shared;
+                  ~^(refill|renewal)/[a-z]*/.../large/ @unstorable;
+                  ~^(refill|renewal)/yes/(5..|...//(max-age|unchanged)) "";
+                  ~^refill/yes/ @unstorable;
+                  ~^renewal/yes/ @again;
+                  default "";
+              }
+              map $http_x_edge_step $edge_next {
+                  "" $edge_again;
+                  default $edge_next_step;
+              }
+              map "" $edge_turn {
+                  default "";
+              }
+              map "" $edge_cookie_step {
+                  default "";
+              }
+              map $edge_turn/$upstream_cache_status $edge_as_sent {
+                  volatile;
+                  first/EXPIRED "";
+                  ~^(first|alone)/ yes;
+                  default "";
+              }
+              map $http_cookie $edge_by_cookie {
+                  "" "";
+                  default $edge_cookie_step;
+              }
+              map $request_method$http_range$http_if_none_match$http_if_modified_since$http_if_match$http_if_unmodified_since $edge_partial {
+                  GET "";
+                  default yes;
+              }
+              map $edge_turn/$edge_as_sent/$upstream_cache_status/$edge_far/$edge_by_cookie/$edge_partial $edge_step {
+                  volatile;
+                  ~^/ "";
+                  ~^[a-z]+//EXPIRED/ renewal;
+                  ~^[a-z]+// refill;
+                  ~/yes/[a-z]*/yes$ last;
+                  ~/varying/ varying;
+                  ~///$ plain;
+                  default personal;
+              }
+              map $edge_as_sent $edge_sent_cookie {
+                  volatile;
+                  yes $http_cookie;
+                  default "";
+              }
+              map $edge_as_sent $edge_sent_if_none_match {
+                  volatile;
+                  yes $http_if_none_match;
+                  default $upstream_cache_etag;
+              }
+              map $edge_as_sent $edge_sent_if_modified_since {
+                  volatile;
+                  yes $http_if_modified_since;
+                  default $upstream_cache_last_modified;
+              }
+              map $edge_stale $edge_age {
+                  1 2147483647;
+                  default "";
+              }
+              map $http_x_edge_step $edge_for_all {
+                  ~^(personal|varying|last)$ "";
+                  default yes;
+              }
+              map $upstream_http_x_edge_keep $edge_origin_keep {
+                  "" no-store;
+                  unchanged "";
+                  default $upstream_http_x_edge_keep;
+              }
+              map $edge_origin_keep/$upstream_http_x_accel_buffering/$upstream_http_content_type $edge_buffering {
+                  ~*^no-store/(no/|[a-z]*/(text/event-stream|multipart/x-mixed-replace)) no;
+                  default "";
+              }
+              map $status/$upstream_http_x_edge_keep $edge_origin_mark {
+                  ~^(408|412|416|429|499|5|.../(max-age|unchanged)) "";
+                  default url-$edge_url_0$edge_url_1$edge_url_2;
+              }
+              map $edge_origin_keep/$upstream_http_content_length $edge_not_shared {
+                  "~^no-store|/[0-9]{8,}$" yes;
+                  default "";
+              }
+              map $edge_as_sent$edge_far $edge_sent_range {
+                  volatile;
+                  "" "";
+                  default $http_range;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_range {
+                  volatile;
+                  "" "";
+                  default $http_if_range;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_match {
+                  volatile;
+                  "" "";
+                  default $http_if_match;
+              }
+              map $edge_as_sent$edge_far $edge_sent_if_unmodified_since {
+                  volatile;
+                  "" "";
+                  default $http_if_unmodified_since;
               }
               map $http_accept $edge_events {
                   text/event-stream 1;
@@ -3416,6 +3794,22 @@ spec:
                   1 $edge_full;
                   default 0;
               }
+              upstream balancers {
+                  include /tmp/web-server.conf;
+                  keepalive 32;
+                  keepalive_requests 100;
+                  keepalive_timeout 1s;
+                  keepalive_time 2s;
+              }
+              map $request_method$http_transfer_encoding$http_content_length$edge_stream $edge_keeps {
+                  GET 1;
+                  HEAD 1;
+                  default 0;
+              }
+              map $http_x_edge_step $edge_step_keeps {
+                  ~^(plain|personal|varying|last)$ $edge_keeps;
+                  default 0;
+              }
               map "" $edge_key_0 {
                   default "$realpath_root\n$edge_way_in\n$http_host\n$request_uri";
               }
@@ -3449,65 +3843,46 @@ spec:
                   listen unix:/tmp/path-0.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
+                      root /tmp;
+                      recursive_error_pages on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header Connection close;
+                      proxy_set_header X-Edge-Cache "";
+                      proxy_set_header If-None-Match $http_if_none_match;
+                      proxy_set_header If-Modified-Since $http_if_modified_since;
+                      proxy_read_timeout 60s;
+                      proxy_send_timeout 60s;
+                      proxy_buffering off;
+                      proxy_request_buffering off;
+                      proxy_hide_header Cache-Control;
+                      proxy_hide_header Expires;
+                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+                      add_header Cache-Control $edge_keep_0 always;
+                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s if=$edge_miss;
+                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
+                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                   location @again {
                       set $edge_private private;
                       add_header Cache-Control no-store always;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       return 461;
                   }
                   location @unstorable {
-                      add_header Cache-Control max-age=60 always;
+                      add_header X-Accel-Expires 60 always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
-                  recursive_error_pages on;
                   location / {
                       error_page 418 = @expired;
                       if ($http_x_edge_cache = EXPIRED) {
                           return 418;
                       }
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_0 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
                       error_page 500 501 502 503 504 = @broken;
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_0 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_0 tally if=$edge_unkept_0;
-                      access_log /tmp/unkept/$edge_unkept_url_0 tally if=$edge_unkept_url_0;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -3549,65 +3924,46 @@ spec:
                   listen unix:/tmp/path-1.b.sock backlog=4096;
                   underscores_in_headers off;
                   ignore_invalid_headers on;
+                      root /tmp;
+                      recursive_error_pages on;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header Connection close;
+                      proxy_set_header X-Edge-Cache "";
+                      proxy_set_header If-None-Match $http_if_none_match;
+                      proxy_set_header If-Modified-Since $http_if_modified_since;
+                      proxy_read_timeout 60s;
+                      proxy_send_timeout 60s;
+                      proxy_buffering off;
+                      proxy_request_buffering off;
+                      proxy_hide_header Cache-Control;
+                      proxy_hide_header Expires;
+                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
+                      add_header Cache-Control $edge_keep_1 always;
+                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      access_log /tmp/tally/fetched tally buffer=4k flush=1s if=$edge_miss;
+                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
+                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                   location @again {
                       set $edge_private private;
                       add_header Cache-Control no-store always;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       return 461;
                   }
                   location @unstorable {
-                      add_header Cache-Control max-age=60 always;
+                      add_header X-Accel-Expires 60 always;
                       access_log /tmp/tally/fetched tally buffer=4k flush=1s;
                       return 461;
                   }
-                  recursive_error_pages on;
                   location / {
                       error_page 418 = @expired;
                       if ($http_x_edge_cache = EXPIRED) {
                           return 418;
                       }
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_1 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @expired {
                       proxy_intercept_errors on;
                       error_page 500 501 502 503 504 = @broken;
-                      proxy_set_header Host $edge_host;
-                      proxy_set_header Connection close;
-                      proxy_set_header X-Edge-Cache "";
-                      proxy_read_timeout 60s;
-                      proxy_send_timeout 60s;
-                      proxy_buffering off;
-                      proxy_request_buffering off;
-                      proxy_hide_header Cache-Control;
-                      proxy_hide_header Expires;
-                      proxy_ignore_headers X-Accel-Limit-Rate X-Accel-Buffering X-Accel-Charset;
-                      add_header Cache-Control $edge_keep_1 always;
-                      access_log /tmp/tally/failed tally buffer=4k flush=1s if=$edge_failed;
-                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
-                      access_log /tmp/tally/fetched tally buffer=4k flush=1s;
-                      root /tmp;
-                      access_log /tmp/unkept/$edge_unkept_1 tally if=$edge_unkept_1;
-                      access_log /tmp/unkept/$edge_unkept_url_1 tally if=$edge_unkept_url_1;
                       proxy_pass http://origins-0$edge_lane;
                   }
                   location @broken {
@@ -3632,12 +3988,15 @@ spec:
                       proxy_request_buffering off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Edge-Cache-Control $sent_http_cache_control always;
-                      add_header X-Accel-Redirect $edge_again always;
-                      proxy_set_header X-Edge-Withheld "";
+                      proxy_hide_header X-Edge-Keep;
+                      add_header X-Edge-Keep $edge_keep always;
+                      add_header X-Accel-Redirect $edge_next always;
                       include /tmp/edge-key.conf;
                       proxy_set_header Host $edge_host;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -3651,11 +4010,23 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   recursive_error_pages on;
                   location / {
+                      error_page 466 = @kept;
+                      if ($edge_step_keeps) {
+                          return 466;
+                      }
                       error_page 463 = @attempt-1;
                       if ($edge_repeatable) {
                           return 463;
                       }
                       proxy_pass http://$edge_origin:80;
+                  }
+                  location @kept {
+                      set $edge_connection "";
+                      proxy_connect_timeout 250ms;
+                      proxy_next_upstream error;
+                      proxy_next_upstream_timeout 100ms;
+                      error_page 502 504 = @attempt-2;
+                      proxy_pass http://balancers$request_uri;
                   }
                   location @attempt-1 {
                       resolver_timeout 500ms;
@@ -3741,11 +4112,14 @@ spec:
                       proxy_request_buffering off;
                       proxy_hide_header X-Edge-Cache-Control;
                       add_header X-Edge-Cache-Control $sent_http_cache_control always;
-                      add_header X-Accel-Redirect $edge_again always;
-                      proxy_set_header X-Edge-Withheld "";
+                      proxy_hide_header X-Edge-Keep;
+                      add_header X-Edge-Keep $edge_keep always;
+                      add_header X-Accel-Redirect $edge_next always;
                       proxy_set_header Host spare.example;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -3806,7 +4180,14 @@ spec:
                       proxy_set_header X-HTTP-Method "";
                       proxy_set_header X-HTTP-Method-Override "";
                       proxy_set_header X-Method-Override "";
-                      proxy_set_header Cookie "";
+                      proxy_set_header Cookie $edge_sent_cookie;
+                      proxy_set_header If-None-Match $edge_sent_if_none_match;
+                      proxy_set_header If-Modified-Since $edge_sent_if_modified_since;
+                      proxy_set_header Range $edge_sent_range;
+                      proxy_set_header If-Range $edge_sent_if_range;
+                      proxy_set_header If-Match $edge_sent_if_match;
+                      proxy_set_header If-Unmodified-Since $edge_sent_if_unmodified_since;
+                      proxy_set_header X-Edge-Step $edge_step;
                       proxy_set_header X-Edge-Withheld $edge_withheld;
                       access_log /tmp/tally/hit tally buffer=4k flush=1s if=$edge_hit;
                       access_log /tmp/tally/stale tally buffer=4k flush=1s if=$edge_stale;
@@ -3816,6 +4197,9 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                   keepalive_requests 100000;
                   keepalive_timeout 650s;
+                  open_file_cache max=256 inactive=2s;
+                  open_file_cache_valid 1s;
+                  open_file_cache_errors on;
                   if (-f /tmp/leaving) {
                       rewrite ^ /.edge-leaving$uri last;
                   }
@@ -3828,7 +4212,7 @@ spec:
                       rewrite ^/\.edge-leaving(/.*)$ $1 last;
                   }
                   location ~ ^/static/.*$ {
-                      error_page 418 = @unkept-0;
+                      open_file_cache_errors off;
                       error_page 461 = @whole;
                       error_page 462 = @own-0;
                       if ($edge_whole) {
@@ -3837,6 +4221,7 @@ spec:
                       if ($http_authorization) {
                           return 461;
                       }
+                      error_page 418 = @unkept-0;
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-0) {
                           set $edge_url $request_uri;
@@ -3881,7 +4266,7 @@ spec:
                       proxy_pass http://path-0$edge_lane$request_uri;
                   }
                   location ~ ^/api/.*$ {
-                      error_page 418 = @unkept-1;
+                      open_file_cache_errors off;
                       error_page 461 = @whole;
                       error_page 462 = @own-1;
                       if ($edge_whole) {
@@ -3890,6 +4275,7 @@ spec:
                       if ($http_authorization) {
                           return 461;
                       }
+                      error_page 418 = @unkept-1;
                       set $edge_marked "";
                       if (-f /tmp/unkept/rule-1) {
                           set $edge_url $request_uri;
@@ -3938,6 +4324,10 @@ spec:
                   }
                   location @whole {
                       set $edge_origin shop-origin.here.svc.cluster.local;
+                      error_page 466 = @kept;
+                      if ($edge_keeps) {
+                          return 466;
+                      }
                       error_page 463 = @attempt-1;
                       if ($edge_plain_read) {
                           return 463;
@@ -3954,9 +4344,45 @@ spec:
                       limit_conn streams 8904;
                       limit_conn requests 9782;
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-0$edge_lane$request_uri;
+                  }
+                  location @kept {
+                      set $edge_connection "";
+                      proxy_connect_timeout 250ms;
+                      proxy_next_upstream error;
+                      proxy_next_upstream_timeout 100ms;
+                      error_page 502 504 = @attempt-2;
+                      error_page 503 = @next-origin;
+                      proxy_set_header Host $edge_host;
+                      proxy_set_header X-Forwarded-For $edge_forwarded_for;
+                      proxy_set_header X-Forwarded-Host $edge_asked_host;
+                      proxy_set_header X-Real-IP $edge_visitor;
+                      proxy_buffering off;
+                      proxy_intercept_errors on;
+                      proxy_hide_header X-Edge-Cache-Control;
+                      add_header X-Cache PASS always;
+                      access_log /tmp/tally/pass tally buffer=4k flush=1s;
+                      limit_conn streams 8904;
+                      limit_conn requests 9782;
+                      access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header Upgrade $http_upgrade;
+                      proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
+                      proxy_set_header X_Real_IP "";
+                      proxy_set_header X-Real_IP "";
+                      proxy_set_header X_Real-IP "";
+                      proxy_set_header X_Forwarded_For "";
+                      proxy_set_header X-Forwarded_For "";
+                      proxy_set_header X_Forwarded-For "";
+                      proxy_set_header X_Forwarded_Host "";
+                      proxy_set_header X-Forwarded_Host "";
+                      proxy_set_header X_Forwarded-Host "";
+                      include /tmp/edge-key.conf;
+                      proxy_pass http://balancers$request_uri;
                   }
                   location @attempt-1 {
                       error_page 503 = @next-origin;
@@ -3978,6 +4404,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -3988,7 +4416,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-2 {
@@ -4017,6 +4444,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -4027,7 +4456,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-3 {
@@ -4056,6 +4484,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -4066,7 +4496,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-4 {
@@ -4095,6 +4524,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -4105,7 +4536,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @attempt-5 {
@@ -4132,6 +4562,8 @@ spec:
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
+                      proxy_set_header X-Edge-Withheld "";
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header X_Real_IP "";
                       proxy_set_header X-Real_IP "";
                       proxy_set_header X_Real-IP "";
@@ -4142,7 +4574,6 @@ spec:
                       proxy_set_header X-Forwarded_Host "";
                       proxy_set_header X_Forwarded-Host "";
                       include /tmp/edge-key.conf;
-                      proxy_set_header X-Edge-Withheld "";
                       proxy_pass http://$edge_origin:80$request_uri;
                   }
                   location @next-origin {
@@ -4161,6 +4592,7 @@ spec:
                       limit_conn streams 8904;
                       limit_conn requests 9782;
                       access_log /tmp/tally/refused tally buffer=4k flush=1s if=$edge_refused;
+                      proxy_set_header X-Edge-Step "";
                       proxy_set_header Upgrade $http_upgrade;
                       proxy_set_header Connection $edge_connection;
                       proxy_pass http://origins-1$edge_lane$request_uri;
@@ -4277,7 +4709,7 @@ spec:
           #!/bin/sh
           # Starts nginx with the name servers and the certificates of the node.
           set -e
-          rm -f /tmp/*.sock /tmp/leaving # of a container that ended before it could clean up
+          rm -f /tmp/*.sock /tmp/leaving /tmp/nginx.pid # of a container that ended before it could clean up
           mkdir -p /tmp/tally /tmp/unkept
           names='' family=''
           while read -r word address _; do
@@ -4289,10 +4721,21 @@ spec:
               fi
           done </etc/resolv.conf
           echo "resolver$names valid=30s$family; resolver_timeout 5s;" >/tmp/resolver.conf
-          # The fallback for when DNS does not answer, as when one of its replicas was in a lost zone.
-          address=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local." | { read -r first _ && echo "$first"; }) || address="shop-origin.here.svc.cluster.local"
-          case $address in *:*) address="[$address]" ;; esac
-          echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+          # Kept connections need the origin's address. It is also the fallback for when DNS does not answer, as when one of its replicas
+          # was in a lost zone.
+          echo "map \"\" \$edge_web_address { default shop-origin.here.svc.cluster.local; }" >/tmp/web-address.conf
+          echo 'server unix:/tmp/unknown.sock down;' >/tmp/web-server.conf
+          look_up() {
+              found=$(timeout 5 getent hosts "shop-origin.here.svc.cluster.local.") || return 1
+              address=${found%% *}
+              case $address in *:*) address="[$address]" ;; esac
+              server="server $address:80 max_fails=0;"
+              read -r known </tmp/web-server.conf
+              [ "$server" != "$known" ] || return 0
+              echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
+              echo "$server" >/tmp/web-server.conf
+              if [ -s /tmp/nginx.pid ]; then kill -HUP "$(cat /tmp/nginx.pid)"; fi
+          }
           # Load balancers believe the address of a visitor from those who have the key.
           echo "proxy_set_header X-Edge-Key \"$EDGE_KEY\";" >/tmp/edge-key.conf
           for bundle in /etc/ssl/certs/ca-certificates.crt /etc/ssl/cert.pem; do
@@ -4301,17 +4744,12 @@ spec:
           for port in "8080" "8405"; do
               if [ -e /proc/net/if_inet6 ]; then echo "listen [::]:$port backlog=4096 reuseport;"; fi >"/tmp/ipv6-$port.conf"
           done
-          # DNS may not answer yet when a node has just rebooted. nginx then gets the fallback with a reload.
-          if [ "$address" = "shop-origin.here.svc.cluster.local" ]; then
-              rm -f /tmp/nginx.pid
-              {
-                  until [ -s /tmp/nginx.pid ] && found=$(timeout 5 getent hosts "$address."); do sleep 2; done
-                  address=${found%% *}
-                  case $address in *:*) address="[$address]" ;; esac
-                  echo "map \"\" \$edge_web_address { default $address; }" >/tmp/web-address.conf
-                  kill -HUP "$(cat /tmp/nginx.pid)"
-              } >/dev/null 2>&1 &
+          # DNS may not answer yet when a node has just rebooted. nginx then gets the address with a reload.
+          if ! look_up; then
+              until [ -s /tmp/nginx.pid ] && look_up; do sleep 2; done >/dev/null 2>&1 &
           fi
+          # A Service that was deleted and created again has another address.
+          while sleep 30; do look_up || true; done >/dev/null 2>&1 &
           # Counters start anew before they need room, and what was not kept is forgotten.
           while sleep 60; do
               find /tmp/tally -size +32768k -exec sh -c ': > "$0"' {} ';'

@@ -17,7 +17,8 @@ class Addresses(Scene):
     def test_every_layout(self):
         fronts = [({"exposure": "LoadBalancer"}, "", "127.0.0.7"), ({**INGRESS, "trustedProxies": 0}, "", "127.0.0.7"),
                   (INGRESS, ", 198.51.100.7", "198.51.100.7"), ({"trustedProxies": 1}, ",198.51.100.7:4711", "198.51.100.7"),
-                  ({**INGRESS, "trustedProxies": 2}, ", 2001:db8::7, 192.0.2.1", "2001:db8::7"), ({"trustedProxies": 3}, "", "127.0.0.7")]
+                  ({**INGRESS, "trustedProxies": 2}, ", 2001:db8::7, 192.0.2.1", "2001:db8::7"),
+                  ({"trustedProxies": 1}, ", unknown", "127.0.0.7")]
         for (balancer, edge), (front, appended, client) in itertools.product(((BALANCER, {}), ({}, EDGE), (BALANCER, EDGE)), fronts):
             with self.subTest(balancer=balancer, edge=bool(edge), front=front):
                 self.start({"loadBalancer": {**balancer, **front}, **edge})
@@ -27,6 +28,13 @@ class Addresses(Scene):
                     seen = self.origin.requests.pop()
                     self.assertEqual([seen.get_all(name) for name in claims], [[client], None, None])
                     self.assertEqual(seen.get_all("X-Forwarded-For")[-1].split(", ")[-1], client)
+
+    def test_an_edge_takes_the_first_of_too_few_addresses(self):
+        self.start({"loadBalancer": {**INGRESS, "trustedProxies": 3}, **EDGE})
+        for listed, client in (("192.0.2.1", "192.0.2.1"), ("[2001:db8::7]:80, 10.0.0.1", "2001:db8::7"), ("unknown, 10.0.0.1", "127.0.0.1"),
+                               ("192.0.2.1, unknown, 10.0.0.2, 10.0.0.1", "127.0.0.1"), ("192.0.2.1, 192.0.2.2, a, b", "192.0.2.2")):
+            self.ask("/", {"X-Forwarded-For": listed})
+            self.assertEqual(self.origin.requests.pop()["X-Real-IP"], client, listed)
 
 
 class RateLimits(Scene):

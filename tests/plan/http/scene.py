@@ -31,7 +31,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         with contextlib.suppress(OSError):
             self.server.respond(self)
 
-    do_POST = do_GET
+    do_POST = do_HEAD = do_GET
 
     def begin(self, headers, status=200):
         self.send_response(status)
@@ -41,7 +41,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def reply(self, headers=None, body=b"ok", status=200):
         self.begin({"Content-Length": len(body), **(headers or {})}, status)
-        self.wfile.write(body)
+        self.wfile.write(b"" if self.command == "HEAD" else body)
 
     def chunk(self, data):
         self.wfile.write(b"%x\r\n%s\r\n" % (len(data), data))
