@@ -2484,8 +2484,10 @@ spec:
                           - log_checkpoints
                           - log_connections
                           - log_disconnections
+                          - log_line_prefix
                           - log_lock_waits
                           - log_min_duration_statement
+                          - log_parameter_max_length
                           - log_statement
                           - log_temp_files
                           - maintenance_work_mem
@@ -5879,6 +5881,12 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.matches('^9[0-9]([.][0-9]{1,4})?$')"
                       message: "`availabilityTarget` must be a percentage from 90 to 99.9999, without the percent sign"
+                  slowMilliseconds:
+                    description: "The load balancers count a response that starts later than this as slow, and the chart's rules warn of a lasting share of them."
+                    type: integer
+                    minimum: 1
+                    maximum: 600000
+                    default: 1000
               copy:
                 description: "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it."
                 type: object
@@ -6327,6 +6335,8 @@ spec:
                   synchronousStandby:
                     type: string
                     maxLength: 253
+                  writesWithoutStandby:
+                    type: boolean
                   timeline:
                     type: integer
                     format: int64
@@ -6847,6 +6857,8 @@ spec:
                             synchronousStandby:
                               type: string
                               maxLength: 253
+                            writesWithoutStandby:
+                              type: boolean
                             timeline:
                               type: integer
                               format: int64
@@ -7636,6 +7648,12 @@ spec:
                     why:
                       type: string
                       maxLength: 512
+              startingTiers:
+                type: array
+                maxItems: 16
+                items:
+                  type: string
+                  maxLength: 32
               keyId:
                 type: string
                 maxLength: 32

@@ -11,7 +11,7 @@
 namespace api {
 
 struct DatabaseParameter {
-    enum class Kind : uint8_t { Number, Boolean, Compression, TimeZone, Word };
+    enum class Kind : uint8_t { Number, Boolean, Compression, TimeZone, Word, Text };
 
     std::string name;
     Kind kind = Kind::Number;

@@ -276,6 +276,7 @@ spec:
                     primary: {description: "The pod that accepts writes; absent while there is none.", type: string, maxLength: 253}
                     primaryZone: {description: "Zone of the primary, if pods have a zone label.", type: string, maxLength: 63}
                     synchronousStandby: {description: "The standby that has every acknowledged write and takes over in a failover. Absent if commits do not wait for a standby.", type: string, maxLength: 253}
+                    writesWithoutStandby: {description: "True while the primary takes writes without the standby that `durability` requires, as when the first standby copies the data.", type: boolean}
                     timeline: {<<: *count, description: "PostgreSQL timeline, which increases by one with each change of primary."}
                     lagMiB: {<<: *count, description: "Replication lag of the slowest standby, in coarse steps; 0 below 64 MiB."}
                     tls: {description: "Whether the primary offers TLS, and whether it refuses connections without it.", type: string, enum: ["Off", Optional, Required]}
@@ -770,6 +771,12 @@ spec:
                         description: Why there is no failover, and how to add it.
                         type: string
                         maxLength: 512
+                startingTiers:
+                  description: "The tiers that visitors need and that have not served yet, and `web` while it is scaled to zero. They fire no critical alert."
+                  type: array
+                  maxItems: 16
+                  x-kubernetes-list-type: atomic
+                  items: {type: string, maxLength: 32}
                 keyId:
                   description: "Identifies the operator's key from which the passwords of the servers were derived."
                   type: string

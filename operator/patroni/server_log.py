@@ -16,7 +16,8 @@ import time
 from . import paths
 
 ERROR_FILE = "scalableapp-replication-error"  # beside the server's socket, where the mover reads it by SQL
-LINE = re.compile(r"\[(\d+)\] ([A-Z]+):  (.*)")
+LINE = re.compile(r"(.*?)([A-Z]{3,9}):  (.*)")  # the user can set the prefix
+PROCESS = re.compile(r"\[(\d+)\]")
 WORKER_FAILED = re.compile(r'background worker "logical replication[^"]*" \(PID (\d+)\) exited')
 NOUNS = ("relation", "table", "column", "constraint", "index", "type", "domain", "function", "schema", "slot", "publication",
          "subscription", "user", "database", "dictionary", "configuration", "view", "role")
@@ -65,10 +66,11 @@ class Errors:
             if self._continued:
                 self._continued[1] = (self._continued[1] + line)[:LONGEST_TEXT]
             return
-        found, self._continued = LINE.search(line), None
+        found, self._continued = LINE.match(line), None
         if not found:
             return
-        process, level, text = found.groups()
+        prefix, level, text = found.groups()
+        process = "".join(PROCESS.findall(prefix)[:1])
         if level == "ERROR":
             if LOST_STATEMENT.match(text):
                 with contextlib.suppress(OSError):

@@ -2,43 +2,147 @@
 
 #include <cstdlib>
 #include <map>
+#include <string>
 
+#include "api/condition.h"
 #include "base/json.h"
+#include "plan/outage.h"
+#include "plan/queue_limits.h"
+#include "plan/tier.h"
 
 namespace reconcile {
 namespace {
 
-constexpr const char* kWarningGauge = "scalableapp_warning";
-constexpr const char* kTargetGauge = "scalableapp_availability_target_percent";
+using GaugeValues = std::map<std::string, double>;
+
+GaugeValues conditionValues(const base::Json& status) {
+    GaugeValues out;
+    for (const auto& condition : base::arrayAt(status, "/conditions")) {
+        const auto value = base::viewAt(condition, "/status");
+        out[base::textAt(condition, "/type")] = value == api::kTrue    ? 1
+                                                : value == api::kFalse ? 0
+                                                                       : -1;
+    }
+    return out;
+}
+
+GaugeValues warningValues(const base::Json& status) {
+    GaugeValues out;
+    for (const auto& warning : base::arrayAt(status, "/warnings")) {
+        out[base::textAt(warning, "/reason")] = 1;
+    }
+    return out;
+}
+
+GaugeValues readyPodValues(const base::Json& status) {
+    GaugeValues out;
+    for (const auto& tier : plan::tiers()) {
+        const auto* summary = base::at(status, std::string("/") + tier.name);
+        if (const auto ready =
+                summary == nullptr ? std::nullopt : base::intAt(*summary, "/ready")) {
+            out[tier.name] = static_cast<double>(*ready);
+        }
+    }
+    return out;
+}
+
+GaugeValues downValues(const base::Json& status) {
+    const auto down = plan::tiersDown(status);
+    return {down.begin(), down.end()};
+}
+
+GaugeValues startingValues(const base::Json& status) {
+    GaugeValues out;
+    for (const auto& tier : base::arrayAt(status, "/startingTiers")) {
+        out[base::textAt(tier, "")] = 1;
+    }
+    return out;
+}
+
+GaugeValues inServiceValue(const base::Json& status) {
+    return {{"", plan::isInService(status) ? 1 : 0}};
+}
+
+GaugeValues targetValue(const api::ScalableApp& app) {
+    const auto& percent = app.monitoring.availabilityTarget;
+    return percent.empty() ? GaugeValues()
+                           : GaugeValues{{"", std::strtod(percent.c_str(), nullptr)}};
+}
+
+GaugeValues exportersValue(const api::ScalableApp& app) {
+    return app.monitoring.exporters ? GaugeValues{{"", 1}} : GaugeValues();
+}
+
+GaugeValues queueLimitValues(const api::ScalableApp& app) {
+    const auto limits = plan::queueLimits(app);
+    return {limits.begin(), limits.end()};
+}
+
+struct SpecGauge {
+    const char* name;
+    const char* help;
+    const char* label;
+    GaugeValues (*values)(const api::ScalableApp& app);
+};
+
+constexpr plan::StatusMetric kStatusGauges[] = {
+    {"scalableapp_condition",
+     "Each condition of the ScalableApp: 1 if it is True, 0 if it is False, -1 if it is Unknown",
+     "type", conditionValues},
+    {"scalableapp_warning", "1 for each reason in the ScalableApp's status.warnings", "reason",
+     warningValues},
+    {"scalableapp_ready_pods", "The ready pods of each tier of the ScalableApp", "tier",
+     readyPodValues},
+    {"scalableapp_tier_down",
+     "1 while a tier that visitors need has stopped serving and the ScalableApp is in service, "
+     "else 0",
+     "tier", downValues},
+    {"scalableapp_tier_starting", "1 for each tier in the ScalableApp's status.startingTiers",
+     "tier", startingValues},
+    {"scalableapp_in_service",
+     "0 in the ScalableApp's first start, in maintenance and while it is scaled to zero, else 1",
+     "", inServiceValue}};
+
+constexpr SpecGauge kSpecGauges[] = {
+    {"scalableapp_availability_target_percent", "The ScalableApp's monitoring.availabilityTarget",
+     "", targetValue},
+    {"scalableapp_exporters_enabled", "1 if the ScalableApp has monitoring.exporters, else absent",
+     "", exportersValue},
+    {"scalableapp_queue_max_length", "The maxLength of each queue, by its name in the brokers",
+     "queue", queueLimitValues}};
 
 }  // namespace
 
 void defineAppGauges(runtime::ObjectSeries& series) {
-    series.define(kWarningGauge, "gauge", "1 for each reason in the ScalableApp's status.warnings");
-    series.define(kTargetGauge, "gauge", "The ScalableApp's monitoring.availabilityTarget");
-}
-
-void measureWarnings(runtime::ObjectSeries& series, const kube::ObjectKey& app,
-                     const base::Json& status) {
-    std::map<std::string, double> reasons;
-    for (const auto& warning : base::arrayAt(status, "/warnings")) {
-        reasons[base::textAt(warning, "/reason")] = 1;
+    for (const auto& gauge : kStatusGauges) {
+        series.define(gauge.name, "gauge", gauge.help);
     }
-    series.replace(app, {kWarningGauge, "reason"}, reasons);
-}
-
-void measureAvailabilityTarget(runtime::ObjectSeries& series, const kube::ObjectKey& app,
-                               const std::string& percent) {
-    if (percent.empty()) {
-        series.remove(app, {kTargetGauge});
-    } else {
-        series.set(app, {kTargetGauge}, std::strtod(percent.c_str(), nullptr));
+    for (const auto& gauge : kSpecGauges) {
+        series.define(gauge.name, "gauge", gauge.help);
     }
 }
 
-void forgetAppGauges(runtime::ObjectSeries& series, const kube::ObjectKey& app) {
-    series.replace(app, {kWarningGauge, "reason"}, {});
-    series.remove(app, {kTargetGauge});
+void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                   const base::Json& status) {
+    for (const auto& gauge : kStatusGauges) {
+        series.replace(key, {gauge.name, gauge.label}, gauge.values(status));
+    }
+}
+
+void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                 const api::ScalableApp& app) {
+    for (const auto& gauge : kSpecGauges) {
+        series.replace(key, {gauge.name, gauge.label}, gauge.values(app));
+    }
+}
+
+void forgetAppGauges(runtime::ObjectSeries& series, const kube::ObjectKey& key) {
+    for (const auto& gauge : kStatusGauges) {
+        series.replace(key, {gauge.name, gauge.label}, {});
+    }
+    for (const auto& gauge : kSpecGauges) {
+        series.replace(key, {gauge.name, gauge.label}, {});
+    }
 }
 
 }  // namespace reconcile

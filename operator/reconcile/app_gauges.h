@@ -1,10 +1,10 @@
-// The gauges of an application that belong to no tier: its warnings and its availability target.
+// The gauges of an application that belong to no tier: its conditions, warnings and outages, and
+// the settings that the chart's rules need.
 //
 // Thread safety: as ObjectSeries.
 #pragma once
 
-#include <string>
-
+#include "api/scalable_app.h"
 #include "base/json_fwd.h"
 #include "runtime/object_series.h"
 
@@ -12,13 +12,12 @@ namespace reconcile {
 
 void defineAppGauges(runtime::ObjectSeries& series);
 
-void measureWarnings(runtime::ObjectSeries& series, const kube::ObjectKey& app,
-                     const base::Json& status);
+void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                   const base::Json& status);
 
-// `percent` is `monitoring.availabilityTarget`, and may be empty.
-void measureAvailabilityTarget(runtime::ObjectSeries& series, const kube::ObjectKey& app,
-                               const std::string& percent);
+void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                 const api::ScalableApp& app);
 
-void forgetAppGauges(runtime::ObjectSeries& series, const kube::ObjectKey& app);
+void forgetAppGauges(runtime::ObjectSeries& series, const kube::ObjectKey& key);
 
 }  // namespace reconcile

@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "plan/common/requeue.h"
 #include "plan/default_images.h"
+#include "plan/outage.h"
 #include "plan/plan.h"
 #include "plan/tier.h"
 #include "reconcile/app_gauges.h"
@@ -182,7 +183,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     }
     seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
-    measureAvailabilityTarget(metrics_, key, app->monitoring.availabilityTarget);
+    measureSpec(metrics_, key, *app);
     plan::Plan plan = plan::planApp(*app, seen);
     if (pods_ != nullptr) {
         pods_->keepPolling(key, plan.pollEvery);
@@ -222,6 +223,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         tell(object->meta(), refusal);
     }
     missingSecrets_.report(key, before, plan.status);
+    plan::recordStartingTiers(plan.status, before);
     plan::sooner(plan.requeueAfter, lookAgain);
     plan::sooner(plan.requeueAfter, whileSilent(seen));
     for (const auto& problem : applied.problems) {
@@ -383,7 +385,7 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
     };
     metrics_.set(key, {"scalableapp_ready"}, value("Ready"));
     metrics_.set(key, {"scalableapp_stalled"}, value("Stalled"));
-    measureWarnings(metrics_, key, status);
+    measureStatus(metrics_, key, status);
     for (const auto& tier : plan::tiers()) {
         for (const auto& metric : tier.conditionMetrics) {
             const auto* condition = api::findCondition(conditions, metric.condition);

@@ -312,7 +312,8 @@ TEST_F(RemoteVerbs, LogsOfARequestAreFoundInWholeLogsFromTheEdgeOn) {
                                         "2026-01-01T10:00:03Z xabc123 and abc123\n"}});
     auto result = run({"logs", "shop", "--request", "abc123"});
     EXPECT_EQ(result.out, "[a] {\"requestId\":\"abc123\"}\n[a] xabc123 and abc123\n") << result.err;
-    EXPECT_THAT(targets(), AllOf(HasSubstr("jobs,cdn,loadBalancer)"), Not(HasSubstr("tailLines"))));
+    EXPECT_THAT(targets(), AllOf(HasSubstr("jobs,cdn,loadBalancer,database,sharding)"),
+                                 Not(HasSubstr("tailLines"))));
     EXPECT_EQ(run({"logs", "shop", "--request", "abc123", "--tail", "7"}).exitCode, 0);
     EXPECT_THAT(targets(), HasSubstr("tailLines=7"));
 

@@ -19,6 +19,7 @@
 #include "cli/common/tier_lists.h"
 #include "kube/encoding.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/database/names.h"
 
 namespace cli {
 namespace {
@@ -50,6 +51,8 @@ std::string selectorOfLogs(const LogsFlags& flags) {
     if (!flags.request.empty()) {
         const auto proxies = proxyTiers();
         tiers.insert(tiers.end(), proxies.begin(), proxies.end());
+        // Applications can put the ID into an SQL comment.
+        tiers.insert(tiers.end(), {plan::kDatabaseTier, plan::kShardingTier});
     }
     return selectorOfTiers(tiers);
 }

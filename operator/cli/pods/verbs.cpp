@@ -102,7 +102,8 @@ void declareLogs(CLI::App& app, CommandLine& line) {
                 into.request = id;
                 into.tail = tail->empty() ? -1 : into.tail;
             },
-            "only lines with this X-Request-Id, from the whole logs; adds edges and load balancers")
+            "only lines with this X-Request-Id, from the whole logs; adds edges, load balancers "
+            "and the database")
         ->type_name("ID");
     addLineFilters(*command, *flags, tail);
     addOutput(*command, line.globals);

@@ -71,6 +71,14 @@ bool backupIsRunning(const Cluster& db, const Observed& observed) {
            (files && base::boolAt(*files, "/running").value_or(false));
 }
 
+std::map<std::string, double> lastBackupTime(const Json& status) {
+    base::WallTime finished;
+    if (!base::parseTime(base::textAt(status, "/backup/last/finishedAt"), finished)) {
+        return {};
+    }
+    return {{"", std::chrono::duration<double>(finished.time_since_epoch()).count()}};
+}
+
 }  // namespace
 
 bool takesBackups(const ScalableApp& app) {
@@ -115,39 +123,42 @@ std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed)
 
 Tier backupTier() {
     constexpr const char* kSeeLog = "see why: kubectl -n $NS logs -l $PODS --prefix";
-    return {.name = kBackupTier,
-            .condition = kBackupCondition,
-            .pods = TierPods{.logsRank = 11},
-            .field = "database.backup",
-            .alsoSets = {kArchiveCondition, kRehearsalCondition},
-            .wanted = takesBackups,
-            .intents = ofFirstCluster<backupIntents>,
-            .state = ofFirstCluster<backupState>,
-            .lingering = lingering,
-            .polls = ofFirstCluster<backupPolls>,
-            .conditionMetrics =
-                {{kBackupCondition, "scalableapp_backup_current",
-                  "1 while the database has a backup that is as recent as its schedule asks."},
-                 {kArchiveCondition, "scalableapp_archive_healthy",
-                  "1 while the WAL archive keeps up and has no recent gap."},
-                 {kRehearsalCondition, "scalableapp_rehearsal_passed",
-                  "1 if the last restore rehearsal passed."}},
-            .statusMetrics = {backupVolumeMetric()},
-            .remedies = {
-                {"RepositoryUnavailable", "correct `database.backup`, or the bucket and its keys"},
-                {"SecretMissing", "create the Secret with the key that the message names"},
-                {"WrongPassphrase",
-                 "put the passphrase that the repository was created with into its Secret"},
-                {"BackupFailed", kSeeLog},
-                {"BackupOverdue",
-                 "take one now, and see its result: kubectl scalableapp backup now $APP -n $NS"},
-                {"ArchiveStalled",
-                 "make the repository reachable before the WAL fills the primary's volume, or set "
-                 "`database.backup.whenStalled` to KeepServing"},
-                {"WalMissing",
-                 "a new backup starts by itself; `kubectl scalableapp backup list $APP -n $NS` "
-                 "shows the range that cannot be restored"},
-                {"RehearsalFailed", kSeeLog}}};
+    return {
+        .name = kBackupTier,
+        .condition = kBackupCondition,
+        .pods = TierPods{.logsRank = 11},
+        .field = "database.backup",
+        .alsoSets = {kArchiveCondition, kRehearsalCondition},
+        .wanted = takesBackups,
+        .intents = ofFirstCluster<backupIntents>,
+        .state = ofFirstCluster<backupState>,
+        .lingering = lingering,
+        .polls = ofFirstCluster<backupPolls>,
+        .conditionMetrics =
+            {{kBackupCondition, "scalableapp_backup_current",
+              "1 while the database has a backup that is as recent as its schedule asks."},
+             {kArchiveCondition, "scalableapp_archive_healthy",
+              "1 while the WAL archive keeps up and has no recent gap."},
+             {kRehearsalCondition, "scalableapp_rehearsal_passed",
+              "1 if the last restore rehearsal passed."}},
+        .statusMetrics = {backupVolumeMetric(),
+                          {"scalableapp_last_backup_timestamp_seconds",
+                           "When the newest backup of the database ended.", "", lastBackupTime}},
+        .remedies = {
+            {"RepositoryUnavailable", "correct `database.backup`, or the bucket and its keys"},
+            {"SecretMissing", "create the Secret with the key that the message names"},
+            {"WrongPassphrase",
+             "put the passphrase that the repository was created with into its Secret"},
+            {"BackupFailed", kSeeLog},
+            {"BackupOverdue",
+             "take one now, and see its result: kubectl scalableapp backup now $APP -n $NS"},
+            {"ArchiveStalled",
+             "make the repository reachable before the WAL fills the primary's volume, or set "
+             "`database.backup.whenStalled` to KeepServing"},
+            {"WalMissing",
+             "a new backup starts by itself; `kubectl scalableapp backup list $APP -n $NS` "
+             "shows the range that cannot be restored"},
+            {"RehearsalFailed", kSeeLog}}};
 }
 
 }  // namespace plan

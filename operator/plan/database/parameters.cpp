@@ -126,6 +126,8 @@ std::string parameterRemedy(const api::NameValue& parameter) {
                        : "write a time zone, such as UTC or Europe/Berlin";
         case DatabaseParameter::Kind::Word:
             return wordRemedy(*known, parameter.value);
+        case DatabaseParameter::Kind::Text:
+            break;
     }
     return "";
 }

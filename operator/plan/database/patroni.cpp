@@ -44,7 +44,11 @@ Json postgresParameters(const api::Database& database) {
              {"tcp_keepalives_interval", "5"},
              {"tcp_keepalives_count", "4"},
              // With the default of 5 s commits wait that long when a standby asks too early.
-             {"wal_retrieve_retry_interval", "200ms"}};
+             {"wal_retrieve_retry_interval", "200ms"},
+             // Bundles up to 0.6 read the log, and expect the process ID just before the level.
+             {"log_line_prefix", "%m db=%d user=%u client=%h [%p] "},
+             // Bound values are often personal data.
+             {"log_parameter_max_length", "0"}};
     if (durabilityOf(database) == Durability::Asynchronous) {
         out["synchronous_commit"] = "local";
     }

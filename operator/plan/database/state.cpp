@@ -93,6 +93,12 @@ bool takesWrites(const Cluster& db, const Database& database) {
             synchronousStandby(database) != nullptr);
 }
 
+// Commits begin to wait only when the first standby has copied the data.
+bool commitsNeedNoStandbyYet(const Database& database) {
+    return database.settings &&
+           base::boolAt(*database.settings, "/synchronous_mode_strict") == false;
+}
+
 // In Patroni's words; empty: there is a leader, or the members have an older bundle.
 std::string whyNoLeader(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
@@ -380,7 +386,7 @@ const char* nameOf(Durability durability) {
 TierState databaseState(const Cluster& db, const Observed& observed) {
     auto database = look(db, observed);
     TierState out;
-    out.serving = takesWrites(db, database);
+    out.serving = takesWrites(db, database) || commitsNeedNoStandbyYet(database);
     out.doing = doingOf(db, database);
     out.progress = progressOf(db, database);
     out.cause = causeOf(db, database, observed.now);
@@ -419,6 +425,10 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.cause = fullDisk(db, database.cluster).value_or(*fault);
         out.serving = false;
         out.settled = false;
+    }
+    if (out.serving && !takesWrites(db, database)) {
+        out.serving = false;
+        out.summary["writesWithoutStandby"] = true;
     }
     out.sets.push_back(setStatus(set, view, base::textAt(out.summary, "/primary")));
     followTimeline(db, database, out);

@@ -6,6 +6,7 @@ add_test(NAME unit.DatabaseMembers.OneOfThemMakesTheFirstData
 set_tests_properties(unit.DatabaseMembers.OneOfThemMakesTheFirstData PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/leave_test.py)
 add_test(NAME unit.DatabaseMembers.KeepTheirTimeZoneForAnUnknownOne COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/time_zone_test.py)
+add_test(NAME unit.DatabaseMembers.ReadTheirLogWithAnyPrefix COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_log_test.py)
 add_test(NAME unit.DatabaseMembers.StartOnWhatACrashLeft COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/data_directory_test.py)
 add_test(NAME unit.DatabaseMembers.HandOverOnlyToACompleteStandby COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/handover_test.py)
 add_test(NAME unit.DatabaseMembers.SaveTheirWalPastAFork COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/diverged_wal_test.py)
@@ -24,5 +25,5 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled unit.DatabaseMembers.AgreeOnThePrimaryRegion
                      unit.DatabaseMembers.JudgeTheirPrimary unit.DatabaseMembers.KnowTheWalOfABackup
                      unit.DatabaseMembers.ChangeRegionsTogether unit.DatabaseMembers.KeepEveryShardInAForcedFailover
-                     unit.DatabaseMembers.LeaveHealthyTrafficAlone
+                     unit.DatabaseMembers.LeaveHealthyTrafficAlone unit.DatabaseMembers.ReadTheirLogWithAnyPrefix
                      PROPERTIES LABELS unit TIMEOUT 180 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)

@@ -32,6 +32,26 @@ TEST(DatabaseSettings, OnlyNewDatabasesGetDefaultsThatNeedARestart) {
               parametersOf(ofFirstRelease));
 }
 
+TEST(DatabaseSettings, TheLogOfARunningDatabaseChangesWithoutARestart) {
+    const auto before = app(R"({"replicas": 0})");
+    const auto after = app(R"({"replicas": 0, "parameters": [
+        {"name": "log_line_prefix", "value": "%m %u %d "},
+        {"name": "log_parameter_max_length", "value": "1kB"}]})");
+    auto seen = running(before, {{"leader"}});
+    const auto changed = plan::planApp(after, seen);
+    EXPECT_EQ(parametersOf(settingsSent(changed))["log_line_prefix"], "%m %u %d ");
+    EXPECT_EQ(parametersOf(settingsSent(changed))["log_parameter_max_length"], "1kB");
+    EXPECT_EQ(find(changed, "StatefulSet", "shop-pg")->at("spec").at("template"),
+              find(seen, "StatefulSet", "shop-pg")->at("spec").at("template"));
+
+    auto& config = seen.answers.at("database/shop-pg-0/config").body;
+    auto earlier = *base::parseJson(config);
+    earlier["postgresql"]["parameters"].erase("log_parameter_max_length");
+    config = base::dumpJson(earlier);
+    EXPECT_EQ(parametersOf(settingsSent(plan::planApp(before, seen)))["log_parameter_max_length"],
+              "0");
+}
+
 TEST(DatabaseSettings, ALibraryStaysWhenItsExtensionIsRemoved) {
     const Json present =
         plan::firstSettings(plan::clusterOf(app(R"({"extensions": ["postgis", "timescaledb"]})")));

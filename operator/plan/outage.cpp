@@ -1,0 +1,196 @@
+#include "plan/outage.h"
+
+#include <algorithm>
+#include <string_view>
+#include <vector>
+
+#include "api/condition.h"
+#include "base/json.h"
+#include "plan/tier.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+// The part of a status that is about one tier.
+struct TierInStatus {
+    const Json& status;
+    const Json& summary;
+    api::Condition condition;
+
+    bool isTrue() const { return condition.status == api::kTrue; }
+};
+
+bool reportsReadyPod(const Json& summary) {
+    return base::intAt(summary, "/ready").value_or(0) > 0;
+}
+
+bool reportsFlag(const Json& object, const char* pointer) {
+    return base::boolAt(object, pointer).value_or(false);
+}
+
+bool servesWithOnePod(const TierInStatus& tier) {
+    return reportsReadyPod(tier.summary) && tier.condition.reason != "NoServers";
+}
+
+// Ready members that the operator cannot poll are no evidence of an outage.
+bool clusterServesVisitors(const TierInStatus& tier) {
+    return tier.isTrue() || reportsFlag(tier.summary, "/writesWithoutStandby") ||
+           (tier.condition.reason == "MembersSilent" && reportsReadyPod(tier.summary));
+}
+
+bool shardsServeVisitors(const TierInStatus& tier) {
+    bool allHaveReadyPods = true;
+    bool allHavePrimaries = true;
+    bool oneAwaitsStandby = false;
+    for (const auto& cluster : base::arrayAt(tier.summary, "/clusters")) {
+        const auto* members = base::intAt(cluster, "/number") == 0
+                                  ? base::at(tier.status, "/database")
+                                  : base::at(cluster, "/database");
+        if (members != nullptr) {
+            allHaveReadyPods = allHaveReadyPods && reportsReadyPod(*members);
+            allHavePrimaries = allHavePrimaries && members->contains("primary");
+            oneAwaitsStandby = oneAwaitsStandby || reportsFlag(*members, "/writesWithoutStandby");
+        }
+    }
+    return tier.isTrue() || (oneAwaitsStandby && allHavePrimaries) ||
+           (tier.condition.reason == "MembersSilent" && allHaveReadyPods);
+}
+
+bool oneRegionWrites(const TierInStatus& tier) {
+    return reportsFlag(tier.summary, "/writable") || reportsFlag(tier.summary, "/peerWrites");
+}
+
+// A full cache or queue refuses only some requests, which the error rate shows.
+bool cacheServesVisitors(const TierInStatus& tier) {
+    return tier.condition.reason != "NoPrimary" &&
+           std::ranges::all_of(base::arrayAt(tier.status, "/sets"), [](const Json& set) {
+               return base::viewAt(set, "/tier") != "cache" || reportsReadyPod(set);
+           });
+}
+
+bool brokersHaveMajority(const TierInStatus& tier) {
+    return std::ranges::all_of(base::arrayAt(tier.status, "/sets"), [](const Json& set) {
+        return base::viewAt(set, "/tier") != "queue" ||
+               2 * base::intAt(set, "/ready").value_or(0) > base::intAt(set, "/size").value_or(0);
+    });
+}
+
+bool bucketServesVisitors(const TierInStatus& tier) {
+    return tier.isTrue() || base::viewAt(tier.summary, "/summary") == "external";
+}
+
+struct NeededTier {
+    const char* name;
+    bool (*serves)(const TierInStatus& tier);
+    bool isDatabase = false;
+    // It has started once its condition is True, and not as soon as it serves.
+    bool startsByCondition = false;
+};
+
+// Workers, jobs and backups are missing, because no request waits for them. The web tier is last,
+// because its start depends on the database's.
+constexpr NeededTier kNeededTiers[] = {
+    {.name = "database", .serves = clusterServesVisitors, .isDatabase = true},
+    {.name = "geo", .serves = oneRegionWrites, .startsByCondition = true},
+    {.name = "pooler", .serves = servesWithOnePod, .isDatabase = true},
+    {.name = "sharding", .serves = shardsServeVisitors, .isDatabase = true},
+    {.name = "cache", .serves = cacheServesVisitors, .startsByCondition = true},
+    {.name = "queue", .serves = brokersHaveMajority, .startsByCondition = true},
+    {.name = "bucket", .serves = bucketServesVisitors},
+    {.name = "loadBalancer", .serves = servesWithOnePod},
+    {.name = "cdn", .serves = servesWithOnePod},
+    {.name = "web", .serves = servesWithOnePod}};
+
+api::Condition conditionInStatus(const Json& status, std::string_view type) {
+    for (const auto& condition : base::arrayAt(status, "/conditions")) {
+        if (base::viewAt(condition, "/type") == type) {
+            api::Condition out;
+            out.status = base::textAt(condition, "/status");
+            out.reason = base::textAt(condition, "/reason");
+            return out;
+        }
+    }
+    return {};
+}
+
+const Json* tierSummaryIn(const Json& status, const char* tier) {
+    return base::at(status, std::string("/") + tier);
+}
+
+TierInStatus tierInStatus(const Json& status, const Json& summary, std::string_view name) {
+    const auto tier =
+        std::ranges::find_if(tiers(), [&](const Tier& one) { return name == one.name; });
+    return {.status = status,
+            .summary = summary,
+            .condition = conditionInStatus(status, tier->condition)};
+}
+
+bool isListedAsStarting(const Json& status, std::string_view tier) {
+    return std::ranges::any_of(base::arrayAt(status, "/startingTiers"),
+                               [&](const Json& one) { return base::viewAt(one, "") == tier; });
+}
+
+// The application writes to the primary region's database, or until a cutover to the import's source.
+bool writesGoElsewhere(const Json& status) {
+    const auto step = base::viewAt(status, "/database/import/step");
+    return base::boolAt(status, "/geo/writable") == false || step == "Checking" ||
+           step == "Copying" || step == "Following";
+}
+
+bool wasStoppedByHand(const Json& status) {
+    return conditionInStatus(status, "Paused").status == api::kTrue &&
+           std::ranges::any_of(kNeededTiers, [&](const NeededTier& tier) {
+               const auto* summary = tierSummaryIn(status, tier.name);
+               return summary != nullptr && base::intAt(*summary, "/replicas") == 0 &&
+                      !isListedAsStarting(status, tier.name);
+           });
+}
+
+}  // namespace
+
+void recordStartingTiers(Json& status, const Json& app) {
+    const auto* before = base::at(app, "/status");
+    std::vector<std::string> starting;
+    for (const auto& needed : kNeededTiers) {
+        const auto* summary = tierSummaryIn(status, needed.name);
+        if (summary == nullptr) {
+            continue;
+        }
+        const auto tier = tierInStatus(status, *summary, needed.name);
+        const bool isNew = before == nullptr || tierSummaryIn(*before, needed.name) == nullptr ||
+                           isListedAsStarting(*before, needed.name);
+        bool hasStarted = needed.startsByCondition ? tier.isTrue() : needed.serves(tier);
+        // Web pods can be ready hours before a restored database is.
+        if (needed.name == std::string_view("web") && !writesGoElsewhere(status)) {
+            hasStarted = hasStarted && std::ranges::count(starting, "database") == 0;
+        }
+        if ((isNew && !hasStarted) || tier.condition.reason == kScaledToZero) {
+            starting.emplace_back(needed.name);
+        }
+    }
+    if (!starting.empty()) {
+        status["startingTiers"] = starting;
+    }
+}
+
+bool isInService(const Json& status) {
+    return tierSummaryIn(status, "web") != nullptr && !isListedAsStarting(status, "web") &&
+           tierSummaryIn(status, "maintenance") == nullptr && !wasStoppedByHand(status);
+}
+
+std::map<std::string, bool> tiersDown(const Json& status) {
+    std::map<std::string, bool> out;
+    const bool inService = isInService(status);
+    for (const auto& needed : kNeededTiers) {
+        if (const auto* summary = tierSummaryIn(status, needed.name)) {
+            out[needed.name] = inService && !isListedAsStarting(status, needed.name) &&
+                               !(needed.isDatabase && writesGoElsewhere(status)) &&
+                               !needed.serves(tierInStatus(status, *summary, needed.name));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
