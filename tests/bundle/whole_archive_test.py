@@ -52,6 +52,29 @@ except OSError:
 result = [path.stat().st_nlink for path in data.parent.glob("unarchived-wal/0*")]
 """
 
+FAILED_REWIND = """
+import os, pathlib
+from scalableapp.backup import leftover
+data = pathlib.Path(values[0])
+names = [f"{1:08X}{number:016X}" for number in (1, 2)]
+(data / "pg_wal/archive_status").mkdir(parents=True)
+for name in names:
+    (data / "pg_wal/archive_status" / (name + ".ready")).touch()
+    (data / "pg_wal" / name).write_bytes(bytes(16 << 20))
+result = []
+
+def count_segments(*_):
+    result.append(len(list(data.glob("pg_wal/0*"))))
+    return False
+
+leftover.wal_of_source, leftover.Leftover._free_bytes, leftover.after_start = lambda _: set(names), lambda _: 0, lambda *_: None
+methods = ("start", "pg_rewind", "execute", "ensure_clean_shutdown", "_archive_ready_wals", "cleanup_archive_status")
+patroni = type("Patroni", (), dict.fromkeys(methods, count_segments))
+leftover.Leftover(str(data)).install(None, patroni, patroni)
+patroni().pg_rewind({})
+count_segments()
+"""
+
 
 class WholeArchive(BackedUpLab):
     def begin(self, **database: object) -> list[Member]:
@@ -310,6 +333,10 @@ class FailedLink(WholeArchive):
         for step in ("before_start", "before_rewind"):
             with self.subTest(step):
                 self.assertEqual(pod.evaluate(FAILED_LINK, pod.path(step + "/pgdata"), step), [1])
+
+    def test_a_failed_rewind_returns_the_segments_that_it_took_for_lack_of_room(self) -> None:
+        pod = Pod(self, "restore")
+        self.assertEqual(pod.evaluate(FAILED_REWIND, pod.path("pgdata")), [0, 2])
 
 
 class ScaleDown(WholeArchive):

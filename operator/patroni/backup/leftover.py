@@ -175,6 +175,12 @@ class Leftover:
             logger.error("the volume has no room to keep the WAL segment %s for the archive", os.path.basename(path))
             remove(path)
 
+    def return_to_wal(self) -> None:
+        """Links the kept segments that pg_wal lacks. The next start separates them again."""
+        for path in self._segments():
+            with contextlib.suppress(FileExistsError, FileNotFoundError):
+                os.link(path, os.path.join(self._wal, os.path.basename(path)))
+
     def before_rewind(self, source: dict[str, Any]) -> None:
         """pg_rewind may have to read the segments that an earlier start has taken from pg_wal. It gets no link that it would rewrite,
         even if it then fails for lack of that segment or of room: a clone follows, and loses nothing."""
@@ -182,9 +188,7 @@ class Leftover:
         self._discard_unusable()
         if not (paths := self._segments()):
             return
-        for path in paths:
-            with contextlib.suppress(FileExistsError, FileNotFoundError):
-                os.link(path, os.path.join(self._wal, os.path.basename(path)))
+        self.return_to_wal()
         of_source = wal_of_source(source)
         rewritten = [path for path in paths if os.path.basename(path) in of_source]
         self._replace_by_copies(rewritten)
@@ -293,7 +297,10 @@ class Leftover:
 
         def keep_and_rewind(pg_rewind: Method, rewind: Any, source: dict[str, Any]) -> Any:
             attempt(self.before_rewind, source)
-            return pg_rewind(rewind, source)
+            is_rewound = pg_rewind(rewind, source)
+            if not is_rewound:  # if the source is lost, this member has to start from its own WAL
+                attempt(self.return_to_wal)
+            return is_rewound
 
         def note_rewind(execute: Method, rewind: Any, leader: Any) -> Any:
             self._is_rewinding = True
