@@ -51,23 +51,23 @@ bool usesPooler(const api::ScalableApp& app, const Json& pod) {
 
 }  // namespace
 
-void freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
+bool freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
                         const Observed& observed, Json& deployment, TierIntents& out) {
     const auto* present = findChild(observed, "Deployment", group.name);
     if (present == nullptr || !app.database || !app.database->pooler ||
         !usesPooler(app, deployment.at("spec").at("template"))) {
-        return;
+        return false;
     }
     auto ready = readyPodsOf(childrenOf(observed, kWebTier));
     std::erase_if(ready, [&](const Json* pod) { return zoneOf(*pod) != group.zone; });
     if (ready.empty() ||
         std::ranges::any_of(ready, [&](const Json* pod) { return usesPooler(app, *pod); })) {
-        return;
+        return false;
     }
     const bool areFull = databaseSlotsAreFull(app, observed);
     const auto recorded = recordedFullSlots(*present);
     if (!areFull && !recorded) {
-        return;
+        return false;
     }
     const auto full = recorded.value_or(
         FullSlots{.readyPods = std::ssize(ready),
@@ -77,7 +77,7 @@ void freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
     const int64_t steps = 1 + std::max<int64_t>((observed.now - full.since) / kBetweenOldPods, 0);
     const int64_t going = std::min(steps, full.readyPods / 2);
     if (!areFull || going <= 0) {
-        return;
+        return false;
     }
     // Kubernetes counts the pods that are missing or unready against `maxUnavailable` too.
     const int64_t staying = full.readyPods - going;
@@ -89,6 +89,7 @@ void freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
     if (going < full.readyPods / 2) {
         sooner(out.requeueAfter, untilAfter(full.since + steps * kBetweenOldPods, observed.now));
     }
+    return true;
 }
 
 }  // namespace plan

@@ -164,7 +164,8 @@ bool maintenanceKeepsVisitorsAway(const ScalableApp& app, const Observed& observ
 }
 
 void putCount(const ScalableApp& app, const WebGroup& group, const Handover& handover,
-              const std::optional<WebFloor>& floor, const Observed& observed, TierIntents& out) {
+              const std::optional<WebFloor>& floor, bool keepsCount, const Observed& observed,
+              TierIntents& out) {
     Scale scale{.apiVersion = "apps/v1",
                 .kind = "Deployment",
                 .namespace_ = app.namespace_,
@@ -172,7 +173,7 @@ void putCount(const ScalableApp& app, const WebGroup& group, const Handover& han
                 .replicas = group.count};
     if (app.web.autoscaling) {
         auto bounds = group;
-        if (canaryTakesVisitors(app) || maintenanceKeepsVisitorsAway(app, observed)) {
+        if (keepsCount) {
             bounds.least = std::max(group.least, std::min(group.present, group.most));
         }
         if (floor) {
@@ -260,10 +261,12 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             out.problem = invalidPatch(deployment.error().message);
             return out;
         }
-        freeSlotsForPooler(app, group, observed, *deployment, out);
+        const bool keepsCount = freeSlotsForPooler(app, group, observed, *deployment, out) ||
+                                canaryTakesVisitors(app) ||
+                                maintenanceKeepsVisitorsAway(app, observed);
         putDeployment(app, std::move(*deployment), children, observed, out);
         followConfig(app, config, findChild(observed, "Deployment", group.name), observed, out);
-        putCount(app, group, handover, floor, observed, out);
+        putCount(app, group, handover, floor, keepsCount, observed, out);
     }
     if (!mayLeave(app, observed, handover)) {
         out.staying.insert(out.staying.end(), handover.leaving.begin(), handover.leaving.end());

@@ -50,9 +50,27 @@ class RolloutToAPooler : public testing::Test {
         int64_t removedFromSpec = 0;
     };
 
-    // Keeps the Deployment's annotations from one call to the next, as the cluster would.
     int64_t mostUnavailable(const Pods& pods, std::chrono::seconds after = {},
                             const std::string& login = "TooManyConnections") {
+        const auto planned = planWith(pods, after, login);
+        return base::intAt(*find(planned, "Deployment", "shop-web"),
+                           "/spec/strategy/rollingUpdate/maxUnavailable")
+            .value();
+    }
+
+    int64_t autoscalersMinimum(const Pods& pods, const std::string& login) {
+        auto& scaling = pooled_.web.autoscaling.emplace();
+        scaling.minReplicas = 2;
+        scaling.maxReplicas = 20;
+        const auto planned = planWith(pods, {}, login);
+        return base::intAt(*find(planned, "HorizontalPodAutoscaler", "shop-web"),
+                           "/spec/minReplicas")
+            .value();
+    }
+
+  private:
+    // Keeps the Deployment's annotations from one call to the next, as the cluster would.
+    plan::Plan planWith(const Pods& pods, std::chrono::seconds after, const std::string& login) {
         auto seen = withLogin(pooled_, login);
         seen.now += after;
         std::erase_if(seen.children, [](const base::Json& child) {
@@ -65,13 +83,12 @@ class RolloutToAPooler : public testing::Test {
         addReadyPods(pooled_, pods.readyAndPooled, seen);
         auto shop = pooled_;
         shop.web.replicas = pods.wanted - pods.removedFromSpec;
-        const auto planned = plan::planApp(shop, seen);
+        auto planned = plan::planApp(shop, seen);
         const auto& deployment = *find(planned, "Deployment", "shop-web");
         annotations_ = deployment.at("metadata").value("annotations", base::Json::object());
-        return base::intAt(deployment, "/spec/strategy/rollingUpdate/maxUnavailable").value();
+        return planned;
     }
 
-  private:
     static void addReadyPods(const api::ScalableApp& shop, int count, plan::Observed& seen) {
         for (int i = 0; i < count; ++i) {
             auto pod = plan::childOf(shop, "v1", "Pod",
@@ -97,6 +114,11 @@ TEST_F(RolloutToAPooler, OneReadyPodGoesFirstHoweverManyAreUnready) {
 
 TEST_F(RolloutToAPooler, ALowerCountTakesNoneOfThoseThatStay) {
     EXPECT_EQ(mostUnavailable({.wanted = 10, .readyAndDirect = 3, .removedFromSpec = 7}), 1);
+}
+
+TEST_F(RolloutToAPooler, TheAutoscalerKeepsItsCountMeanwhile) {
+    EXPECT_EQ(autoscalersMinimum({.wanted = 10, .readyAndDirect = 3}, "Works"), 2);
+    EXPECT_EQ(autoscalersMinimum({.wanted = 10, .readyAndDirect = 3}, "TooManyConnections"), 10);
 }
 
 TEST_F(RolloutToAPooler, AnotherGoesEveryHalfMinuteUntilHalfAreLeft) {
