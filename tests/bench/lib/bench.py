@@ -13,6 +13,7 @@ class Bench:
     def __init__(self, api, folder, private, options, figures):
         self.api, self.folder, self.private, self.options, self.figures = api, folder, private, options, figures
         self.kubeconfig = operator_kubeconfig(api, private)
+        self.nodes = None  # the SimulatedNodes of a bare API server
 
     def start(self, kubeconfig=None, flags=()):
         """Starts an operator; nothing is awaited."""

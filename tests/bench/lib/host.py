@@ -15,6 +15,7 @@ HERE = os.path.dirname(os.path.realpath(__file__))
 TREE = os.path.realpath(os.path.join(HERE, "../../.."))
 BUILD = os.path.join(TREE, "build/bench")
 CLUSTER = os.path.join(TREE, "tests/cluster/cluster")
+DEFINITION = os.path.join(TREE, "crds/scalableapps.yaml")
 GO = os.path.join(HERE, "go")
 BINARIES = {"operator": f"{BUILD}/operator/scalableapp-operator", "proxy": f"{BUILD}/proxy"}
 
@@ -64,6 +65,12 @@ def sizes(figures, folder):
     os.remove(image)
 
 
+def definition_waits():
+    """Arguments of kubectl. --for=condition fails at once while the conditions are still null, so the names come first."""
+    return [["wait", f"--for={what}", "crd/scalableapps.scalableapp.dev", "--timeout=30s"]
+            for what in ("jsonpath={.status.acceptedNames.kind}=ScalableApp", "condition=Established")]
+
+
 class Raised:
     """The local cluster, from here to the end of the block."""
 
@@ -76,14 +83,9 @@ class Raised:
             raise Failed("a cluster is up that this command did not raise: tests/cluster/cluster down")
         try:
             command("cluster: up, simulated nodes", CLUSTER, "up", "--profile", "scale", *self._size, log=self._log)
-            definition = os.path.join(TREE, "crds/scalableapps.yaml")
-            command("cluster: the definition", CLUSTER, "kubectl", "apply", "--server-side", "-f", definition, log=self._log)
-            # --for=condition fails at once while the conditions are still null.
-            named = "--for=jsonpath={.status.acceptedNames.kind}=ScalableApp"
-            command("cluster: waiting for the definition's names", CLUSTER, "kubectl", "wait", named,
-                    "crd/scalableapps.scalableapp.dev", "--timeout=30s", log=self._log)
-            command("cluster: waiting for the definition", CLUSTER, "kubectl", "wait", "--for=condition=Established",
-                    "crd/scalableapps.scalableapp.dev", "--timeout=30s", log=self._log)
+            command("cluster: the definition", CLUSTER, "kubectl", "apply", "--server-side", "-f", DEFINITION, log=self._log)
+            for words in definition_waits():
+                command("cluster: waiting for the definition", CLUSTER, "kubectl", *words, log=self._log)
         except BaseException:
             self.__exit__()
             raise
@@ -99,11 +101,14 @@ class Raised:
 
 
 def inside(steps, options, figures, folder):
-    """Runs scenes in the cluster's network; what they measured before a failure is kept."""
+    """Runs scenes in the cluster's network, or in that of a bare API server; what they measured before a failure is kept."""
     order, answer = os.path.join(folder, "order.json"), os.path.join(folder, "answer.json")
     with open(order, "w", encoding="utf-8") as out:
         json.dump({"folder": folder, "options": options, "steps": steps, "answer": answer}, out)
-    child = subprocess.Popen([CLUSTER, "exec", "--", sys.executable, "-B", os.path.join(HERE, "inside.py"), order],
+    enter = [CLUSTER, "exec", "--"]
+    if steps[0].get("bare"):
+        enter = [os.path.join(TREE, "tests/cluster/api-server"), subprocess.check_output([CLUSTER, "version"], text=True).strip()]
+    child = subprocess.Popen([*enter, sys.executable, "-B", os.path.join(HERE, "inside.py"), order],
                              stdin=subprocess.DEVNULL, preexec_fn=die_with_parent)
     try:
         code = child.wait()

@@ -47,6 +47,7 @@ def measure(bench, count):
     with step(f"tiers: one operator for {count} apps"), bench.running() as operator:
         operator.wait(lambda: operator.metrics()["scalableapp_ready"] == count, 600, "does not find all Ready", pause=2)
         begun, cpu, before = time.monotonic(), operator.cpu(), operator.reconciles()
+        add("CPU time of a start", "s", cpu)
         for _ in range(SCRAPES):
             time.sleep(SCRAPE_SECONDS)
             metrics = operator.metrics()
