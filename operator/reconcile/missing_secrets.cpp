@@ -20,6 +20,8 @@ constexpr const char* kGeneratedSecretMissing = "GeneratedSecretMissing";
 // A dry run passes the cluster's webhooks and its audit log, so it has to be rare.
 constexpr std::chrono::minutes kSecretCheckEvery{60};
 constexpr std::chrono::minutes kSecretRecheckEvery{1};
+// After a check that took this long, the rest of its namespace waits for the next round.
+constexpr std::chrono::seconds kSlowSecretCheck{5};
 
 void addSecretsNamedIn(const base::Json& value, std::set<std::string>& out) {
     if (!value.is_structured()) {
@@ -117,16 +119,20 @@ std::vector<kube::ObjectKey> MissingSecrets::checkDue(const std::stop_token& sto
     {
         const std::lock_guard lock(mutex_);
         const auto now = clock_.steady();
-        for (auto& [key, known] : apps_) {
+        for (const auto& [key, known] : apps_) {
             if (now - known.checkedAt >=
                 (known.warnings.empty() ? kSecretCheckEvery : kSecretRecheckEvery)) {
-                known.checkedAt = now;
                 due.push_back(key);
             }
         }
     }
     std::vector<kube::ObjectKey> changed;
+    std::string slowNamespace;
     for (const auto& key : due) {
+        if (key.namespace_ == slowNamespace) {
+            continue;
+        }
+        const auto begun = clock_.steady();
         std::optional<std::vector<base::Json>> warnings;
         try {
             warnings = stop.stop_requested() ? std::nullopt : check(key, stop);
@@ -134,9 +140,16 @@ std::vector<kube::ObjectKey> MissingSecrets::checkDue(const std::stop_token& sto
             base::logError("cannot check the Secrets",
                            {{"key", key.str()}, {"error", error.what()}});
         }
+        if (clock_.steady() - begun >= kSlowSecretCheck) {
+            slowNamespace = key.namespace_;
+        }
         const std::lock_guard lock(mutex_);
-        if (const auto known = apps_.find(key);
-            warnings && known != apps_.end() && known->second.warnings != *warnings) {
+        const auto known = apps_.find(key);
+        if (known == apps_.end()) {
+            continue;
+        }
+        known->second.checkedAt = begun;
+        if (warnings && known->second.warnings != *warnings) {
             known->second.warnings = std::move(*warnings);
             changed.push_back(key);
         }

@@ -28,7 +28,7 @@ constexpr std::chrono::milliseconds kBurst = 100ms;
 constexpr std::chrono::milliseconds kUnseen = 100ms;
 
 runtime::Controller& makeController(runtime::Manager& manager, int workers, Reconciler& reconciler,
-                                    const Observer& observer) {
+                                    const Observer& observer, Poller& poller) {
     runtime::ControllerOptions options;
     options.workers = workers;
     options.reached = [&](const std::string& scope, const std::string& version) {
@@ -38,6 +38,11 @@ runtime::Controller& makeController(runtime::Manager& manager, int workers, Reco
         "scalableapp", options,
         [&](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
             return reconciler.reconcile(key, context);
+        },
+        // Nothing keeps the polls' addresses current, and they may pass to another team's pods.
+        [&](const kube::ObjectKey& key) {
+            poller.forget(key);
+            reconciler.wake(key);
         });
 }
 
@@ -77,7 +82,7 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
           },
           &passwords_, &poller_,
           {.registry = options.exposure.imageRegistry, .byTier = options.exposure.defaultImages}),
-      controller_(makeController(manager, options.workers, reconciler_, observer_)) {
+      controller_(makeController(manager, options.workers, reconciler_, observer_, poller_)) {
     if (namespaces_.empty()) {
         namespaces_.emplace_back();
     }

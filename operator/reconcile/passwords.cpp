@@ -105,13 +105,18 @@ kube::ApiResult<std::string> Passwords::keyId(const std::stop_token& stop) {
 
 kube::ApiResult<std::string> Passwords::derive(const std::string& about,
                                                const std::stop_token& stop) {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     if (key_.empty()) {
+        // Every reconcile takes the lock, also of an application that needs no password.
+        lock.unlock();
         auto key = load_(stop);
         if (!key) {
             return key;
         }
-        key_ = std::move(key).value();
+        lock.lock();
+        if (key_.empty()) {
+            key_ = std::move(key).value();
+        }
     }
     std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
     unsigned int length = 0;

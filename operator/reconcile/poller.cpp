@@ -7,10 +7,13 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <condition_variable>
+#include <exception>
 #include <future>
 #include <mutex>
 #include <thread>
 #include <utility>
+
+#include "base/log.h"
 
 namespace reconcile {
 namespace {
@@ -60,6 +63,17 @@ struct Poll {
     int timeouts = 0;  // in a row
 };
 using PollPtr = std::shared_ptr<Poll>;
+
+// A pod can answer anything, and an exception on the poller's thread would end the process.
+void readAnswerOf(const Poll& poll, const std::function<void()>& read) {
+    try {
+        read();
+    } catch (const std::exception& error) {
+        base::logWarning(
+            "cannot read a pod's answer",
+            {{"key", poll.app.str()}, {"poll", poll.request.id}, {"error", error.what()}});
+    }
+}
 
 // The polls that one reconcile waits for.
 class Round {
@@ -219,7 +233,10 @@ class Poller::Loop {
         // Most answers of an idle application repeat byte for byte, and need no parsing.
         const size_t bodyHash = hashOf(*answer, answer->body);
         if (std::exchange(poll.bodyHash, bodyHash) != bodyHash || !poll.digest) {
-            poll.digest = request.digest ? hashOf(*answer, request.digest(*answer)) : bodyHash;
+            poll.digest = bodyHash;
+            if (request.digest) {
+                readAnswerOf(poll, [&] { poll.digest = hashOf(*answer, request.digest(*answer)); });
+            }
         }
         return answer;
     }
@@ -243,7 +260,7 @@ class Poller::Loop {
         const auto before = poll->digest;
         const auto answer = record(*poll, std::move(reply));
         if (answer && (poll->request.hasCounts || poll->request.gauge)) {
-            callbacks_.counted(poll->app, poll->request, *answer);
+            readAnswerOf(*poll, [&] { callbacks_.counted(poll->app, poll->request, *answer); });
         }
         if (poll->digest != before) {
             callbacks_.changed(poll->app);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <condition_variable>
+#include <exception>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <utility>
@@ -12,6 +14,7 @@
 #include "plan/unreachable.h"
 #include "reconcile/ask.h"
 #include "reconcile/resources.h"
+#include "runtime/time_limit.h"
 
 namespace reconcile {
 namespace {
@@ -25,6 +28,8 @@ constexpr auto kLeaderOverdue = 3s;
 constexpr auto kLeftToKubernetes = 1min;
 // Bounds the pods that are held in memory and the connections that are open at once.
 constexpr size_t kAppsPerProbe = 50;
+// Patches are sent one at a time, and a webhook may hang for one namespace.
+constexpr auto kStandbyPatchLimit = 2s;
 
 struct AffectedApp {
     api::ScalableApp app;
@@ -78,12 +83,14 @@ void probePodsOf(std::vector<AffectedApp>& apps, const std::stop_token& stop) {
 }
 
 // A patch that fails is planned again in the next pass, if it is still needed.
-void markPodsOf(const AffectedApp& one, kube::Client& client, const std::stop_token& stop) {
+// False: the API server did not answer one in time.
+bool markPodsOf(const AffectedApp& one, kube::Client& client, const std::stop_token& stop) {
     for (const auto& patch : plan::notReadyPatches(one.app, one.seen)) {
         const kube::ObjectKey pod{patch.namespace_, patch.name};
+        const runtime::TimeLimit limit(kStandbyPatchLimit, stop);
         const auto written =
             client.patch(*childType(patch.apiVersion, patch.kind), pod, kube::PatchType::JsonPatch,
-                         patch.operations, stop, patch.subresource);
+                         patch.operations, limit.token(), patch.subresource);
         if (written) {
             base::logInfo("marked a pod as not ready in the leader's absence",
                           {{"object", pod.str()}});
@@ -91,6 +98,20 @@ void markPodsOf(const AffectedApp& one, kube::Client& client, const std::stop_to
             base::logInfo("patch refused",
                           {{"object", pod.str()}, {"error", written.error().str()}});
         }
+        if (limit.passed()) {
+            return false;
+        }
+    }
+    return true;
+}
+
+// What is stored for one application must not end the process.
+void forOneApp(const kube::ObjectKey& key, const std::function<void()>& work) {
+    try {
+        work();
+    } catch (const std::exception& error) {
+        base::logError("cannot look after the pods on a lost node",
+                       {{"key", key.str()}, {"error", error.what()}});
     }
 }
 
@@ -118,12 +139,18 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
         return;
     }
     const auto keys = appsOn(overdue);
+    std::string slowNamespace;  // its other applications wait for the next pass
     for (auto key = keys.begin(); key != keys.end();) {
         std::vector<AffectedApp> apps;
         for (; key != keys.end() && apps.size() < kAppsPerProbe; ++key) {
-            if (auto one = affectedApp(observer_, *key, overdue, clock_.wall())) {
-                apps.push_back(std::move(*one));
+            if (key->namespace_ == slowNamespace) {
+                continue;
             }
+            forOneApp(*key, [&] {
+                if (auto one = affectedApp(observer_, *key, overdue, clock_.wall())) {
+                    apps.push_back(std::move(*one));
+                }
+            });
         }
         probePodsOf(apps, stop);
         // A cancelled probe looks like a silent pod, and the leader may be back by now.
@@ -131,7 +158,11 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
             return;
         }
         for (const auto& one : apps) {
-            markPodsOf(one, client, stop);
+            forOneApp({one.app.namespace_, one.app.name}, [&] {
+                if (one.app.namespace_ != slowNamespace && !markPodsOf(one, client, stop)) {
+                    slowNamespace = one.app.namespace_;
+                }
+            });
         }
     }
 }

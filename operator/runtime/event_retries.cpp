@@ -10,6 +10,7 @@ using namespace std::chrono_literals;
 constexpr int kTries = 12;  // as many as client-go's recorder has
 constexpr std::chrono::milliseconds kFirstRetryPause = 500ms;
 constexpr std::chrono::milliseconds kLongestRetryPause = 10s;
+constexpr std::chrono::milliseconds kRestAfterTimeout = 30s;
 constexpr size_t kMost = 1000;
 
 std::chrono::milliseconds pauseAfter(int tries, const kube::ApiError& error) {
@@ -23,16 +24,21 @@ std::chrono::milliseconds pauseAfter(int tries, const kube::ApiError& error) {
 
 }  // namespace
 
+base::SteadyTime EventRetries::restEnd(const std::string& namespace_) const {
+    const auto own = timedOut_.find(namespace_);
+    return own == timedOut_.end() ? restsUntil_ : std::max(restsUntil_, own->second);
+}
+
 EventRetries::Fate EventRetries::take(const Request& request, base::SteadyTime now) {
     if (auto known = waiting_.find(request.key); known != waiting_.end()) {
         // A patch that overtook its create would find nothing to patch.
         known->second.request.body.update(request.body);
         return Fate::Later;
     }
-    if (now >= restsUntil_) {
+    if (now >= restEnd(request.key.namespace_)) {
         return Fate::Now;
     }
-    if (waiting_.size() >= kMost) {
+    if (waiting_.size() >= (now < restsUntil_ ? kMost : kMost / 2)) {
         return Fate::Full;
     }
     waiting_[request.key] = {.request = request, .tries = 0, .due = restsUntil_};
@@ -44,7 +50,7 @@ std::optional<EventRetries::Request> EventRetries::due(base::SteadyTime now) con
         return std::nullopt;
     }
     for (const auto& [key, waiting] : waiting_) {
-        if (waiting.due <= now) {
+        if (waiting.due <= now && restEnd(key.namespace_) <= now) {
             return waiting.request;
         }
     }
@@ -57,6 +63,10 @@ void EventRetries::done(const kube::ObjectKey& key) {
 
 bool EventRetries::failed(const Request& request, const kube::ApiError& error,
                           base::SteadyTime now) {
+    if (error.is(kube::ErrorKind::Timeout)) {
+        std::erase_if(timedOut_, [&](const auto& rest) { return rest.second <= now; });
+        timedOut_[request.key.namespace_] = now + kRestAfterTimeout;
+    }
     if (!waiting_.contains(request.key) && waiting_.size() >= kMost) {
         return false;
     }
@@ -85,7 +95,7 @@ void EventRetries::rush() {
 std::optional<base::SteadyTime> EventRetries::next() const {
     std::optional<base::SteadyTime> out;
     for (const auto& [key, waiting] : waiting_) {
-        auto due = std::max(waiting.due, restsUntil_);
+        auto due = std::max(waiting.due, restEnd(key.namespace_));
         out = out ? std::min(*out, due) : due;
     }
     return out;

@@ -14,13 +14,15 @@
 //
 // Each has twelve tries, 0.5 s doubling to 10 s apart; what waits holds up nobody else. Where the
 // server is not reached at all, only one is tried at a time and the others wait without losing a
-// try: an outage costs few of them. At most a thousand wait.
+// try: an outage costs few of them. After a timeout, as from a webhook that hangs, the events of that
+// namespace wait for 30 s. At most a thousand wait, and such namespaces fill only half of that room.
 // Thread safety: none.
 #pragma once
 
 #include <chrono>
 #include <map>
 #include <optional>
+#include <string>
 
 #include "base/clock.h"
 #include "kube/errors.h"
@@ -54,8 +56,11 @@ class EventRetries {
         base::SteadyTime due;
     };
 
+    base::SteadyTime restEnd(const std::string& namespace_) const;
+
     std::map<kube::ObjectKey, Waiting> waiting_;
-    base::SteadyTime restsUntil_{};  // nobody is reached
+    std::map<std::string, base::SteadyTime> timedOut_;  // until when each namespace rests
+    base::SteadyTime restsUntil_{};                     // nobody is reached
 };
 
 }  // namespace runtime

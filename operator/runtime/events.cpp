@@ -13,6 +13,7 @@
 #include "runtime/event_retries.h"
 #include "runtime/event_series.h"
 #include "runtime/metrics.h"
+#include "runtime/time_limit.h"
 
 namespace runtime {
 namespace {
@@ -22,6 +23,8 @@ using namespace std::chrono_literals;
 constexpr size_t kMaxQueue = 1000;
 constexpr auto kTick = 1min;
 constexpr auto kLastSend = 2s;
+// The events of every other namespace wait meanwhile.
+constexpr auto kSendLimit = 5s;
 
 const kube::ResourceType kEvents{"events.k8s.io", "v1", "events", "Event", true};
 
@@ -144,10 +147,15 @@ void EventRecorder::Impl::refused(const EventSeries::Request& request,
 }
 
 kube::ApiResult<kube::ObjectPtr> EventRecorder::Impl::send(const EventSeries::Request& request) {
-    auto stop = abandon.get_token();
-    return request.create ? client.create(kEvents, request.body, stop)
-                          : client.patch(kEvents, request.key, kube::PatchType::MergePatch,
-                                         request.body, stop);
+    const TimeLimit limit(kSendLimit, abandon.get_token());
+    auto sent = request.create ? client.create(kEvents, request.body, limit.token())
+                               : client.patch(kEvents, request.key, kube::PatchType::MergePatch,
+                                              request.body, limit.token());
+    if (!sent && limit.passed()) {
+        return base::failWith(
+            kube::ApiError{.kind = kube::ErrorKind::Timeout, .message = "no answer in time"});
+    }
+    return sent;
 }
 
 EventRecorder::EventRecorder(kube::Client& client, std::string reportingController,

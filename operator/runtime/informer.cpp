@@ -47,6 +47,10 @@ const InformerOptions& Informer::options() const {
     return impl_->core.options();
 }
 
+Informer::State Informer::state() const {
+    return impl_->core.state();
+}
+
 void Informer::onChange(Handler handler) {
     impl_->core.onChange(std::move(handler));
 }

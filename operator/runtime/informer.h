@@ -40,6 +40,14 @@ class Informer {
     // `initial` is true for objects of the first list.
     using Handler = std::function<void(const Store::Change& change, bool initial)>;
 
+    // From the best to the worst.
+    enum class State {
+        Current,
+        Failing,  // its last request failed
+        Refused,  // it has lost the permission, and has not been listed since
+        NotListed,
+    };
+
     // `timer`: one for many informers saves them a thread each; null: its own.
     Informer(kube::Client& client, InformerOptions options, const base::Clock& clock,
              Metrics& metrics, std::shared_ptr<Timer> timer = nullptr);
@@ -51,6 +59,7 @@ class Informer {
     const Store& store() const;
     const kube::ResourceType& type() const;
     const InformerOptions& options() const;
+    State state() const;  // from any thread
     // Before start().
     void onChange(Handler handler);
     // Once, when the first list is complete and its handlers have run. Before start().

@@ -79,6 +79,14 @@ Metrics::Labels InformerCore::labels() const {
     return out;
 }
 
+Informer::State InformerCore::state() const {
+    using State = Informer::State;
+    if (!store_.synced()) {
+        return State::NotListed;
+    }
+    return refused_ ? State::Refused : failing_ ? State::Failing : State::Current;
+}
+
 void InformerCore::refreshMetrics() {
     objects_.set(static_cast<double>(store_.size()));
 }
@@ -207,6 +215,7 @@ void InformerCore::take(const Watcher::Replace& output) {
     bool initial = !store_.synced();
     store_.replace(output.objects, output.resourceVersion,
                    [&](const Store::Change& change) { tell(change, initial); });
+    refused_ = false;
     if (initial) {
         synced_.set(1);
         for (const auto& done : syncedHandlers_) {
@@ -238,6 +247,10 @@ void InformerCore::take(const Watcher::Trouble& output) {
     std::string kind = kindName(output.error.kind);
     metrics_.count("informer_failures_total", {{"resource", options_.type.plural}, {"kind", kind}});
     healthy_.set(0);
+    failing_ = true;
+    if (output.error.is(kube::ErrorKind::Forbidden)) {
+        refused_ = true;
+    }
     if (kind == kUnreachable) {
         health_->failed(options_.name(), output.error);
     } else if (kind != trouble_) {
@@ -255,6 +268,7 @@ void InformerCore::take(const Watcher::Healthy&) {
         base::logInfo("list and watch work again", {{"resource", options_.type.plural}});
     }
     healthy_.set(1);
+    failing_ = false;
 }
 
 }  // namespace runtime

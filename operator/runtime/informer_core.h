@@ -47,6 +47,7 @@ class InformerCore {
     Store& store() { return store_; }
     const Store& store() const { return store_; }
     const InformerOptions& options() const { return options_; }
+    Informer::State state() const;
     // The four below before the first step().
     void onChange(Informer::Handler handler) { handlers_.push_back(std::move(handler)); }
     void onSynced(std::function<void()> done) { syncedHandlers_.push_back(std::move(done)); }
@@ -119,6 +120,8 @@ class InformerCore {
     std::optional<Stream> stream_;
     bool bookmarked_ = false;  // the server sends bookmarks from time to time
     std::string trouble_;      // the kind that was said; empty: healthy
+    std::atomic<bool> failing_{false};
+    std::atomic<bool> refused_{false};
 };
 
 }  // namespace runtime

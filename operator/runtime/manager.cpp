@@ -1,21 +1,9 @@
 #include "runtime/manager.h"
 
-#include <poll.h>
-#include <pthread.h>
-#include <sys/eventfd.h>
-#include <sys/signalfd.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
 #include <atomic>
-#include <csignal>
 #include <cstdlib>
-#include <fstream>
-#include <map>
-#include <mutex>
-#include <random>
-#include <set>
+#include <limits>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -24,6 +12,9 @@
 #include "runtime/alarm.h"
 #include "runtime/boot_clock.h"
 #include "runtime/heap.h"
+#include "runtime/identity.h"
+#include "runtime/informer_set.h"
+#include "runtime/wakeup.h"
 
 namespace runtime {
 namespace {
@@ -34,105 +25,16 @@ using namespace std::chrono_literals;
 constexpr auto kLostLimit = 2s;
 // After the grace: for reconciles to notice that they are to end, events, the lease's release.
 constexpr auto kGoodbyeLimit = 5s;
-constexpr const char* kNamespaceServed = "controller_namespace_served";
-
-std::string environment(const char* name) {
-    const char* value = std::getenv(name);
-    return value == nullptr ? "" : value;
-}
-
-std::string ownNamespace(const kube::ClusterConfig& cluster) {
-    auto name = environment("POD_NAMESPACE");
-    if (name.empty()) {
-        std::ifstream file("/var/run/secrets/kubernetes.io/serviceaccount/namespace");
-        std::getline(file, name);
-    }
-    return name.empty() ? cluster.defaultNamespace : name;
-}
+// No key is taken during the grace, so a reconcile that hangs would keep every other one waiting.
+constexpr std::chrono::milliseconds kReconcileGrace = 5s;
+constexpr std::chrono::milliseconds kUntilListed = 500ms;
+constexpr std::chrono::milliseconds kUntilPermitted = 2s;
 
 // "https://10.0.0.1:6443/prefix" -> "10.0.0.1:6443"
 std::string hostOf(const std::string& server) {
     auto begin = server.find("//");
     auto host = begin == std::string::npos ? server : server.substr(begin + 2);
     return host.substr(0, host.find('/'));
-}
-
-std::string ownName() {
-    auto name = environment("POD_NAME");
-    std::array<char, 256> host{};
-    if (name.empty() && gethostname(host.data(), host.size() - 1) == 0) {
-        name = host.data();
-    }
-    return name.empty() ? "unknown" : name;
-}
-
-// Unique even where two processes share a host name, and after a restart in the same pod.
-std::string newIdentity() {
-    std::random_device random;
-    static const char* digits = "0123456789abcdef";
-    std::string id = ownName() + "_";
-    for (int i = 0; i < 16; ++i) {
-        id += digits[random() & 15U];
-    }
-    return id;
-}
-
-// The signals that end the process, as something to poll.
-class Signals {
-  public:
-    Signals() {
-        sigset_t set;
-        sigemptyset(&set);
-        sigaddset(&set, SIGTERM);
-        sigaddset(&set, SIGINT);
-        pthread_sigmask(SIG_BLOCK, &set, &before_);
-        file_ = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
-    }
-    ~Signals() {
-        close(file_);
-        pthread_sigmask(SIG_SETMASK, &before_, nullptr);
-    }
-    Signals(const Signals&) = delete;
-    Signals& operator=(const Signals&) = delete;
-
-    int file() const { return file_; }
-    bool received() const {
-        signalfd_siginfo info;
-        return read(file_, &info, sizeof info) == sizeof info;
-    }
-
-  private:
-    sigset_t before_{};
-    int file_;
-};
-
-class Wakeup {
-  public:
-    Wakeup() : file_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {}
-    ~Wakeup() { close(file_); }
-    Wakeup(const Wakeup&) = delete;
-    Wakeup& operator=(const Wakeup&) = delete;
-
-    int file() const { return file_; }
-    void ring() const {
-        uint64_t one = 1;
-        [[maybe_unused]] auto written = write(file_, &one, sizeof one);
-    }
-    void clear() const {
-        uint64_t count = 0;
-        [[maybe_unused]] auto got = read(file_, &count, sizeof count);
-    }
-
-  private:
-    int file_;
-};
-
-// Whether the informer may see objects of the scope: a plural, or a plural, '/' and a namespace.
-bool covers(const InformerOptions& informer, const std::string& scope) {
-    const size_t slash = scope.find('/');
-    return informer.type.plural == scope.substr(0, slash) &&
-           (slash == std::string::npos || informer.namespace_.empty() ||
-            informer.namespace_ == scope.substr(slash + 1));
 }
 
 }  // namespace
@@ -143,12 +45,7 @@ struct Manager::Impl {
     kube::ClientOptions clientOptions();
     void serve();
     ServerResponse ready() const;
-    bool reached(const std::string& scope, const std::string& version) const;
     std::string hungReconcile();
-    std::map<std::string, bool> namespacesServed() const;
-    bool serves(const std::string& namespace_) const;
-    void reportNamespaces(base::SteadyTime since);
-    std::string missing() const;
     bool keepGoing(std::chrono::milliseconds patience);
     void tellOfProgress(Informer& informer);
     bool awaitSync();
@@ -159,8 +56,7 @@ struct Manager::Impl {
     Alarm::Bell deadline(std::chrono::milliseconds limit);
 
     ManagerOptions options;
-    Signals signals;
-    Wakeup wakeup;
+    Wakeup wakeup;  // before any thread starts
     const base::Clock& clock = base::systemClock();
     Metrics metrics;
     std::shared_ptr<ServerHealth> health = std::make_shared<ServerHealth>();
@@ -171,12 +67,9 @@ struct Manager::Impl {
     std::unique_ptr<EventRecorder> events;
     HttpServer http;
     std::shared_ptr<Alarm> alarm = std::make_shared<Alarm>(clock);  // of all informers
-    mutable std::mutex watching;                                    // of `informers`
-    std::vector<std::unique_ptr<Informer>> informers;
-    size_t needed = 0;  // the first of them, without which it is not ready
+    InformerSet informers{metrics};
     std::vector<std::unique_ptr<Controller>> controllers;
     std::atomic<bool> saidHung{false};
-    std::set<std::string> reportedNamespaces;  // of the main thread
     std::vector<std::function<void(std::stop_token)>> tasks;
     std::vector<StandbyTask> standbyTasks;
     std::vector<std::jthread> taskThreads;
@@ -219,8 +112,9 @@ Manager::Impl::Impl(ManagerOptions theOptions)
 kube::ClientOptions Manager::Impl::clientOptions() {
     kube::ClientOptions out;
     out.fieldManager = options.name;
-    // More than there can be workers, or requests that hang in one namespace would take every place.
-    out.maxInFlight = 80;
+    // A thread has one request at a time, which is limit enough. With a lower one, the lists and
+    // writes that hang in some namespaces would take every place.
+    out.maxInFlight = std::numeric_limits<int>::max();
     out.observe = [this](const kube::RequestInfo& info) {
         metrics.request(info);
         // A watch is told of at its end, and may have been answered long before: its informer knows
@@ -261,87 +155,15 @@ std::string Manager::Impl::hungReconcile() {
     return "";
 }
 
-// For each namespace that is watched by name: whether all of its kinds have been listed.
-std::map<std::string, bool> Manager::Impl::namespacesServed() const {
-    std::lock_guard lock(watching);
-    std::map<std::string, bool> out;
-    for (size_t i = 0; i < needed; ++i) {
-        if (const auto& name = informers[i]->options().namespace_; !name.empty()) {
-            out.try_emplace(name, true).first->second &= informers[i]->store().synced();
-        }
-    }
-    return out;
-}
-
-bool Manager::Impl::serves(const std::string& namespace_) const {
-    std::lock_guard lock(watching);
-    return std::none_of(informers.begin(), informers.begin() + static_cast<ptrdiff_t>(needed),
-                        [&](const auto& informer) {
-                            return informer->options().namespace_ == namespace_ &&
-                                   !informer->store().synced();
-                        });
-}
-
-void Manager::Impl::reportNamespaces(base::SteadyTime since) {
-    const auto served = namespacesServed();
-    for (const auto& [name, isServed] : served) {
-        if (served.size() > 1) {
-            metrics.set(kNamespaceServed, {{"namespace", name}}, isServed ? 1 : 0);
-        }
-        if (!isServed && clock.steady() - since >= options.startTimeout &&
-            reportedNamespaces.insert(name).second) {
-            base::logError(
-                "a namespace is not served: does it exist, and may this account list and watch "
-                "there?",
-                {{"namespace", name}});
-        }
-    }
-}
-
-// The kinds without a first list, one a line. A namespace that is complete waits for no other.
-std::string Manager::Impl::missing() const {
-    const bool servesOne =
-        std::ranges::any_of(namespacesServed(), [](const auto& one) { return one.second; });
-    std::lock_guard lock(watching);
-    std::string out;
-    for (size_t i = 0; i < needed; ++i) {
-        const auto& informer = *informers[i];
-        if (!informer.store().synced() && (!servesOne || informer.options().namespace_.empty())) {
-            out += "not synced: " + informer.options().name() + "\n";
-        }
-    }
-    return out;
-}
-
 ServerResponse Manager::Impl::ready() const {
-    auto what = missing();
+    auto what = informers.missing();
     return what.empty() ? ServerResponse{200, "ok\n"} : ServerResponse{503, what};
-}
-
-// One that has it is enough: to another of the same kind the write may never come.
-bool Manager::Impl::reached(const std::string& scope, const std::string& version) const {
-    std::lock_guard lock(watching);
-    bool awaited = false;
-    for (const auto& informer : informers) {
-        if (covers(informer->options(), scope)) {
-            if (kube::atLeast(informer->store().resourceVersion(), version)) {
-                return true;
-            }
-            awaited = true;
-        }
-    }
-    return !awaited;
 }
 
 // Sleeps until something happens or the patience ends (negative: never). False when the process is
 // to end.
 bool Manager::Impl::keepGoing(std::chrono::milliseconds patience) {
-    std::array<pollfd, 2> files{{{signals.file(), POLLIN, 0}, {wakeup.file(), POLLIN, 0}}};
-    if (!ending && !lost) {
-        poll(files.data(), files.size(), static_cast<int>(patience.count()));
-    }
-    wakeup.clear();
-    if (signals.received()) {
+    if (wakeup.sleep(ending || lost ? 0ms : patience)) {
         base::logInfo("asked to stop by a signal");
         ending = true;
     }
@@ -358,7 +180,7 @@ void Manager::Impl::tellOfProgress(Informer& informer) {
 bool Manager::Impl::awaitSync() {
     auto end = clock.steady() + options.startTimeout;
     bool said = false;
-    for (auto what = missing(); !what.empty(); what = missing()) {
+    for (auto what = informers.missing(); !what.empty(); what = informers.missing()) {
         auto left = std::chrono::ceil<std::chrono::milliseconds>(end - clock.steady());
         if (!said && left <= 0ms) {
             said = true;
@@ -412,14 +234,9 @@ void Manager::Impl::awaitEnd() {
             });
     }
     constexpr auto kTrimEvery = 30s;
-    const auto since = clock.steady();
-    if (namespacesServed().size() > 1) {
-        metrics.define(kNamespaceServed, Metrics::Kind::Gauge,
-                       "1 once every kind of a watched namespace has been listed, else 0");
-    }
-    reportNamespaces(since);
+    informers.logUnserved(clock.steady(), options.startTimeout);
     while (keepGoing(kTrimEvery)) {
-        reportNamespaces(since);
+        informers.logUnserved(clock.steady(), options.startTimeout);
         trimHeap();
         if (started.exchange(false)) {
             lead();
@@ -442,7 +259,8 @@ Alarm::Bell Manager::Impl::deadline(std::chrono::milliseconds limit) {
 }
 
 void Manager::Impl::stopAll() {
-    auto grace = lost ? std::chrono::milliseconds::zero() : options.grace;
+    auto grace =
+        lost ? std::chrono::milliseconds::zero() : std::min(options.grace, kReconcileGrace);
     for (const auto& controller : controllers) {
         controller->beginStop(grace);
     }
@@ -453,9 +271,7 @@ void Manager::Impl::stopAll() {
     for (const auto& controller : controllers) {
         controller->stop();
     }
-    for (const auto& informer : informers) {
-        informer->stop();
-    }
+    informers.stop();
     events.reset();
     if (elector != nullptr) {
         elector->stop(!lost);
@@ -477,8 +293,7 @@ Informer& Manager::informer(const InformerOptions& options) {
                                                impl_->alarm);
     informer->share(impl_->health);
     informer->onSynced([impl = impl_.get()] { impl->wakeup.ring(); });
-    std::lock_guard lock(impl_->watching);
-    return *impl_->informers.emplace_back(std::move(informer));
+    return impl_->informers.add(std::move(informer));
 }
 
 void Manager::start(Informer& late) {
@@ -487,17 +302,25 @@ void Manager::start(Informer& late) {
 }
 
 Controller& Manager::controller(const std::string& name, ControllerOptions options,
-                                ReconcileFunction reconcile) {
+                                ReconcileFunction reconcile, OnRefused onRefused) {
     if (!options.reached) {
         options.reached = [impl = impl_.get()](const std::string& scope,
                                                const std::string& version) {
-            return impl->reached(scope, version);
+            return impl->informers.reached(scope, version);
         };
     }
-    // What has not been listed would be taken for missing.
-    auto whenServed = [impl = impl_.get(), reconcile = std::move(reconcile)](
-                          const kube::ObjectKey& key, const ReconcileContext& context) {
-        return impl->serves(key.namespace_) ? reconcile(key, context) : Outcome::after(500ms);
+    auto whenServed = [impl = impl_.get(), reconcile = std::move(reconcile),
+                       onRefused = std::move(onRefused)](const kube::ObjectKey& key,
+                                                         const ReconcileContext& context) {
+        const auto state = impl->informers.stateOf(key.namespace_);
+        if (state == Informer::State::NotListed) {
+            return Outcome::after(kUntilListed);  // its objects would be taken for missing
+        }
+        if (state == Informer::State::Refused && onRefused) {
+            onRefused(key);
+            return Outcome::after(kUntilPermitted);
+        }
+        return reconcile(key, context);
     };
     return *impl_->controllers.emplace_back(std::make_unique<Controller>(
         name, std::move(options), impl_->metrics, impl_->clock, std::move(whenServed)));
@@ -537,7 +360,7 @@ int Manager::run() {
         base::logError(problem);
         return 2;
     }
-    impl_->needed = impl_->informers.size();  // before anybody can ask whether we are ready
+    const auto required = impl_->informers.require();  // before a probe can ask
     auto port = impl_->http.listen(impl_->options.listenAddress, impl_->options.listenPort);
     if (!port) {
         base::logError(port.error().message);
@@ -545,7 +368,7 @@ int Manager::run() {
     }
     base::logInfo("serving probes and metrics",
                   {{"address", impl_->options.listenAddress + ":" + std::to_string(*port)}});
-    for (const auto& informer : impl_->informers) {
+    for (auto* informer : required) {
         start(*informer);
     }
     if (impl_->awaitSync()) {

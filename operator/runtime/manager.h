@@ -9,9 +9,9 @@
 // Start: HTTP (/healthz /readyz /metrics), informers (on followers too: warm standby), all synced,
 // leader election, controllers.
 //
-// Stop: controllers, informers, events, release of the lease, HTTP. What still runs after the grace
-// is asked to end, and 5 s later the process is cut off with exit code 1. A lost lease, before or
-// in the midst of that, skips the grace: the exit code is 1, after 2 s at most.
+// Stop: controllers, informers, events, release of the lease, HTTP. A reconcile that still runs
+// after 5 s is asked to end. 5 s after the grace the process is cut off with exit code 1. A lost lease,
+// before or in the midst of that, skips the grace: the exit code is 1, after 2 s at most.
 //
 // Alive means: the lease, once held, is renewed in time, and no reconcile is hung (controller.h).
 //
@@ -49,7 +49,7 @@ struct ManagerOptions {
     uint16_t listenPort = 8080;              // probes and metrics on one port
     LeaderOptions leader;                    // lease key and identity, where empty, are filled in
     std::string reportingController;         // in events; empty: `name`
-    std::chrono::milliseconds grace{30000};  // for running reconciles after SIGTERM
+    std::chrono::milliseconds grace{30000};  // for running work after SIGTERM
     std::chrono::milliseconds startTimeout{120000};  // until a missing first list is an error
     std::shared_ptr<kube::Transport> transport;      // null: one to `cluster`
     // Replaces the process after a lost lease, unless it was also asked to stop. It is called on any
@@ -68,9 +68,11 @@ class Manager {
     // a kind that was not there yet, calls start(). Such a one is no part of being ready.
     Informer& informer(const InformerOptions& options);
     void start(Informer& late);
-    // Before run().
+    // Before run(). Once a namespace's watch has lost its permission, the store is out of date. If
+    // `onRefused` is given, it is then called in place of `reconcile`.
+    using OnRefused = std::function<void(const kube::ObjectKey& key)>;
     Controller& controller(const std::string& name, ControllerOptions options,
-                           ReconcileFunction reconcile);
+                           ReconcileFunction reconcile, OnRefused onRefused = {});
     // Runs on its own thread while this process leads; must return soon after `stop`.
     void whileLeading(std::function<void(std::stop_token stop)> task);
     // Likewise from the first sync until this process leads; never without an election. Its client

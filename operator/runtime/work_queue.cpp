@@ -4,6 +4,12 @@
 #include <utility>
 
 namespace runtime {
+namespace {
+
+constexpr std::chrono::seconds kSlowLease{10};  // the default timeout of a webhook
+constexpr std::chrono::minutes kSlowFor{10};    // longer than the longest pause after a failure
+
+}  // namespace
 
 WorkQueue::Lease::Lease(WorkQueue& queue, kube::ObjectKey key, int priority,
                         std::chrono::duration<double> waited)
@@ -124,22 +130,30 @@ void WorkQueue::promote() {
     }
 }
 
+bool WorkQueue::mayTakeWorker(const std::string& namespace_, base::SteadyTime now) const {
+    const size_t kept = workers_ / 8;
+    if (kept == 0 || working_.size() < workers_ / 2) {
+        return true;
+    }
+    const auto busy = working_.lower_bound({namespace_, ""});
+    const bool hasNone = busy == working_.end() || busy->first.namespace_ != namespace_;
+    const bool hasRoom = working_.size() + kept < workers_;
+    const auto slow = slowUntil_.find(namespace_);
+    return slow != slowUntil_.end() && now < slow->second ? hasNone && hasRoom : hasNone || hasRoom;
+}
+
 std::optional<WorkQueue::Lease> WorkQueue::take() {
     promote();
     if (closed_ || ready_.empty()) {
         return std::nullopt;
     }
-    const size_t kept = workers_ / 8;
-    const bool isShort = kept > 0 && working_.size() + kept >= workers_;
-    const auto next = ready_.pop([&](const std::string& namespace_) {
-        const auto busy = working_.lower_bound({namespace_, ""});
-        return !isShort || busy == working_.end() || busy->first.namespace_ != namespace_;
-    });
+    const auto now = clock_.steady();
+    const auto next =
+        ready_.pop([&](const std::string& namespace_) { return mayTakeWorker(namespace_, now); });
     if (!next) {
         return std::nullopt;  // each worker that finishes looks again
     }
     const auto& first = *next;
-    auto now = clock_.steady();
     const kube::ObjectKey& key = first.key;
     auto waited = now - items_.at(key).readyAt;
     items_.erase(key);
@@ -193,6 +207,11 @@ void WorkQueue::sleep(std::unique_lock<std::mutex>& lock) {
 
 void WorkQueue::finish(const kube::ObjectKey& key) {
     std::lock_guard lock(mutex_);
+    const auto now = clock_.steady();
+    if (now - working_.at(key) >= kSlowLease) {
+        std::erase_if(slowUntil_, [&](const auto& slow) { return slow.second <= now; });
+        slowUntil_[key.namespace_] = now + kSlowFor;
+    }
     working_.erase(key);
     auto it = items_.find(key);
     if (it != items_.end() && it->second.place != 0) {

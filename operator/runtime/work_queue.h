@@ -54,7 +54,8 @@ class WorkQueue {
     };
 
     // The last eighth of `workers` is kept for namespaces that have none, so that one whose
-    // reconciles hang cannot take them all.
+    // reconciles hang cannot take them all. A namespace is slow for ten minutes after a lease of
+    // 10 s. It then gets none of that eighth, and a second worker only while half of all are free.
     explicit WorkQueue(const base::Clock& clock, size_t workers = 0)
         : clock_(clock), workers_(workers) {}
     WorkQueue(const WorkQueue&) = delete;
@@ -105,6 +106,7 @@ class WorkQueue {
     base::SteadyTime firstDue() const;
     bool unguarded() const;
     void sleep(std::unique_lock<std::mutex>& lock);
+    bool mayTakeWorker(const std::string& namespace_, base::SteadyTime now) const;
     std::optional<Lease> take();
     void finish(const kube::ObjectKey& key);
 
@@ -116,6 +118,7 @@ class WorkQueue {
     FairLine ready_;  // without keys that are being worked on
     std::set<std::pair<base::SteadyTime, kube::ObjectKey>> waiting_;
     std::map<kube::ObjectKey, base::SteadyTime> working_;
+    std::map<std::string, base::SteadyTime> slowUntil_;  // by namespace
     std::map<int, size_t> depth_;  // of items with a place: no walk through them to be told
     std::optional<base::SteadyTime> alarm_;  // when the first thread that sleeps for a time wakes
     uint64_t lastPlace_ = 0;

@@ -129,6 +129,44 @@ TEST_F(LostSecrets, AreReportedAlsoAcrossARestart) {
     EXPECT_THAT(status(), HasSubstr("GeneratedSecretMissing")) << "no answer is no evidence";
 }
 
+TEST_F(LostSecrets, AreFoundBesideANamespaceWhoseDryRunsHang) {
+    auto& missing = first_.reconciler.missingSecrets();
+    for (const char* name : {"blog", "wiki"}) {
+        auto app = *world_.find("ScalableApp", "shop");
+        app["metadata"] = {{"namespace", "hanging"}, {"name", name}};
+        app = world_.server->put(reconcile::scalableApps(), app);
+        Json pod{{"apiVersion", "v1"}, {"kind", "Pod"}};
+        pod["metadata"] = {
+            {"namespace", "hanging"}, {"name", name}, {"labels", {{"scalableapp.dev/app", name}}}};
+        pod["metadata"]["ownerReferences"].push_back({{"apiVersion", app.at("apiVersion")},
+                                                      {"kind", "ScalableApp"},
+                                                      {"name", name},
+                                                      {"controller", true},
+                                                      {"uid", app.at("metadata").at("uid")}});
+        pod["spec"]["volumes"][0]["secret"]["secretName"] = std::string(name).append("-pg");
+        world_.server->put(test::typeOf("Pod"), pod);
+        Json status;
+        missing.report({"hanging", name}, app, status);
+    }
+    world_.sync();
+    int hung = 0;
+    world_.server->onRequest([&](const kube::HttpRequest& request)
+                                 -> std::optional<kube::ApiResult<kube::HttpResponse>> {
+        if (request.target.find("/hanging/") == std::string::npos) {
+            return std::nullopt;
+        }
+        ++hung;
+        world_.clock.advance(std::chrono::seconds(10));
+        return kube::HttpResponse{.status = 504};
+    });
+    world_.server->drop(reconcile::kSecrets, {"ns", "shop-pg"});
+    world_.clock.advance(std::chrono::hours(1));
+    EXPECT_THAT(missing.checkDue({}), SizeIs(1));
+    EXPECT_EQ(hung, 1);
+    missing.checkDue({});
+    EXPECT_EQ(hung, 2) << "the other one has its turn in the next round";
+}
+
 TEST_F(LostSecrets, AreNoLongerReportedOnceRestored) {
     world_.server->drop(reconcile::kSecrets, {"ns", "shop-pg"});
     world_.clock.advance(std::chrono::hours(1));

@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 
 #include <atomic>
+#include <future>
+#include <stdexcept>
 
 #include "support/fake_clock.h"
 #include "support/http_stub.h"
@@ -133,6 +135,32 @@ TEST_F(Poller, APodThatKeepsTimingOutBlocksNoReconcile) {
     auto skipped = reconcileWith({poll});
     EXPECT_TRUE(skipped.answers.empty());
     EXPECT_EQ(skipped.silentSince.at("role"), begin);
+}
+
+TEST_F(Poller, PodsThatHangKeepNoOtherApplicationWaiting) {
+    support::HttpStub stuck([](const StubRequest&, StubReply& reply) { reply.awaitPeerGone(); });
+    auto endless = roleOf();
+    endless.port = stuck.port();
+    endless.within = 1h;
+    std::stop_source stop;
+    auto sick = std::async(std::launch::async, [&] {
+        return poller.poll({"sick", "shop"}, {endless}, stop.get_token());
+    });
+    EXPECT_TRUE(stuck.awaitRequests(1));
+    EXPECT_TRUE(reconcileWith({roleOf()}).answers.contains("role"));
+    EXPECT_TRUE(awaitPolls(5));
+    stop.request_stop();
+    EXPECT_TRUE(sick.get().answers.empty());
+    poller.stop();
+    stuck.dropConnections();
+}
+
+TEST_F(Poller, AnAnswerThatCannotBeReadStopsNoPoll) {
+    auto poll = roleOf();
+    poll.digest = [](const plan::PodAnswer&) -> std::string { throw std::runtime_error("odd"); };
+    EXPECT_TRUE(reconcileWith({poll}).answers.contains("role"));
+    ASSERT_TRUE(awaitPolls(5));
+    EXPECT_GT(wakes, 0) << "without a digest, every other answer counts as a change";
 }
 
 TEST_F(Poller, WakesWhenAPodFallsSilentAndWhenItAnswersAgain) {

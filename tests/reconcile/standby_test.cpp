@@ -9,6 +9,7 @@
 
 #include "api/labels.h"
 #include "api/pod.h"
+#include "apiserver/troubled.h"
 #include "plan/root_cause.h"
 #include "reconcile/operator.h"
 #include "reconcile/resources.h"
@@ -37,9 +38,10 @@ class Standby : public testing::Test {
     }
 
     // NAME-1 on n1 answers, and NAME-2 on n2 does not.
-    void addApp(const std::string& name) {
-        const auto app =
-            server_->put(reconcile::scalableApps(), test::app({{"replicas", 2}}, name));
+    void addApp(const std::string& name, const std::string& namespace_ = "ns") {
+        auto app = test::app({{"replicas", 2}}, name);
+        app["metadata"]["namespace"] = namespace_;
+        app = server_->put(reconcile::scalableApps(), app);
         for (const auto& [number, port] : {std::pair("1", open_), {"2", closed_}}) {
             Json pod = *base::parseJson(R"({"apiVersion":"v1","kind":"Pod",
                 "spec":{"containers":[{"name":"web","ports":[{"name":"http"}]}]},
@@ -51,7 +53,7 @@ class Standby : public testing::Test {
                              {"uid", base::textAt(app, "/metadata/uid")},
                              {"controller", true}};
             pod["metadata"] = {{"name", name + "-" + number},
-                               {"namespace", "ns"},
+                               {"namespace", namespace_},
                                {"labels", {{api::kAppLabel, name}, {api::kTierLabel, "web"}}},
                                {"ownerReferences", Json::array({owner})}};
             pod["spec"]["nodeName"] = std::string("n") + number;
@@ -121,7 +123,8 @@ class Standby : public testing::Test {
     uint16_t open_ = *listener_.listen("127.0.0.1", 0);
     uint16_t closed_ = support::freePort();
     std::shared_ptr<test::ApiServer> server_ = std::make_shared<test::ApiServer>();
-    kube::Client client_{server_, {}};
+    std::shared_ptr<test::Troubled> troubled_ = std::make_shared<test::Troubled>(server_);
+    kube::Client client_{troubled_, {}};
     test::FakeClock clock_;
     runtime::Store apps_;
     runtime::Store pods_;
@@ -210,6 +213,23 @@ TEST_F(Standby, ReachesMoreApplicationsThanItProbesAtOnce) {
     }
     loseNode();
     EXPECT_EQ(notReadyAfterStep().size(), 61U);
+}
+
+TEST_F(Standby, PassesOverANamespaceWhosePatchesHang) {
+    addApp("blog", "hanging");
+    addApp("wiki", "hanging");
+    troubled_->begin({.part = "/namespaces/hanging/"});
+    loseNode();
+    EXPECT_THAT(notReadyAfterStep(), ElementsAre("shop-2"));
+    EXPECT_EQ(troubled_->met(), 1);
+}
+
+TEST_F(Standby, PassesOverAMalformedPod) {
+    addApp("blog");
+    server_->edit(test::typeOf("Pod"), {"ns", "blog-2"},
+                  [](Json& pod) { pod["metadata"]["labels"][api::kZoneLabel] = 7; });
+    loseNode();
+    EXPECT_THAT(notReadyAfterStep(), ElementsAre("shop-2"));
 }
 
 TEST_F(Standby, RunsInAnOperatorThatDoesNotHoldTheLease) {

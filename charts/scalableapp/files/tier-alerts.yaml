@@ -112,7 +112,7 @@
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: "The namespace {{ $labels.namespace }} is in watchNamespaces, but is not served"
+    summary: "The namespace {{ $labels.namespace }} is not served"
     description: "A controller cannot list its objects. Restore the namespace's Role, or remove it from watchNamespaces."
 # nginx has two workers, and the others have one thread. Throttling shows a CPU limit below that.
 - alert: ScalableAppProxyCPUHigh
