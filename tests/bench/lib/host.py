@@ -109,12 +109,12 @@ def inside(steps, options, figures, folder):
     if steps[0].get("bare"):
         enter = [os.path.join(TREE, "tests/cluster/api-server"), subprocess.check_output([CLUSTER, "version"], text=True).strip()]
     child = subprocess.Popen([*enter, sys.executable, "-B", os.path.join(HERE, "inside.py"), order],
-                             stdin=subprocess.DEVNULL, preexec_fn=die_with_parent)
+                             stdin=subprocess.DEVNULL, preexec_fn=die_with_parent, start_new_session=True)
     try:
         code = child.wait()
     finally:
         if child.poll() is None:
-            child.kill()
+            os.killpg(child.pid, signal.SIGTERM)  # a bare API server is no child of ours
             child.wait()
         if os.path.exists(answer):
             with open(answer, encoding="utf-8") as stored:

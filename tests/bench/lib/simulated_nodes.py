@@ -17,6 +17,7 @@ Object = dict[str, Any]
 NODES = 3
 LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
 RENEW_SECONDS = 10
+THREADS = 16
 
 
 def node_name(number: int) -> str:
@@ -32,6 +33,12 @@ def owned_by(owner: Object) -> list[Object]:
     return [{"apiVersion": "apps/v1", "kind": owner["kind"], "name": meta["name"], "uid": meta["uid"], "controller": True}]
 
 
+def scale_to_minimum(api: Api, autoscaler: Object) -> None:
+    spec, space = autoscaler["spec"], autoscaler["metadata"]["namespace"]
+    api.must("PATCH", f"/apis/apps/v1/namespaces/{space}/deployments/{spec['scaleTargetRef']['name']}/scale",
+             {"spec": {"replicas": spec["minReplicas"]}}, MERGE)
+
+
 class SimulatedNodes:
     """Serves the workloads that are made from the start of the block until its end."""
 
@@ -41,16 +48,18 @@ class SimulatedNodes:
         self._addresses = itertools.count(1)
         self._owners: dict[str, Object] = {}  # of pods, by the UID of their workload
         self._pods: dict[str, int] = {}
+        self._generations: dict[str, int] = {}  # the newest of each workload
         self._namespaces: set[str] = set()
         self._alive = set(range(NODES))
         self._renewing = threading.Lock()
         self._over = threading.Event()
-        self._changed: queue.SimpleQueue[Object | None] = queue.SimpleQueue()
+        self._queues: list[queue.SimpleQueue[Object | None]] = [queue.SimpleQueue() for _ in range(THREADS)]
         for node in self._alive:
             api.must("POST", LEASES, {"metadata": {"name": node_name(node)}, "spec": {"leaseDurationSeconds": 4 * RENEW_SECONDS}})
-        self._watches = [Watch(api, f"/apis/apps/v1/{plural}", lambda _, workload: self._changed.put(workload))
-                         for plural in ("deployments", "statefulsets")]
-        self._threads = [threading.Thread(target=work, daemon=True) for work in (self._renew_all, self._serve)]
+        self._watches = [Watch(api, f"/apis/apps/v1/{plural}", self._note) for plural in ("deployments", "statefulsets")]
+        self._watches.append(Watch(api, "/apis/autoscaling/v2/horizontalpodautoscalers", lambda _, one: scale_to_minimum(api, one)))
+        self._threads = [threading.Thread(target=self._serve, args=[changes], daemon=True) for changes in self._queues]
+        self._threads.append(threading.Thread(target=self._renew_all, daemon=True))
         for thread in self._threads:
             thread.start()
 
@@ -73,17 +82,23 @@ class SimulatedNodes:
                     self._renew(node)
             self._over.wait(RENEW_SECONDS / 2)  # on a busy machine, a healthy node must not look late
 
-    def _serve(self) -> None:
-        while (workload := self._changed.get()) is not None:
-            if workload["status"].get("observedGeneration") != workload["metadata"]["generation"]:
+    def _note(self, _: str, workload: Object) -> None:
+        uid = workload["metadata"]["uid"]
+        if self._generations.get(uid) != workload["metadata"]["generation"]:
+            self._generations[uid] = workload["metadata"]["generation"]
+            self._queues[hash(uid) % THREADS].put(workload)
+
+    def _serve(self, changes: queue.SimpleQueue[Object | None]) -> None:
+        while (workload := changes.get()) is not None:
+            if self._generations[workload["metadata"]["uid"]] == workload["metadata"]["generation"]:
                 self._bring_up(workload)
 
     def _bring_up(self, workload: Object) -> None:
         meta, spec = workload["metadata"], workload["spec"]
         space, uid, count = meta["namespace"], meta["uid"], spec["replicas"]
         if space not in self._namespaces:
+            self._api.must("POST", f"/api/v1/namespaces/{space}/serviceaccounts", {"metadata": {"name": "default"}}, allow=(409,))
             self._namespaces.add(space)
-            self._api.must("POST", f"/api/v1/namespaces/{space}/serviceaccounts", {"metadata": {"name": "default"}})
         if uid not in self._owners:
             self._owners[uid] = workload if workload["kind"] == "StatefulSet" else self._api.must(
                 "POST", f"/apis/apps/v1/namespaces/{space}/replicasets", {
@@ -130,6 +145,7 @@ class SimulatedNodes:
         for watch in self._watches:
             watch.stop()
         self._over.set()
-        self._changed.put(None)
+        for changes in self._queues:
+            changes.put(None)
         for thread in self._threads:
             thread.join()
