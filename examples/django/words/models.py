@@ -1,4 +1,5 @@
 # mypy: allow-subclassing-any
+from django.conf import settings
 from django.db import models
 
 
@@ -14,3 +15,8 @@ class Total(models.Model):
     """One row, refreshed periodically."""
 
     words = models.BigIntegerField()
+
+
+class Order(models.Model):
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE)
+    item = models.CharField(max_length=100)

@@ -1,7 +1,11 @@
+# mypy: allow-untyped-decorators
+from django.contrib.auth.views import LoginView
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import path
+from django.views.decorators.csrf import csrf_exempt
 
 from words.models import Document, Total
+from words.orders import new_order, receipt
 from words.shards import in_each_shard, new_key
 from words.tasks import count_words
 
@@ -11,6 +15,7 @@ def health(request: HttpRequest) -> HttpResponse:
     return HttpResponse("ok")
 
 
+@csrf_exempt  # for programs, and it uses no session
 def documents(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         document = Document(id=new_key(Document), text=request.body.decode(errors="replace"))
@@ -25,4 +30,11 @@ def total(request: HttpRequest) -> HttpResponse:
     return JsonResponse(Total.objects.values("words").first() or {"words": 0})
 
 
-urlpatterns = [path("healthz", health), path("documents", documents), path("total", total)]
+urlpatterns = [
+    path("healthz", health),
+    path("documents", documents),
+    path("total", total),
+    path("accounts/login/", LoginView.as_view()),
+    path("orders/new", new_order),
+    path("orders/<int:number>", receipt),
+]

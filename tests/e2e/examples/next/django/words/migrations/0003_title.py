@@ -3,5 +3,5 @@ from django.db import migrations
 
 
 class Migration(migrations.Migration):
-    dependencies = [("words", "0001_initial")]
+    dependencies = [("words", "0002_order")]
     operations = [migrations.RunSQL("ALTER TABLE words_document ADD COLUMN title text")]
