@@ -3,6 +3,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 
 leastPods=3  # spec.web.autoscaling.minReplicas
+stepRate=44 stepMilliseconds=500
+enoughPods=8  # for the step's 22 requests in flight, at a targetConcurrentRequests of 3
 
 # applyShop FILE
 applyShop() {
@@ -52,39 +54,38 @@ buy() {
     good "$outcome"
 }
 
-metricSeen() {
-    [ -n "$(cpuOfTarget)" ]
+loadRuns() {
+    clientRuns load
 }
 
-moreWanted() {
-    local now
-    now=$(wanted)
-    [ "${now:-0}" -gt "$before" ]
-}
-
-allThere() {
-    local now
-    now=$(wanted)
-    [ "${now:-0}" -gt "$before" ] && [ "$(readyCount)" -ge "$now" ]
+enoughReady() {
+    [ "$(readyCount)" -ge $enoughPods ]
 }
 
 scaleStatus() {
-    echo "CPU $(cpuOfTarget) % of the request (target 60 %), $(wanted) pods desired, $(readyCount) ready"
+    inShop get deployment shop-web -o 'jsonpath={.spec.replicas} pods desired, {.status.readyReplicas} ready' 2>/dev/null
+}
+
+# From the load's first request, by the cluster's own timestamps. A pod's has whole seconds, so this rounds up.
+secondsUntilEnough() {
+    local stepAt readyAt
+    stepAt=$(inShop logs load | sed -nE 's/.*"startedAt":"([^"]+)".*/\1/p')
+    readyAt=$(readyPods | awk '{ print $3 }' | sort | sed -n "${enoughPods}p")
+    [ -n "$stepAt" ] && [ -n "$readyAt" ] && echo $(($(date -d "$readyAt" +%s) + 1 - $(date -d "$stepAt" +%s)))
 }
 
 scaleOut() {
+    local seconds
     title "$actTitle"
-    await 90 "the autoscaler has CPU metrics" metricSeen scaleStatus || return
-    local began reacted
-    before=$(wanted)
-    startClient load '/burn?ms=20' 15 600
-    began=$SECONDS
-    await 120 "the autoscaler adds pods" moreWanted scaleStatus || return
-    reacted=$((SECONDS - began))
-    await 120 "they are Ready" allThere scaleStatus || return
-    outcome="$before -> $(readyCount) pods; scaled up after $reacted s, Ready after $((SECONDS - began)) s"
-    good "$outcome"
+    await 120 "the tier is at $leastPods pods" settled scaleStatus || return
+    note "$stepRate more requests a second, each of which waits for $stepMilliseconds ms: that takes $enoughPods pods, and almost no CPU"
+    startClient load "/wait?ms=$stepMilliseconds" $stepRate 600
+    await 60 "the load has begun" loadRuns scaleStatus || return
+    await 120 "$enoughPods pods are ready" enoughReady scaleStatus || return
+    seconds=$(secondsUntilEnough) || { outcome="the load's start or the pods' readiness could not be read"; return 1; }
     stopClient load
+    outcome="$leastPods -> $enoughPods pods, ready within $seconds s of the step"
+    good "$outcome"
 }
 
 settled() {

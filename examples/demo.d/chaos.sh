@@ -21,6 +21,13 @@ writesOf() {
         awk 'NF == 3 { printf "%.1f s without writes, %d of %d acknowledged writes lost", $1 / 1000, $2, $3 }'
 }
 
+# ordersOf RUN: what the visitors saw. Nothing if they placed no orders.
+ordersOf() {
+    local orders='.status.measurements.journeys[?(@.name=="order")]'
+    inShop get chaosrun "$1" -o "jsonpath={$orders.finished} {$orders.failed}" 2>/dev/null |
+        awk 'NF { printf "%d of %d orders failed; ", $2, $1 }'
+}
+
 # strikePrimary FILE RUN...: Inconclusive means that a run could not measure, here usually for lack of CPU. Then the next one follows.
 strikePrimary() {
     local file=$1 run
@@ -32,7 +39,7 @@ strikePrimary() {
         [ "$verdict" = Inconclusive ] || break
     done
     runs+=("$run")
-    outcome="$verdict; $(writesOf "$run")"
+    outcome="$verdict; $(ordersOf "$run")$(writesOf "$run")"
     [ "$verdict" != Resilient ] || good "$outcome"
     [ "$verdict" = Resilient ]
 }
@@ -51,9 +58,12 @@ pickZone() {
     zoneOfPod "$(primaryOf)"
 }
 
-# One call of kubectl: several at once take the CPU time that the run's observer needs.
 zoneStatus() {
-    inShop get chaosrun lose-a-zone-1 -o 'jsonpath={.status.phase}: {.status.timeline[-1:].what}' 2>/dev/null
+    lastWords "$LOGS/zone.log"
+}
+
+zoneRunExists() {
+    inShop get chaosrun lose-a-zone-1 >/dev/null 2>&1
 }
 
 nodeStatus() {
@@ -73,7 +83,11 @@ loseZone() {
     besideTheCluster "$build" || { outcome="the chaos process could not be moved"; return 1; }
     dark=$zone
     sed "s,zone: ZONE,zone: $zone," examples/demo.d/zone.yaml | kube apply -f - | sed 's/^/   /' || return
-    awaitPause=4 await 240 "the run has a verdict" zoneJudged zoneStatus || return
+    await 60 "the run has begun" zoneRunExists besideSays || return
+    # One process follows the run: starting kubectl for each poll takes CPU time that the run's observers need.
+    serve zone plugin chaos watch lose-a-zone-1
+    awaitPause=1 await 240 "the run has a verdict" zoneJudged zoneStatus || return
+    unset 'pagePids[-1]'
     besideEnds
     runs+=(lose-a-zone-1)
     judged=$(plugin chaos report lose-a-zone-1 -o text)
@@ -82,7 +96,7 @@ loseZone() {
     await 60 "its nodes are Ready" nodesBack nodeStatus || return
     dark=
     outcome="$(sed -n '1s/^Warning: .*/&; /p' <<<"$judged")$verdict; $(
-        sed -n '/^  /{s/^ *//p;q}' <<<"$judged"); $(writesOf lose-a-zone-1); $(
+        sed -n '/^  /{s/^ *//p;q}' <<<"$judged"); $(ordersOf lose-a-zone-1)$(writesOf lose-a-zone-1); $(
         inShop get chaosrun lose-a-zone-1 -o 'jsonpath={range .status.comparison[*]}{.holds}{"\n"}{end}' |
             awk '/true/ { held++ } /true|false/ { all++ } END { printf "%d of %d predictions held", held, all }')"
     [ "$verdict" != Resilient ] || good "$outcome"
@@ -90,7 +104,7 @@ loseZone() {
 }
 
 zoneJudged() {
-    runDone lose-a-zone-1
+    ! kill -0 "${pagePids[-1]}" 2>/dev/null && runDone lose-a-zone-1
 }
 
 # Two experiments that the other acts do not show. The whole suite takes several times as long.

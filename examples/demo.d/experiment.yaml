@@ -1,5 +1,5 @@
-# The database's primary dies at once, under traffic and while the run writes records of its own. A standby has to take
-# over, and nothing that was acknowledged may be missing.
+# The database's primary dies at once, while visitors place orders and the run writes records of its own. A standby has to take
+# over, orders may fail only until then, and nothing that was acknowledged may be missing.
 apiVersion: scalableapp.dev/v1alpha1
 kind: ChaosExperiment
 metadata: {name: lose-the-primary, namespace: shop}
@@ -7,6 +7,19 @@ spec:
   app: shop
   target: {tier: Database, role: Primary}
   fault: {type: PodKill, graceSeconds: 1}
-  load: {requestsPerSecond: 20, writesPerSecond: 20, cpuMillicores: 300}
+  load:
+    requestsPerSecond: 20
+    writesPerSecond: 10
+    cpuMillicores: 300
+    journeys:
+      - {name: browse, weight: 3, steps: [{name: home, path: /}]}
+      - name: order
+        timeoutSeconds: 5
+        steps: [{name: place, method: POST, path: /orders, body: "product=3&key={{unique}}", expectStatus: 201}]
   steadyState: {holdSeconds: 5}
-  expectations: {maxErrorSeconds: 15, webErrorPercent: 1, failover: Required, maxWriteOutageSeconds: 15, lostWrites: 0}
+  expectations:
+    maxErrorSeconds: 20
+    journeys: [{name: browse, errorPercent: 1}, {name: order, maxErrorSeconds: 20}]
+    failover: Required
+    maxWriteOutageSeconds: 15
+    lostWrites: 0

@@ -14,6 +14,6 @@ metadata:
 spec:
   web:
     image: shop:1
-    resources: {requests: {cpu: 50m, memory: 16Mi}, limits: {memory: 128Mi}}
-    autoscaling: {minReplicas: 3, maxReplicas: 6, targetCPUUtilizationPercent: 60, scaleDownStabilizationSeconds: 30}
+    resources: {requests: {cpu: 100m, memory: 16Mi}, limits: {memory: 128Mi}}
+    autoscaling: {minReplicas: 3, maxReplicas: 8}
   database: {}

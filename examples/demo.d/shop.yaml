@@ -1,4 +1,4 @@
-# The shop of first-shop.yaml, grown by load balancer, edge cache, Redis, queue and workers.
+# The shop of first-shop.yaml, grown by load balancer, edge cache, Redis, queue and workers. It now scales by requests.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -14,9 +14,10 @@ metadata:
 spec:
   web:
     image: shop:1
-    resources: {requests: {cpu: 50m, memory: 16Mi}, limits: {memory: 128Mi}}
-    autoscaling: {minReplicas: 3, maxReplicas: 6, targetCPUUtilizationPercent: 60, scaleDownStabilizationSeconds: 30}
+    resources: {requests: {cpu: 100m, memory: 16Mi}, limits: {memory: 128Mi}}
+    autoscaling: {minReplicas: 3, maxReplicas: 8, targetConcurrentRequests: 3, scaleDownStabilizationSeconds: 10}
   loadBalancer: {algorithm: LeastConnections}
+  resilience: {bulkhead: {maxConcurrentRequests: 16, maxWaitMilliseconds: 500}}
   cdn:
     replicasPerZone: 2
     cacheSizeMiB: 64

@@ -25,10 +25,10 @@ shopStatus() {
     conditionOfShop Ready message | cut -c 1-160
 }
 
-# Ready pods of the web tier: "pod node" a line.
+# Ready pods of the web tier: "pod node since" a line.
 readyPods() {
     inShop get pods -l scalableapp.dev/app=shop,scalableapp.dev/tier=web -o \
-        'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$p := .}}{{range .status.conditions}}{{if and (eq .type "Ready") (eq .status "True")}}{{$p.metadata.name}} {{$p.spec.nodeName}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}' \
+        'go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{$p := .}}{{range .status.conditions}}{{if and (eq .type "Ready") (eq .status "True")}}{{$p.metadata.name}} {{$p.spec.nodeName}} {{.lastTransitionTime}}{{"\n"}}{{end}}{{end}}{{end}}{{end}}' \
         2>/dev/null
 }
 
@@ -37,11 +37,7 @@ readyCount() {
 }
 
 wanted() {
-    inShop get hpa shop-web -o 'jsonpath={.status.desiredReplicas}' 2>/dev/null
-}
-
-cpuOfTarget() {
-    inShop get hpa shop-web -o 'jsonpath={.status.currentMetrics[0].containerResource.current.averageUtilization}' 2>/dev/null
+    inShop get deployment shop-web -o 'jsonpath={.spec.replicas}' 2>/dev/null
 }
 
 # The nodes of a zone, one a line.

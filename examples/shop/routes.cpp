@@ -1,6 +1,7 @@
 #include "shop/routes.h"
 
 #include <string>
+#include <thread>
 
 #include "shop/burn.h"
 #include "shop/json.h"
@@ -33,6 +34,16 @@ Response burnPage(const Request& request) {
     return {.body = "burned " + std::to_string(*milliseconds) + " ms\n"};
 }
 
+// Occupies a thread without using the CPU, as a call to a slow service does.
+Response waitPage(const Request& request) {
+    const auto milliseconds = number(request.query, kBurn);
+    if (!milliseconds) {
+        return refusal(request.query, kBurn);
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(*milliseconds));
+    return {.body = "waited " + std::to_string(*milliseconds) + " ms\n"};
+}
+
 // For people a page to click on, for programs the line that they have always had.
 std::function<Response(const Request&)> frontPage(Response forPrograms,
                                                   const BucketAccess& bucket) {
@@ -58,6 +69,7 @@ std::vector<Route> routes(const Options& options, const std::string& hostname,
          .spared = true,
          .answer = [](auto&) { return Response{.body = "ok\n"}; }},
         {.path = "/burn", .slow = true, .answer = burnPage},
+        {.path = "/wait", .slow = true, .answer = waitPage},
     };
     for (Route& file : pageFiles()) {
         out.push_back(std::move(file));

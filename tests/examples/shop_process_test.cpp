@@ -82,6 +82,17 @@ TEST(ShopProcess, BurnUsesCpuTime) {
     EXPECT_GE(shop.cpuTime() - before, milliseconds(280));
 }
 
+TEST(ShopProcess, WaitTakesTimeButNoCpu) {
+    ShopProcess shop;
+    const auto before = shop.cpuTime();
+    const auto began = std::chrono::steady_clock::now();
+    HttpConnection connection(shop.port());
+    connection.get("/wait?ms=300");
+    EXPECT_EQ(connection.answer().body, "waited 300 ms\n");
+    EXPECT_GE(std::chrono::steady_clock::now() - began, milliseconds(300));
+    EXPECT_LT(shop.cpuTime() - before, milliseconds(150));
+}
+
 TEST(ShopProcess, CanBeABrokenReleaseThatPassesItsHealthCheck) {
     ShopProcess shop({}, {"ERROR_PERCENT=100"});
     for (const auto& [path, status] : {std::pair{"/", 500}, {"/healthz", 200}, {"/counts", 404}}) {
