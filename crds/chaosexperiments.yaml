@@ -595,7 +595,7 @@ spec:
                                 - PATCH
                                 - DELETE
                               path:
-                                description: Path and query, percent-encoded.
+                                description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -640,7 +640,7 @@ spec:
                                 x-kubernetes-list-map-keys:
                                 - name
                               expectStatus:
-                                description: The only status code that counts as success. Defaults to any 2xx.
+                                description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                 type: integer
                                 format: int32
                                 minimum: 200
@@ -650,6 +650,12 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
+                              expectLocation:
+                                description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^(/|https?://)[!-~]*$"
                               capture:
                                 description: Values that later steps use. The step fails if its response lacks one.
                                 type: array
@@ -731,7 +737,7 @@ spec:
                                 - PATCH
                                 - DELETE
                               path:
-                                description: Path and query, percent-encoded.
+                                description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -776,7 +782,7 @@ spec:
                                 x-kubernetes-list-map-keys:
                                 - name
                               expectStatus:
-                                description: The only status code that counts as success. Defaults to any 2xx.
+                                description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                 type: integer
                                 format: int32
                                 minimum: 200
@@ -786,6 +792,12 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
+                              expectLocation:
+                                description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^(/|https?://)[!-~]*$"
                               capture:
                                 description: Values that later steps use. The step fails if its response lacks one.
                                 type: array

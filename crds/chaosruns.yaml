@@ -615,7 +615,7 @@ spec:
                                 - PATCH
                                 - DELETE
                               path:
-                                description: Path and query, percent-encoded.
+                                description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -660,7 +660,7 @@ spec:
                                 x-kubernetes-list-map-keys:
                                 - name
                               expectStatus:
-                                description: The only status code that counts as success. Defaults to any 2xx.
+                                description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                 type: integer
                                 format: int32
                                 minimum: 200
@@ -670,6 +670,12 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
+                              expectLocation:
+                                description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^(/|https?://)[!-~]*$"
                               capture:
                                 description: Values that later steps use. The step fails if its response lacks one.
                                 type: array
@@ -751,7 +757,7 @@ spec:
                                 - PATCH
                                 - DELETE
                               path:
-                                description: Path and query, percent-encoded.
+                                description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
@@ -796,7 +802,7 @@ spec:
                                 x-kubernetes-list-map-keys:
                                 - name
                               expectStatus:
-                                description: The only status code that counts as success. Defaults to any 2xx.
+                                description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                 type: integer
                                 format: int32
                                 minimum: 200
@@ -806,6 +812,12 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 1024
+                              expectLocation:
+                                description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                type: string
+                                minLength: 1
+                                maxLength: 1024
+                                pattern: "^(/|https?://)[!-~]*$"
                               capture:
                                 description: Values that later steps use. The step fails if its response lacks one.
                                 type: array
@@ -2161,6 +2173,11 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  uncheckedRedirects:
+                    description: "Redirects that counted as successes without `expectLocation`, from the start of the fault."
+                    type: integer
+                    format: int64
+                    minimum: 0
                   journeys:
                     description: "Results of `load.journeys`, from the start of the fault to the end of the run."
                     type: array
@@ -2187,6 +2204,11 @@ spec:
                           minimum: 0
                         errorSeconds:
                           description: Seconds from the first failure to the last, inclusive.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        sharedSessions:
+                          description: Journeys that shared a session, because too many logins were in progress.
                           type: integer
                           format: int64
                           minimum: 0

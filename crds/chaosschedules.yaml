@@ -723,7 +723,7 @@ spec:
                                     - PATCH
                                     - DELETE
                                   path:
-                                    description: Path and query, percent-encoded.
+                                    description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                     type: string
                                     minLength: 1
                                     maxLength: 1024
@@ -768,7 +768,7 @@ spec:
                                     x-kubernetes-list-map-keys:
                                     - name
                                   expectStatus:
-                                    description: The only status code that counts as success. Defaults to any 2xx.
+                                    description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                     type: integer
                                     format: int32
                                     minimum: 200
@@ -778,6 +778,12 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 1024
+                                  expectLocation:
+                                    description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 1024
+                                    pattern: "^(/|https?://)[!-~]*$"
                                   capture:
                                     description: Values that later steps use. The step fails if its response lacks one.
                                     type: array
@@ -859,7 +865,7 @@ spec:
                                     - PATCH
                                     - DELETE
                                   path:
-                                    description: Path and query, percent-encoded.
+                                    description: "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or `Location`."
                                     type: string
                                     minLength: 1
                                     maxLength: 1024
@@ -904,7 +910,7 @@ spec:
                                     x-kubernetes-list-map-keys:
                                     - name
                                   expectStatus:
-                                    description: The only status code that counts as success. Defaults to any 2xx.
+                                    description: "The only status code that counts as success. Defaults to any 2xx, and with `expectLocation` also any 3xx."
                                     type: integer
                                     format: int32
                                     minimum: 200
@@ -914,6 +920,12 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 1024
+                                  expectLocation:
+                                    description: "Beginning of the path or URL that the response's `Location` header must lead to, such as `/orders/`. A lone `/` matches only the home page."
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 1024
+                                    pattern: "^(/|https?://)[!-~]*$"
                                   capture:
                                     description: Values that later steps use. The step fails if its response lacks one.
                                     type: array

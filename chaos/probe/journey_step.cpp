@@ -8,6 +8,8 @@
 #include "base/lower_case.h"
 #include "base/percent.h"
 #include "base/text.h"
+#include "chaos/probe/entities.h"
+#include "chaos/probe/redirects.h"
 
 namespace chaos::probe {
 namespace {
@@ -77,12 +79,31 @@ std::optional<std::string> valueInHeaders(const Reply& reply, const std::string&
     return std::nullopt;
 }
 
+// The value as a browser's form or script would have it.
+std::optional<std::string> capturedValue(const api::JourneyCapture& capture, const Reply& reply,
+                                         const CookieJar& cookies) {
+    if (!capture.cookie.empty()) {
+        return base::percentDecode(cookies.valueOf(capture.cookie).value_or(""));
+    }
+    if (!capture.header.empty()) {
+        return valueInHeaders(reply, base::lowerCase(capture.header));
+    }
+    if (capture.after.empty()) {
+        return valueInJson(reply.body, capture.jsonPointer);
+    }
+    const auto type = base::lowerCase(valueInHeaders(reply, "content-type").value_or("text/html"));
+    const auto text = valueInText(reply.body, capture).value_or("");
+    return type.find("html") == std::string::npos ? text : decodeEntities(text);
+}
+
 }  // namespace
 
 StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, const Headers& common,
                           const CookieJar& cookies) {
     StepRequest out;
-    out.path = filledIn(step.path, values, base::percentEncode);
+    const auto link = values.find(step.path);
+    out.path =
+        link == values.end() ? filledIn(step.path, values, base::percentEncode) : link->second;
     for (const auto& [name, value] : common) {
         out.headers[base::lowerCase(name)] = value;
     }
@@ -103,7 +124,7 @@ StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, co
     out.exchange.expectStatus = static_cast<int>(step.expectStatus.value_or(0));
     out.exchange.expectBody = filledIn(step.expectBody, values, unescaped);
     // A redirect is what a visitor without a session gets.
-    out.exchange.redirectsFail = true;
+    out.exchange.redirectsFail = step.expectLocation.empty();
     const bool readsBody = std::ranges::any_of(step.captures, [](const api::JourneyCapture& one) {
         return !one.jsonPointer.empty() || !one.after.empty();
     });
@@ -111,13 +132,35 @@ StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, co
     return out;
 }
 
-std::optional<std::string> capturedValue(const api::JourneyCapture& capture, const Reply& reply,
-                                         const CookieJar& cookies) {
-    auto value = !capture.cookie.empty()   ? cookies.valueOf(capture.cookie)
-                 : !capture.header.empty() ? valueInHeaders(reply, base::lowerCase(capture.header))
-                 : !capture.after.empty()  ? valueInText(reply.body, capture)
-                                           : valueInJson(reply.body, capture.jsonPointer);
-    return value && !value->empty() && value->size() <= kMaxCapturedBytes ? value : std::nullopt;
+bool captureValues(const api::JourneyStep& step, const std::string& path, const Reply& reply,
+                   const CookieJar& cookies, Values& values) {
+    for (const auto& capture : step.captures) {
+        const auto value = capturedValue(capture, reply, cookies).value_or("");
+        if (value.empty() || value.size() > kMaxCapturedBytes) {
+            return false;
+        }
+        values[capture.name] = value;
+        // A link is also kept under the path that follows it.
+        const auto followedBy = "/{{" + capture.name + "}}";
+        const bool mayBeRelative = base::lowerCase(capture.header) == "location";
+        if (const auto target = targetOfLink(value, mayBeRelative ? path : "")) {
+            values[followedBy] = *target;
+        } else {
+            values.erase(followedBy);
+        }
+    }
+    return true;
+}
+
+std::string locationOf(const Reply& reply) {
+    return valueInHeaders(reply, "location").value_or("");
+}
+
+bool hasExpectedLocation(const api::JourneyStep& step, const std::string& path, const Reply& reply,
+                         const Values& values) {
+    return step.expectLocation.empty() ||
+           leadsTo(locationOf(reply), path,
+                   filledIn(step.expectLocation, values, base::percentEncode));
 }
 
 }  // namespace chaos::probe

@@ -37,8 +37,15 @@ struct Reply {
 StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, const Headers& common,
                           const CookieJar& cookies);
 
-// Empty: the response does not have it.
-std::optional<std::string> capturedValue(const api::JourneyCapture& capture, const Reply& reply,
-                                         const CookieJar& cookies);
+// Adds what the step captures to `values`. False: the response lacks a value. `path`: of the request.
+bool captureValues(const api::JourneyStep& step, const std::string& path, const Reply& reply,
+                   const CookieJar& cookies, Values& values);
+
+// Empty if the response has none.
+std::string locationOf(const Reply& reply);
+
+// Whether the response is what the step's `expectLocation` asks for. True if it has none.
+bool hasExpectedLocation(const api::JourneyStep& step, const std::string& path, const Reply& reply,
+                         const Values& values);
 
 }  // namespace chaos::probe

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "chaos/probe/redirects.h"
+#include "chaos/probe/tallies.h"
+
 namespace chaos::probe {
 namespace {
 
@@ -12,8 +15,9 @@ const api::JourneyStep& stepAt(const api::ChaosJourney& journey, size_t index) {
                                         : journey.steps.at(index - journey.login.size());
 }
 
-bool asksForLogin(unsigned status) {
-    return status / 100 == 3 || status == 401 || status == 403;
+// Sites answer a lost session in many ways: with a redirect, 401, 403, 419, 422 or the login page.
+bool suggestsLostSession(Outcome outcome, unsigned status) {
+    return outcome == Outcome::Unexpected || (outcome == Outcome::Status4xx && status != 429);
 }
 
 }  // namespace
@@ -23,6 +27,7 @@ struct Journeys::Visit {
     size_t step = 0;
     std::shared_ptr<Session> session;
     Values values;
+    size_t sentAt = 0;  // its entry in Track::unanswered
 };
 
 Journeys::Journeys(const std::vector<Script>& scripts, Headers common, std::string uniquePrefix,
@@ -49,10 +54,11 @@ size_t Journeys::nextByWeight() {
 void Journeys::due(Micros intended) {
     const size_t index = betweenSteps_.empty() ? nextByWeight() : betweenSteps_.front()->track;
     tracks_[index].waiting.push_back(intended);
+    ++tracks_[index].requestsDue;
 }
 
-// Null while the journey's first login is in progress.
-std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index) {
+// Null if the journey's oldest request has to wait for a session.
+std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     const auto paused = std::ranges::find_if(
         betweenSteps_, [&](const std::shared_ptr<Visit>& one) { return one->track == index; });
     if (paused != betweenSteps_.end()) {
@@ -61,21 +67,33 @@ std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index) {
         return visit;
     }
     auto& track = tracks_[index];
-    const auto& login = track.script.journey.login;
-    if (track.sessions.empty() && track.loggingIn) {
-        return nullptr;
-    }
+    const auto& journey = track.script.journey;
+    auto& sessions = track.sessions;
     const auto leastUsed = std::ranges::min_element(
-        track.sessions, {}, [](const std::shared_ptr<Session>& one) { return one->visits; });
+        sessions, {}, [](const std::shared_ptr<Session>& one) { return one->visits; });
+    const bool isFree = !sessions.empty() && (*leastUsed)->visits == 0;
+    // As many requests would be unanswered now if none had waited.
+    const size_t needed =
+        track.unanswered.empty() ? 0 : track.requestsDue - *track.unanswered.begin() + 1;
+    const bool overdue =
+        now >= track.waiting.front() + std::chrono::seconds(journey.timeoutSeconds);
+    const bool tooFew = !sessions.empty() && (overdue || sessions.size() + track.logins < needed);
+
     auto visit = std::make_shared<Visit>();
     visit->track = index;
-    if (leastUsed != track.sessions.end() &&
-        ((*leastUsed)->visits == 0 || track.loggingIn || track.sessions.size() >= kMaxSessions)) {
-        visit->session = *leastUsed;
-        visit->step = login.size();
-    } else {
+    if (!isFree && (track.logins == 0 || (tooFew && track.logins < track.loginLimit))) {
         visit->session = std::make_shared<Session>(Session{{}, track.script.secrets, 0});
-        track.loggingIn = !login.empty();
+        track.logins += journey.login.empty() ? 0 : 1;
+    } else if (isFree || tooFew) {
+        visit->session = *leastUsed;
+        visit->step = journey.login.size();
+        // In turns, so that lost sessions show at once.
+        std::rotate(leastUsed, leastUsed + 1, sessions.end());
+        if (!isFree) {
+            recorder_.tally(track.waiting.front(), sharedSessionsOf(journey.name), false);
+        }
+    } else {
+        return nullptr;
     }
     ++visit->session->visits;
     visit->values = visit->session->values;
@@ -85,7 +103,7 @@ std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index) {
 
 void Journeys::expire(Track& track, Micros now) {
     const auto& journey = track.script.journey;
-    while (!track.waiting.empty() &&
+    while (track.sessions.empty() && !track.waiting.empty() &&
            now >= track.waiting.front() + std::chrono::seconds(journey.timeoutSeconds)) {
         const auto intended = track.waiting.front();
         track.waiting.pop_front();
@@ -98,16 +116,19 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
     for (size_t index = 0; index < tracks_.size(); ++index) {
         auto& track = tracks_[index];
         expire(track, now);
-        auto visit = track.waiting.empty() ? nullptr : visitFor(index);
+        auto visit = track.waiting.empty() ? nullptr : visitFor(index, now);
         if (!visit) {
             continue;
         }
-        // The newest: after a login that hung, the oldest has too little time left for another.
-        const auto intended = track.waiting.back();
-        track.waiting.pop_back();
+        const auto intended = track.waiting.front();
+        track.waiting.pop_front();
         const auto& journey = track.script.journey;
+        if (visit->step >= journey.login.size()) {
+            visit->sentAt = track.requestsDue;
+            track.unanswered.insert(visit->sentAt);
+        }
         return Call{.intended = intended,
-                    .timeout = std::chrono::seconds(journey.timeoutSeconds),
+                    .timeout = now - intended + std::chrono::seconds(journey.timeoutSeconds),
                     .request = requestOfStep(stepAt(journey, visit->step), visit->values, common_,
                                              visit->session->cookies),
                     .visit = visit};
@@ -115,45 +136,63 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
     return std::nullopt;
 }
 
+// Of a response whose status and body are as expected.
+Outcome Journeys::judge(const Call& call, const Reply& reply) {
+    auto& visit = *call.visit;
+    const auto& journey = tracks_[visit.track].script.journey;
+    const auto& step = stepAt(journey, visit.step);
+    const auto& path = call.request.path;
+    // The steps after a login show whether it worked, so its own redirects need no check.
+    const bool redirected = visit.step >= journey.login.size() && isRedirect(reply.status);
+    if (!hasExpectedLocation(step, path, reply, visit.values) ||
+        (redirected && leadsToLogin(locationOf(reply), path, journey, step)) ||
+        !captureValues(step, path, reply, visit.session->cookies, visit.values)) {
+        return Outcome::Unexpected;
+    }
+    if (redirected && step.expectLocation.empty()) {
+        recorder_.tally(call.intended, kUncheckedRedirects, false);
+    }
+    return Outcome::Ok;
+}
+
 Outcome Journeys::finished(const Call& call, const Reply& reply, base::WallTime now) {
     auto& visit = *call.visit;
     auto& track = tracks_[visit.track];
     const auto& journey = track.script.journey;
-    const auto& step = stepAt(journey, visit.step);
+    if (visit.step >= journey.login.size()) {
+        track.unanswered.erase(track.unanswered.find(visit.sentAt));
+    }
     for (const auto& [name, value] : reply.headers) {
         if (name == "set-cookie") {
             visit.session->cookies.set(value, now);
         }
     }
-    auto outcome = reply.outcome;
-    for (size_t i = 0; outcome == Outcome::Ok && i < step.captures.size(); ++i) {
-        const auto value = capturedValue(step.captures[i], reply, visit.session->cookies);
-        visit.values[step.captures[i].name] = value.value_or("");
-        outcome = value ? outcome : Outcome::Unexpected;
-    }
+    const auto outcome = reply.outcome == Outcome::Ok ? judge(call, reply) : reply.outcome;
     const bool failed = outcome != Outcome::Ok;
-    recorder_.tally(call.intended, journey.name + "/" + step.name, failed);
+    recorder_.tally(call.intended, journey.name + "/" + stepAt(journey, visit.step).name, failed);
     if (failed || visit.step + 1 == journey.login.size() + journey.steps.size()) {
-        end(call, reply, failed);
+        end(call, reply, outcome);
         return outcome;
     }
     if (++visit.step == journey.login.size()) {
         visit.session->values = visit.values;
         track.sessions.push_back(visit.session);
-        track.loggingIn = false;
+        --track.logins;
+        track.loginLimit = std::min(track.loginLimit + 1, kMaxLogins);
     }
     betweenSteps_.push_back(call.visit);
     return outcome;
 }
 
-void Journeys::end(const Call& call, const Reply& reply, bool failed) {
+void Journeys::end(const Call& call, const Reply& reply, Outcome outcome) {
     const auto& visit = *call.visit;
     auto& track = tracks_[visit.track];
-    recorder_.tally(call.intended, track.script.journey.name, failed);
+    recorder_.tally(call.intended, track.script.journey.name, outcome != Outcome::Ok);
     --visit.session->visits;
     if (visit.step < track.script.journey.login.size()) {
-        track.loggingIn = false;
-    } else if (failed && asksForLogin(reply.status)) {
+        --track.logins;
+        track.loginLimit = std::max<size_t>(track.loginLimit - 1, 1);
+    } else if (suggestsLostSession(outcome, reply.status)) {
         std::erase(track.sessions, visit.session);
     }
 }

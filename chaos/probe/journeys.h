@@ -8,9 +8,12 @@
 // A request that is due continues a journey whose last step has succeeded, or else begins one, by
 // weight. The rate therefore stays that of requests, however many steps a journey has.
 //
-// A login is costly on purpose, so a journey has at most one in progress, and reuses its sessions. If
-// all are in use, a further visitor logs in, up to kMaxSessions; beyond that, visitors share them.
-// Only while there is no session at all does a request wait, and its timeout runs meanwhile.
+// A session serves one journey at a time, and is then reused. If all are busy, a further visitor logs
+// in. A login is costly on purpose, so several run at once only while the requests that the site has
+// not answered yet need more sessions than there are. Other requests wait for a session, and their
+// timeout starts when they get one. Only if no further login is allowed do journeys share a session,
+// and are counted: sending less would hide the site's errors. Without any session, one login runs,
+// and requests that wait for it longer than their timeout fail.
 // Thread safety: none; one thread owns it.
 #pragma once
 
@@ -18,6 +21,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -26,7 +30,9 @@
 
 namespace chaos::probe {
 
-inline constexpr size_t kMaxSessions = 16;
+// Of one journey, in progress at once. Each login that fails lowers the limit, so that password
+// hashes do not keep a site overloaded.
+inline constexpr size_t kMaxLogins = 32;
 
 struct Script {
     api::ChaosJourney journey;
@@ -39,7 +45,7 @@ class Journeys {
     struct Visit;
     struct Call {
         Micros intended;
-        Micros timeout;
+        Micros timeout;  // counted from `intended`
         StepRequest request;
         std::shared_ptr<Visit> visit;
     };
@@ -65,14 +71,18 @@ class Journeys {
         Script script;
         int64_t credit = 0;  // of the weighted round robin
         std::deque<Micros> waiting = {};
-        std::vector<std::shared_ptr<Session>> sessions = {};
-        bool loggingIn = false;
+        std::vector<std::shared_ptr<Session>> sessions = {};  // the least recently taken first
+        size_t logins = 0;                                    // in progress
+        size_t loginLimit = kMaxLogins;
+        size_t requestsDue = 0;
+        std::multiset<size_t> unanswered = {};  // `requestsDue` when each was sent; not of logins
     };
 
     size_t nextByWeight();
-    std::shared_ptr<Visit> visitFor(size_t index);
+    std::shared_ptr<Visit> visitFor(size_t index, Micros now);
     void expire(Track& track, Micros now);
-    void end(const Call& call, const Reply& reply, bool failed);
+    Outcome judge(const Call& call, const Reply& reply);
+    void end(const Call& call, const Reply& reply, Outcome outcome);
 
     std::vector<Track> tracks_;
     std::deque<std::shared_ptr<Visit>> betweenSteps_;

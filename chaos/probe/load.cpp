@@ -18,7 +18,9 @@
 
 #include "base/lower_case.h"
 #include "chaos/probe/ramp.h"
+#include "chaos/probe/redirects.h"
 #include "chaos/probe/response.h"
+#include "chaos/probe/tallies.h"
 #include "chaos/probe/turns.h"
 
 namespace chaos::probe {
@@ -74,6 +76,13 @@ struct Connection {
     uint16_t port = 0;  // the local one
 };
 using ConnectionPtr = std::unique_ptr<Connection>;
+
+// The side that closes first cannot use the port for a minute, and the probe would run out of ports.
+void closeAfterTheServer(const std::shared_ptr<Connection>& connection) {
+    connection->stream.expires_after(std::chrono::seconds(1));
+    connection->stream.async_read_some(connection->buffer.prepare(1),
+                                       [connection](beast::error_code, size_t) {});
+}
 
 }  // namespace
 
@@ -161,6 +170,7 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
             call->request.exchange.fallbackStatus = load.options.exchange.fallbackStatus;
             call->request.exchange.fallbackBody = load.options.exchange.fallbackBody;
         }
+        alone = alone || exchange().method == "POST" || exchange().method == "PATCH";
     }
 
     const Exchange& exchange() const {
@@ -261,6 +271,9 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
                          [self = shared_from_this()](beast::error_code error, size_t) {
                              if (error) {
                                  self->broken(error);
+                             } else if (self->parser->get().result_int() < 200) {
+                                 self->connection->used = false;  // the server has the request
+                                 self->read();
                              } else {
                                  self->answered();
                              }
@@ -271,16 +284,16 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         const auto outcome = outcomeOf(static_cast<int>(parser->get().result_int()),
                                        parser->get()[http::field::cache_control] == "no-store",
                                        parser->get().body(), exchange());
+        reply.status = parser->get().result_int();
         if (call) {
-            reply.status = parser->get().result_int();
             reply.body = std::move(parser->get().body().head);
             for (const auto& field : parser->get()) {
                 reply.headers.emplace_back(base::lowerCase(std::string(field.name_string())),
                                            std::string(field.value()));
             }
         }
-        if (outcome != Outcome::Ok) {
-            load.recorder.answeredWith(intended, parser->get().result_int());
+        if (alone) {
+            closeAfterTheServer(std::move(connection));
         }
         // More than are to be kept were opened while all were busy.
         if (!alone && parser->keep_alive() && load.kept <= load.options.keptConnections) {
@@ -326,6 +339,11 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         if (call && load.journeys) {
             reply.outcome = outcome;
             outcome = load.journeys->finished(*call, reply, load.clock.wall());
+        } else if (outcome == Outcome::Ok && isRedirect(reply.status)) {
+            load.recorder.tally(intended, kUncheckedRedirects, false);
+        }
+        if (reply.status != 0 && outcome != Outcome::Ok && outcome != Outcome::Timeout) {
+            load.recorder.answeredWith(intended, reply.status);
         }
         load.recorder.finished(intended, outcome, load.since(now) - intended);
         --load.inFlight;
@@ -338,7 +356,7 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     Steady::time_point deadline;
     bool alone;
     std::optional<Journeys::Call> call;
-    Reply reply;  // only of a journey's step
+    Reply reply;  // without a journey, only its status
     bool reconnected = false;
     bool skipsPort = false;
     int portsSkipped = 0;

@@ -11,7 +11,9 @@
 // the others take turns on 16 kept-alive ones (what a returning visitor or a proxy meets). A
 // kept-alive connection that the server closed before the first byte of an answer is replaced once
 // and the request sent again, as browsers and HTTP libraries do; it keeps its intended start and
-// its deadline. The host name is resolved before the first request and again every second in the
+// its deadline. A POST or PATCH must not be sent twice, so each has a connection of its own.
+// Interim responses (1xx) are skipped.
+// The host name is resolved before the first request and again every second in the
 // background, the last good answer staying in use: name resolution is no part of the latency. Where
 // no address was ever found, requests fail as Resolve. A name with several addresses is asked at
 // each in turn; where one refuses, the next is tried. One thread; memory is bounded by rate ×

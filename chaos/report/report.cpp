@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdio>
 
+#include "chaos/report/journeys.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
 #include "chaos/run/compare.h"
@@ -151,7 +152,8 @@ std::string warningOf(const base::Json& run) {
     const auto starved =
         verdict::starvation(run::parseStatus(run.value("status", base::Json::object())));
     const auto unused = unusedTierWarning(run);
-    return starved + (starved.empty() || unused.empty() ? "" : "; ") + unused;
+    return withJourneyWarnings(starved + (starved.empty() || unused.empty() ? "" : "; ") + unused,
+                               run);
 }
 
 base::Json document(const base::Json& run) {

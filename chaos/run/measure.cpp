@@ -5,6 +5,7 @@
 #include <map>
 
 #include "chaos/effects/effect.h"
+#include "chaos/probe/tallies.h"
 #include "chaos/run/sight.h"
 
 namespace chaos::run {
@@ -258,6 +259,10 @@ Measurements measure(const Status& status, const probe::Series& series, const pr
     out.before = toPhase(seen.before);
     out.during = toPhase(seen.during);
     out.after = toPhase(seen.after);
+    if (const auto redirects = seen.during.tallies[probe::kUncheckedRedirects].count +
+                               seen.after.tallies[probe::kUncheckedRedirects].count) {
+        out.uncheckedRedirects = redirects;
+    }
     for (const auto& view : series.views) {
         out.views.push_back(toView(view.name, windowsOf(status, view.series)));
     }
@@ -296,6 +301,9 @@ std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>
                                             .finished = whole.count,
                                             .failed = whole.failed,
                                             .errorSeconds = lasted ? *lasted / 1000 + 1 : 0});
+        if (const auto shared = all.tallies[probe::sharedSessionsOf(journey.name)].count) {
+            measured.sharedSessions = shared;
+        }
         for (const auto* steps : {&journey.login, &journey.steps}) {
             for (const auto& one : *steps) {
                 const auto& tally = all.tallies[journey.name + "/" + one.name];

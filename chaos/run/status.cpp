@@ -368,6 +368,7 @@ void fields(IO& io, JourneyMeasure& x) {
     io.number("failed", x.failed);
     io.number("errorSeconds", x.errorSeconds);
     io.list("steps", x.steps);
+    io.number("sharedSessions", x.sharedSessions);
 }
 
 template <class IO>
@@ -396,6 +397,7 @@ void fields(IO& io, Measurements& x) {
     io.object("loadStep", x.loadStep);
     io.list("journeys", x.journeys);
     io.number("relayedConnections", x.relayedConnections);
+    io.number("uncheckedRedirects", x.uncheckedRedirects);
     io.object("undecided", x.undecided);
     io.list("bounds", x.bounds);
     io.list("zones", x.zones);

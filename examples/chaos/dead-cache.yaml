@@ -28,7 +28,7 @@ spec:
               method: POST
               path: /accounts/login/
               body: csrfmiddlewaretoken={{csrf}}&username={{secret.username}}&password={{secret.password}}
-              expectStatus: 302
+              expectLocation: /accounts/profile/   # LOGIN_REDIRECT_URL
           steps:
             - name: profile
               path: /accounts/profile/

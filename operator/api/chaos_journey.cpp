@@ -40,8 +40,11 @@ void readJourneyStep(Fields& from, JourneyStep& out) {
     from.requiredText("name", out.name, kJourneyName, "name the step",
                       "Name of the step in the report.");
     from.oneOf("method", out.method, {"GET", "POST", "PUT", "PATCH", "DELETE"}, "HTTP method.");
-    from.requiredText("path", out.path, {.least = 1, .most = 1024, .pattern = "^/[!-~]*$"},
-                      "give a path that begins with '/'", "Path and query, percent-encoded.");
+    from.requiredText(
+        "path", out.path, {.least = 1, .most = 1024, .pattern = "^/[!-~]*$"},
+        "give a path that begins with '/'",
+        "Path and query, percent-encoded. `/{{NAME}}` alone follows a captured link or "
+        "`Location`.");
     from.text("body", out.body, {1, 4096},
               "Body of the request: JSON if it looks so, and otherwise a form, unless `headers` "
               "sets `Content-Type`.");
@@ -51,9 +54,14 @@ void readJourneyStep(Fields& from, JourneyStep& out) {
     from.list("headers", {.most = 8, .key = "name"}, "Headers in addition to `load.headers`.",
               [&](Fields& item) { readLoadHeader(item, out.headers); });
     readExpectedStatus(from, out.expectStatus,
-                       "The only status code that counts as success. Defaults to any 2xx.");
+                       "The only status code that counts as success. Defaults to any 2xx, and with "
+                       "`expectLocation` also any 3xx.");
     from.text("expectBody", out.expectBody, {1, 1024},
               "Text that the body of a successful response must contain.");
+    from.text("expectLocation", out.expectLocation,
+              {.least = 1, .most = 1024, .pattern = "^(/|https?://)[!-~]*$"},
+              "Beginning of the path or URL that the response's `Location` header must lead to, "
+              "such as `/orders/`. A lone `/` matches only the home page.");
     from.list("capture", {.most = 4, .key = "name"},
               "Values that later steps use. The step fails if its response lacks one.",
               [&](Fields& item) { readCapture(item, out.captures.emplace_back()); });
@@ -86,6 +94,7 @@ std::set<std::string> placeholdersOf(const JourneyStep& step) {
     addPlaceholders(step.path, out);
     addPlaceholders(step.body, out);
     addPlaceholders(step.expectBody, out);
+    addPlaceholders(step.expectLocation, out);
     for (const auto& [name, value] : step.headers) {
         addPlaceholders(value, out);
     }

@@ -1,5 +1,7 @@
 #include "base/percent.h"
 
+#include <charconv>
+
 namespace base {
 
 std::string percentEncode(std::string_view text) {
@@ -14,6 +16,22 @@ std::string percentEncode(std::string_view text) {
             out += c;
         } else {
             out += {'%', kHex[byte >> 4U], kHex[byte & 15U]};
+        }
+    }
+    return out;
+}
+
+std::string percentDecode(std::string_view text) {
+    std::string out;
+    for (size_t i = 0; i < text.size(); ++i) {
+        unsigned value = 0;
+        const char* digits = text.data() + i + 1;
+        if (text[i] == '%' && i + 2 < text.size() &&
+            std::from_chars(digits, digits + 2, value, 16).ptr == digits + 2) {
+            out += static_cast<char>(value);
+            i += 2;
+        } else {
+            out += text[i];
         }
     }
     return out;

@@ -1,4 +1,4 @@
-// Percent-encoding of RFC 3986. Thread safety: a pure function.
+// Percent-encoding of RFC 3986. Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -8,5 +8,8 @@ namespace base {
 
 // Everything but the unreserved characters as %XX: safe in a path segment, a query and a form.
 std::string percentEncode(std::string_view text);
+
+// Anything that is not %XX stays as it is.
+std::string percentDecode(std::string_view text);
 
 }  // namespace base

@@ -330,6 +330,7 @@ spec:
                         peakRequests: {<<: *count, description: "Number of requests in the worst five seconds."}
                         peakFailed: {<<: *count, description: "Number of those requests that failed."}
                     relayedConnections: {<<: *count, description: "Connections of the application that a `Dependency` fault affected."}
+                    uncheckedRedirects: {<<: *count, description: "Redirects that counted as successes without `expectLocation`, from the start of the fault."}
                     journeys:
                       description: "Results of `load.journeys`, from the start of the fault to the end of the run."
                       type: array
@@ -343,6 +344,7 @@ spec:
                           finished: {<<: *count, description: "Journeys that ended, with or without success."}
                           failed: {<<: *count, description: "Journeys in which a step failed, or that could not log in."}
                           errorSeconds: {<<: *count, description: "Seconds from the first failure to the last, inclusive."}
+                          sharedSessions: {<<: *count, description: "Journeys that shared a session, because too many logins were in progress."}
                           steps:
                             description: "Its steps, those of the login first."
                             type: array

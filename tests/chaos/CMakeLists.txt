@@ -36,7 +36,12 @@ foreach(case Injector PostgresInjector CacheFlush ProbeRequests)
   set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
 
-foreach(case Journeys Relay)
+foreach(site django rails)
+  add_test(NAME unit.ChaosPrograms.Orders.${site} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sites_test.py $<TARGET_FILE:scalableapp-probe> ${site})
+  set_tests_properties(unit.ChaosPrograms.Orders.${site} PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)
+endforeach()
+
+foreach(case Journeys Responses Relay)
   add_test(NAME unit.ChaosPrograms.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/traffic_test.py $<TARGET_FILE:scalableapp-probe> ${case})
   set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()

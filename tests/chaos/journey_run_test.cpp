@@ -71,6 +71,18 @@ TEST_F(JourneyRun, TheProbeGetsCredentialsOnlyByReference) {
     EXPECT_THAT(finalReport(), HasSubstr("Resilient"));
 }
 
+TEST_F(JourneyRun, TheReportWarnsOfUncheckedRedirectsAndSharedSessions) {
+    start(R"({"name": "browse", "errorPercent": 0})");
+    cluster.traffic = [broken = cluster.traffic](probe::Second& second) {
+        broken(second);
+        second.tallies[":redirects"] = {1, 0};
+        second.tallies["checkout:shared"] = {1, 0};
+    };
+    EXPECT_THAT(finalReport(), AllOf(HasSubstr("redirects counted as successes"),
+                                     HasSubstr("set expectLocation in each step"),
+                                     HasSubstr("the journey checkout shared a session")));
+}
+
 TEST_F(JourneyRun, AnUnknownJourneyIsRefused) {
     start(R"({"name": "chekout", "errorPercent": 0})");
     EXPECT_THAT(finalReport(), AllOf(HasSubstr("Contradiction"), HasSubstr("has no \"chekout\"")));

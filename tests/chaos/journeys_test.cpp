@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "base/json.h"
+#include "chaos/probe/entities.h"
+#include "chaos/probe/redirects.h"
 
 namespace journeys_test {
 namespace {
@@ -21,6 +23,10 @@ constexpr const char* kAccount = R"({"name": "account", "steps": [{"name": "show
 
 api::ChaosJourney journeyOf(const std::string& json) {
     return api::parseChaosJourney(base::parseJson(json).value()).value();
+}
+
+Reply redirectTo(const char* location) {
+    return {.status = 302, .headers = {{"location", location}}};
 }
 
 class JourneyLoad : public testing::Test {
@@ -89,14 +95,138 @@ TEST_F(JourneyLoad, LogsInAgainOnlyWhenTheSessionIsGone) {
     EXPECT_EQ(tallyOf("account"), "2/6");
 }
 
-TEST_F(JourneyLoad, ASlowApplicationGetsOneLoginAtATimeAndEveryRequest) {
+TEST_F(JourneyLoad, ReplacesASessionAfterARejectionButNotAfterAnOverload) {
     use({kAccount});
     pathsOf(2);
-    int logins = 0;
-    for (int i = 0; i < 100; ++i) {
-        logins += tick().value().request.path == "/login" ? 1 : 0;
+    for (const unsigned status : {400U, 401U, 403U, 419U, 422U}) {
+        answer(tick().value(), {.outcome = Outcome::Status4xx, .status = status});
+        EXPECT_THAT(pathsOf(2), ElementsAre("/login", "/me")) << status;
     }
-    EXPECT_EQ(logins, 1);
+    answer(tick().value(), {.outcome = Outcome::Unexpected, .status = 200});
+    EXPECT_THAT(pathsOf(2), ElementsAre("/login", "/me"));
+    for (const auto& reply : {Reply{Outcome::Status4xx, 429}, Reply{Outcome::Timeout, 200},
+                              Reply{Outcome::Fallback, 200}, Reply{Outcome::Broken, 0}}) {
+        answer(tick().value(), reply);
+        EXPECT_THAT(pathsOf(1), ElementsAre("/me"));
+    }
+}
+
+TEST_F(JourneyLoad, NoSessionServesTwoJourneysWhenTheSiteSlowsDown) {
+    use({kAccount});
+    std::multimap<int, Journeys::Call> answersAt;
+    std::set<std::string> busy;
+    int logins = 0;
+    const auto sessionOf = [](const Journeys::Call& call) {
+        return call.request.path == "/me" ? call.request.headers.at("cookie") : "";
+    };
+    for (int step = 0; step < 300 || !answersAt.empty(); ++step) {
+        for (auto one = answersAt.begin(); one != answersAt.end() && one->first <= step;
+             one = answersAt.erase(one)) {
+            Reply reply;
+            if (busy.erase(sessionOf(one->second)) == 0) {
+                reply.headers = {{"set-cookie", "session=" + std::to_string(++logins)}};
+            }
+            answer(one->second, reply);
+        }
+        for (auto call = step < 300 ? tick() : next(); call; call = next()) {
+            const bool isLogin = call->request.path == "/login";
+            EXPECT_TRUE(isLogin || busy.insert(sessionOf(*call)).second) << step;
+            answersAt.emplace(step + (step < 100 ? 1 : 18) + (isLogin ? 1 : 0), *call);
+        }
+    }
+    EXPECT_LT(logins, 36) << "18 requests are unanswered at a time";
+    EXPECT_EQ(tallyOf("account"), "0/" + std::to_string(300 - logins));
+}
+
+TEST_F(JourneyLoad, RequestsThatWaitedForTheFirstLoginCauseNoBurstOfLogins) {
+    use({kAccount});
+    const auto first = tick().value();
+    for (int i = 0; i < 15; ++i) {
+        EXPECT_FALSE(tick());
+    }
+    answer(first);
+    EXPECT_EQ(next().value().request.path, "/me");
+    EXPECT_EQ(next().value().request.path, "/login");
+    EXPECT_FALSE(next());
+}
+
+TEST_F(JourneyLoad, AHungSiteGetsEveryRequestButLimitedLoginsAndSharingIsCounted) {
+    use({kAccount});
+    pathsOf(2);
+    const auto loginsIn = [&](int requests) {
+        std::vector<Journeys::Call> calls;
+        calls.reserve(static_cast<size_t>(requests));
+        for (int i = 0; i < requests; ++i) {
+            calls.push_back(tick().value());
+        }
+        size_t logins = 0;
+        for (const auto& call : calls) {
+            logins += call.request.path == "/login" ? 1 : 0;
+            answer(call, {.outcome = Outcome::Timeout});
+        }
+        return logins;
+    };
+    EXPECT_EQ(loginsIn(40), chaos::probe::kMaxLogins);
+    EXPECT_EQ(loginsIn(40), 1U);
+    EXPECT_EQ(tallyOf("account:shared"), "0/45");
+}
+
+TEST_F(JourneyLoad, ARedirectToTheLoginFailsAndOtherUncheckedOnesAreCounted) {
+    use({R"({"name": "j", "steps": [{"name": "order", "method": "POST", "path": "/orders", "expectStatus": 302}],
+             "login": [{"name": "form", "path": "/session/new"}, {"name": "in", "method": "POST", "path": "/session"},
+                       {"name": "token", "path": "/cart"}]})"});
+    pathsOf(3);
+    for (const char* location : {"/orders/7", "/cart", "/"}) {
+        EXPECT_EQ(answer(tick().value(), redirectTo(location)), Outcome::Ok) << location;
+    }
+    EXPECT_EQ(answer(tick().value(), redirectTo("https://shop/session/new/?next=/orders")),
+              Outcome::Unexpected);
+    EXPECT_THAT(pathsOf(1), ElementsAre("/session/new"));
+    EXPECT_EQ(tallyOf(":redirects"), "0/3");
+}
+
+TEST_F(JourneyLoad, AStepChecksARedirectAndTheNextFollowsIt) {
+    use({R"({"name": "j", "steps": [
+        {"name": "order", "method": "POST", "path": "/orders/new", "expectLocation": "/orders/",
+         "capture": [{"name": "to", "header": "Location"}]}, {"name": "receipt", "path": "/{{to}}"}]})"});
+    for (const char* location : {"/orders/7?a=%2F", "https://shop:8443/orders/7?a=%2F#top",
+                                 "7?a=%2F", "../orders/7?a=%2F"}) {
+        EXPECT_EQ(answer(tick().value(), redirectTo(location)), Outcome::Ok) << location;
+        EXPECT_THAT(pathsOf(1), ElementsAre("/orders/7?a=%2F")) << location;
+    }
+    for (const char* location : {"/login?next=/orders/", "", "/orders/7 HTTP/1.1"}) {
+        EXPECT_EQ(answer(tick().value(), redirectTo(location)), Outcome::Unexpected) << location;
+    }
+    EXPECT_EQ(tallyOf(":redirects"), "0/0");
+}
+
+TEST(JourneyRedirects, AShortExpectationDoesNotAcceptTheLogin) {
+    EXPECT_TRUE(chaos::probe::leadsTo("https://shop?welcome", "/login", "/"));
+    EXPECT_FALSE(chaos::probe::leadsTo("/login", "/orders", "/"));
+    EXPECT_TRUE(chaos::probe::leadsTo("https://pay.example/1", "/orders", "https://pay.example/"));
+    const auto journey = journeyOf(kAccount);
+    auto step = journey.steps.at(0);
+    step.expectLocation = "/l";
+    EXPECT_TRUE(chaos::probe::leadsToLogin("/login", "/me", journey, step));
+    step.expectLocation = "/login";
+    EXPECT_FALSE(chaos::probe::leadsToLogin("/login", "/logout", journey, step));
+}
+
+TEST_F(JourneyLoad, CapturesValuesAsABrowserSeesThem) {
+    use({R"({"name": "j", "steps": [
+        {"name": "a", "path": "/", "capture": [{"name": "t", "after": "value=\""}, {"name": "c", "cookie": "xsrf"}]},
+        {"name": "b", "path": "/", "expectBody": "{{t}} {{c}}"}]})"});
+    for (const auto& [type, seen] : std::map<std::string, std::string>{
+             {"text/html; charset=utf-8", "a+b c="}, {"text/plain", "a&#43;b c="}}) {
+        answer(tick().value(), {.headers = {{"content-type", type}, {"set-cookie", "xsrf=c%3D"}},
+                                .body = R"(value="a&#43;b")"});
+        const auto call = tick().value();
+        EXPECT_EQ(call.request.exchange.expectBody, seen);
+        answer(call);
+    }
+    EXPECT_EQ(
+        chaos::probe::decodeEntities("&amp;lt;&#x2F;&#233;&#x20AC;&#x1F600; &#;&#x110000;&a&"),
+        "&lt;/\u00e9\u20ac\U0001F600 &#;&#x110000;&a&");
 }
 
 TEST_F(JourneyLoad, RequestsThatWaitForAHungLoginFailAndTheNextLoginHasItsWholeTimeout) {
@@ -107,7 +237,7 @@ TEST_F(JourneyLoad, RequestsThatWaitForAHungLoginFailAndTheNextLoginHasItsWholeT
     }
     answer(hung, {.outcome = Outcome::Timeout});
     auto call = next();
-    EXPECT_EQ(call.value().intended, 2600ms);
+    EXPECT_EQ(call.value().intended + call.value().timeout, 4600ms);
     for (; call; call = next()) {
         answer(*call);
     }
@@ -160,6 +290,8 @@ TEST(JourneyCheck, NamesTheStepAndTheRemedy) {
              "access logs"},
             {R"("steps": [{"name": "a", "path": "/", "expectBody": "{{secret.k}}"}])",
              "secretName"},
+            {R"("steps": [{"name": "a", "path": "/", "expectLocation": "/{{x}}"}])",
+             "earlier step"},
             {R"("steps": [{"name": "a", "path": "/"}, {"name": "a", "path": "/"}])", "rename one"},
             {R"("steps": [{"name": "a", "path": "/{{x}}", "capture": [{"name": "x", "header": "X"}]}])",
              "earlier step"}}) {

@@ -87,6 +87,43 @@ class Journeys(Case):
         self.assertNotIn("ss w", log)
 
 
+class OddSite(Site):
+    orders: collections.Counter[bytes] = collections.Counter()
+
+    def do_GET(self) -> None:
+        self.wfile.write(b"HTTP/1.1 103 Early Hints\r\nLink: </a.css>; rel=preload\r\n\r\n" * 2)
+        self.respond(int(self.path[1:]))
+
+    def do_POST(self) -> None:
+        """Stores every order, and answers only those with an even key."""
+        order = self.rfile.read(int(self.headers["Content-Length"]))
+        self.orders[order] += 1
+        if int(order) % 2 == 0:
+            self.respond(201)
+        else:
+            self.close_connection = True
+
+
+class Responses(Case):
+    def seconds(self, path: str, *flags: str) -> list[dict[str, Any]]:
+        port = self.serve(http.server.ThreadingHTTPServer(("127.0.0.1", 0), OddSite))
+        probe = self.start(f"--url=http://127.0.0.1:{port}{path}", "--requests-per-second=25", "--duration-seconds=2",
+                           "--timeout-milliseconds=10000", *flags)
+        return [line for line in map(json.loads, probe.communicate(timeout=PATIENCE)[0].splitlines()) if "second" in line]
+
+    def test_the_response_after_early_hints_counts(self) -> None:
+        self.assertEqual([second["statusCodes"] for second in self.seconds("/500")], [[[500, 25]]] * 2)
+
+    def test_redirects_of_a_fixed_request_are_counted(self) -> None:
+        self.assertEqual([(second["ok"], second["tallies"]) for second in self.seconds("/302")], [(25, {":redirects": [25, 0]})] * 2)
+
+    def test_a_post_without_a_response_fails_and_is_not_sent_again(self) -> None:
+        journey = {"name": "j", "timeoutSeconds": 10, "steps": [{"name": "order", "method": "POST", "path": "/", "body": "{{unique}}"}]}
+        seconds = self.seconds("/", "--journey=" + json.dumps(journey))
+        self.assertEqual(list(OddSite.orders.values()), [1] * 50)
+        self.assertEqual(sum(second["ok"] for second in seconds), 25)
+
+
 class Echo(socketserver.BaseRequestHandler):
     def handle(self) -> None:
         try:

@@ -1,0 +1,61 @@
+#include "chaos/probe/entities.h"
+
+#include <charconv>
+#include <cstdint>
+#include <map>
+
+namespace chaos::probe {
+namespace {
+
+constexpr size_t kLongestEntity = 12;
+
+// `name` is the text between '&' and ';'. 0: it is no known reference.
+uint32_t codePointOfEntity(std::string_view name) {
+    static const std::map<std::string_view, uint32_t> kNamed{
+        {"amp", '&'},   {"lt", '<'},   {"gt", '>'},  {"quot", '"'},
+        {"apos", '\''}, {"plus", '+'}, {"sol", '/'}, {"equals", '='}};
+    if (!name.starts_with('#')) {
+        const auto found = kNamed.find(name);
+        return found == kNamed.end() ? 0 : found->second;
+    }
+    const bool hexadecimal = name.starts_with("#x") || name.starts_with("#X");
+    name.remove_prefix(hexadecimal ? 2 : 1);
+    uint32_t code = 0;
+    const auto* end = name.data() + name.size();
+    const bool whole = std::from_chars(name.data(), end, code, hexadecimal ? 16 : 10).ptr == end;
+    return whole && code <= 0x10FFFF ? code : 0;
+}
+
+void appendUtf8(std::string& out, uint32_t code) {
+    if (code < 0x80) {
+        out += static_cast<char>(code);
+        return;
+    }
+    uint32_t following = code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
+    out += static_cast<char>((0xFF80U >> following) | (code >> (6 * following)));
+    while (following-- > 0) {
+        out += static_cast<char>(0x80U | ((code >> (6 * following)) & 0x3FU));
+    }
+}
+
+}  // namespace
+
+std::string decodeEntities(std::string_view text) {
+    std::string out;
+    while (!text.empty()) {
+        const auto end =
+            text.front() == '&' ? text.substr(0, kLongestEntity).find(';') : std::string_view::npos;
+        const auto code =
+            end == std::string_view::npos ? 0 : codePointOfEntity(text.substr(1, end - 1));
+        if (code == 0) {
+            out += text.front();
+            text.remove_prefix(1);
+        } else {
+            appendUtf8(out, code);
+            text.remove_prefix(end + 1);
+        }
+    }
+    return out;
+}
+
+}  // namespace chaos::probe

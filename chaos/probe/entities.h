@@ -1,0 +1,12 @@
+// Character references of HTML, as template engines write them. Thread safety: a pure function.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace chaos::probe {
+
+// Decodes &#43;, &#x2B; and the common names such as &amp;. Anything else stays as it is.
+std::string decodeEntities(std::string_view text);
+
+}  // namespace chaos::probe
