@@ -1,7 +1,6 @@
 # examples/rails with sessions, forms and a login.
 require_relative "config/application"
 
-Rails.application.config.api_only = false
 Rails.application.routes.append do
   root "pages#home"
   %w[login account save notice].each { |name| get name, to: "pages##{name}_page" }
