@@ -169,7 +169,7 @@ void readRateLimit(Fields& from, RateLimit& out) {
     requirePattern(from, "path", out.path, "^/[-/._~+@:,=A-Za-z0-9]*$",
                    "must be the beginning of a path without a wildcard, such as /login");
     from.words("methods", out.methods, {"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"},
-               "Methods that count. Defaults to all.");
+               "Methods that count. Defaults to all. GET includes HEAD.");
     from.require("requests", "say how many requests a client may send");
     from.integer("requests", out.requests, 1, 1000000,
                  "Number of requests that one HAProxy pod admits from a client in `perSeconds`.");

@@ -239,7 +239,7 @@ spec:
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     entry: {description: "Tier that the public Service routes to.", type: string, enum: [Web, LoadBalancer]}
                     errors:
-                      description: "Present while 5 % or more of the requests get a 5xx status, or are abandoned during an overload."
+                      description: "Present while 5 % or more of the requests get a 5xx status or the static response, or are abandoned during an overload."
                       type: object
                       properties:
                         percent: {<<: *count, description: "Their share in the last 10 to 20 seconds."}

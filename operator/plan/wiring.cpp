@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "plan/common/rate_limits.h"
 
 namespace plan {
 namespace {
@@ -431,7 +432,12 @@ class WiringCheck {
 }  // namespace
 
 std::vector<WiringMistake> wiringMistakes(const api::ScalableApp& app) {
-    return WiringCheck(app).run();
+    auto out = WiringCheck(app).run();
+    for (auto& message : shadowedRateLimits(app.resilience.rateLimits)) {
+        out.push_back(
+            {"loadBalancer", {.reason = "RateLimitShadowed", .message = std::move(message)}});
+    }
+    return out;
 }
 
 }  // namespace plan

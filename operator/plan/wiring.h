@@ -1,4 +1,4 @@
-// Finds variables, commands and references in a spec that are valid but cannot work as written.
+// Finds variables, commands, references and rate limits that are valid but cannot work as written.
 //
 //   for (const auto& one : plan::wiringMistakes(app)) { ... one.warning.message ... }
 //

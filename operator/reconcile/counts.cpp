@@ -130,6 +130,10 @@ std::map<std::string, Counts> CountBook::turn(const kube::ObjectKey& app, const 
 void CountBook::measure(const kube::ObjectKey& app, const plan::Tier& tier, const Counts& more) {
     for (const auto& metric : tier.countMetrics) {
         for (const auto& series : metric.series) {
+            // Pods of an earlier release may lack this counter, and a zero would claim that they looked.
+            if (metric.series.size() == 1 && !more.contains(series.counter)) {
+                continue;
+            }
             int64_t count = at(more, series.counter);
             if (series.less != nullptr) {
                 count = std::max<int64_t>(0, count - at(more, series.less));

@@ -182,6 +182,7 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "EdgeConfigOutdated",
                                 "BalancerConfigOutdated",
                                 "BalancerNearlyFull",
+                                "RateLimitShadowed",
                                 "EdgeNearlyFull",
                                 "OutlierPod",
                                 "OutlierReplaced",

@@ -34,13 +34,14 @@ foreach(class Full FullTable ShortWait Abandoned Surge)
   set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
 
-foreach(test cache.Sharing cache.Lifetimes cache.Passing client.Addresses client.RateLimits client.Connections)
+foreach(test cache.Sharing cache.Lifetimes cache.Passing client.Addresses client.RateLimits client.Connections
+             response.SlowResponses response.StaticResponses response.RequestLog)
   string(REGEX MATCH "(.*)[.](.*)" _ ${test})
   add_test(NAME unit.Http.${CMAKE_MATCH_2}
            COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
   set_tests_properties(unit.Http.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()
-foreach(file cache client)
+foreach(file cache client response)
   add_test(NAME unit.Proxies.Http.${file} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies
                                                   python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
   set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)

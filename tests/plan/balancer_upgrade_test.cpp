@@ -159,12 +159,15 @@ TEST_F(BalancerUpgrade, ARouteThatLeftDuringTheUpgradeIsNotKept) {
     EXPECT_TRUE(rolls());
 }
 
-TEST_F(BalancerUpgrade, ACanaryTestUpdatesThemAndAWithdrawnOneDoesNot) {
+TEST_F(BalancerUpgrade, ACanaryTestUpdatesThemOnlyIfTheyCountInAnotherWay) {
     auto& canary = seen_.children.emplace_back(*plan_test::find(seen_, "Deployment", "shop-web"));
     canary["metadata"]["name"] = "shop-canary";
     canary["metadata"]["labels"]["scalableapp.dev/tier"] = "canary";
-    canary["spec"]["replicas"] = 0;
+    canary["spec"]["replicas"] = 1;
     EXPECT_FALSE(rolls());
+    config() = std::regex_replace(config(), std::regex("txn.marks"), "txn.earlier");
+    canary["spec"]["replicas"] = 0;
+    EXPECT_FALSE(rolls()) << "a withdrawn canary needs no counts";
     canary["spec"]["replicas"] = 1;
     EXPECT_TRUE(rolls());
 }

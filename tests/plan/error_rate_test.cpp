@@ -121,10 +121,24 @@ TEST_F(ErrorRate, AbandonedRequestsAreErrorsOfAnOverload) {
                 HasSubstr("74 % of the requests get a 5xx status or are abandoned"));
 }
 
+TEST_F(ErrorRate, StaticResponsesAreErrorsWhateverTheirStatus) {
+    seen_.answers["loadBalancer/usage/lb"] = {
+        200, R"({"maxConnections":9,"timed":100,"slow":100,"static":90})"};
+    seen_.countedLately = plan::responseCounts(seen_);
+    EXPECT_EQ(during(45s, 0, 100), "ServerErrors");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
+                HasSubstr("90 % of the requests get a 5xx status or the static response"));
+}
+
 TEST_F(ErrorRate, AnOverloadIsBlamedOnlyForMostOfTheErrors) {
     seen_.countedLately["lb/usage"] = {{"shed", 10}};
     EXPECT_EQ(during(45s, 50, 100), "ServerErrors");
     EXPECT_EQ(during(5s, 12, 100), "PodsOverloaded");
+}
+
+TEST_F(ErrorRate, SlowResponsesAreNoErrors) {
+    seen_.countedLately["lb/usage"] = {{"timed", 100}, {"slow", 100}};
+    EXPECT_EQ(during(45s, 0, 100), "");
 }
 
 TEST_F(ErrorRate, EndsWhenNobodyAsksAnyMore) {

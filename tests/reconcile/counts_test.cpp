@@ -73,6 +73,24 @@ TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
     EXPECT_TRUE(counted(60s, "a", 2000, 506)) << "b has not answered for long";
 }
 
+TEST_F(CountBook, ABalancerThatDoesNotTimeResponsesExportsNoZeros) {
+    const auto reports = [&](const std::string& pod, const std::string& counts) {
+        book.add(kCounted, {.id = "loadBalancer/usage/" + pod, .path = "", .tier = "loadBalancer"},
+                 {200, R"({"maxConnections":9,"abandoned":0)" + counts + "}"}, {});
+        return metrics.text();
+    };
+    const std::string labels = R"({name="shop",namespace="ns"} )";
+    auto text = reports("earlier", "");
+    EXPECT_THAT(text, HasSubstr("scalableapp_abandoned_requests_total" + labels + "0"));
+    EXPECT_THAT(text, Not(HasSubstr("_responses_total{")));
+    reports("current", R"(,"timed":5,"slow":1,"static":0)");
+    reports("earlier", "");
+    text = reports("current", R"(,"timed":9,"slow":3,"static":0)");
+    EXPECT_THAT(text, HasSubstr("scalableapp_timed_responses_total" + labels + "9"));
+    EXPECT_THAT(text, HasSubstr("scalableapp_slow_responses_total" + labels + "3"));
+    EXPECT_THAT(text, HasSubstr("scalableapp_static_responses_total" + labels + "0"));
+}
+
 TEST_F(CountBook, AnAnswerBetweenReconcilesGoesIntoTheMetrics) {
     const plan::PodRequest poll{.id = "cdn/tally/edge-1", .path = "/tally/", .tier = "cdn"};
     for (const char* hits : {"3", "10"}) {

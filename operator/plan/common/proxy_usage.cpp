@@ -39,6 +39,10 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
                    .refused = figure("/refused"),
                    .abandoned = figure("/abandoned"),
                    .shed = figure("/shed")};
+    if (base::intAt(*report, "/timed")) {
+        out.judged = JudgedResponses{
+            .timed = figure("/timed"), .slow = figure("/slow"), .replaced = figure("/static")};
+    }
     out.nearlyFull = figure("/crowded") > 0 || out.connections >= nearlyFullAt(out.maxConnections);
     return out;
 }

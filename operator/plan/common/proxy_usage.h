@@ -23,6 +23,12 @@ inline constexpr const char* kReportsUsageAnnotation = "scalableapp.dev/reports-
 inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
 inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
 
+struct JudgedResponses {
+    int64_t timed = 0;
+    int64_t slow = 0;      // of those
+    int64_t replaced = 0;  // by a static response with a status below 500
+};
+
 struct ProxyUsage {
     int64_t connections = 0;
     int64_t maxConnections = 0;
@@ -33,6 +39,7 @@ struct ProxyUsage {
     int64_t refused = 0;    // requests beyond `maxRequests`
     int64_t abandoned = 0;  // by visitors after a long wait, while the web pods were overloaded
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
+    std::optional<JudgedResponses> judged = {};  // from 0.7 on
 };
 
 // Empty: the text is not such a report.

@@ -68,7 +68,18 @@ int64_t webResponsesIn(const Counts& counts) {
 
 int64_t webErrorsIn(const Counts& counts) {
     return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors")) +
-           counterIn(counts, "abandoned");
+           counterIn(counts, "abandoned") + counterIn(counts, "static");
+}
+
+// By the kinds of failure that were counted.
+std::string failuresInWords(const Counts& counts) {
+    const bool abandoned = counterIn(counts, "abandoned") > 0;
+    const bool replaced = counterIn(counts, "static") > 0;
+    if (!abandoned && !replaced) {
+        return "the responses have a 5xx status";
+    }
+    return std::string("the requests get a 5xx status") +
+           (replaced ? " or the static response" : "") + (abandoned ? " or are abandoned" : "");
 }
 
 int64_t errorPercentOf(const Counts& counts) {
@@ -141,14 +152,12 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
                              const api::RememberedErrors& errors) {
     const auto lately = countedByBalancers(observed);
     const int64_t abandoned = counterIn(lately, "abandoned");
-    ExtraCondition out{
-        .type = kErrorRateCondition,
-        .value = true,
-        .reason = "ServerErrors",
-        .message = std::to_string(errors.percent) +
-                   (abandoned > 0 ? " % of the requests get a 5xx status or are abandoned, since "
-                                  : " % of the responses have a 5xx status, since ") +
-                   base::formatTime(errors.since)};
+    ExtraCondition out{.type = kErrorRateCondition,
+                       .value = true,
+                       .reason = "ServerErrors",
+                       .message = std::to_string(errors.percent) + " % of " +
+                                  failuresInWords(lately) + ", since " +
+                                  base::formatTime(errors.since)};
     const auto* release = releaseBefore(app, errors.since);
     const auto dependency = troubledDependency(app, observed);
     if (const auto outlier = outlierCausingErrors(observed); !outlier.empty()) {
@@ -191,10 +200,32 @@ std::map<std::string, Counts> responseCounts(const Observed& observed) {
         out[pod] = responsesIn(answer->body);
     }
     for (const auto& [pod, usage] : proxyUsageByPod(observed, kBalancerTier)) {
-        out[usageCountsKey(pod)] = {
-            {"refused", usage.refused}, {"abandoned", usage.abandoned}, {"shed", usage.shed}};
+        auto& counts = out[usageCountsKey(pod)];
+        counts = {{"refused", usage.refused}, {"abandoned", usage.abandoned}, {"shed", usage.shed}};
+        if (const auto& judged = usage.judged) {
+            counts.insert(
+                {{"timed", judged->timed}, {"slow", judged->slow}, {"static", judged->replaced}});
+        }
     }
     return out;
+}
+
+std::vector<CountMetric> responseMetrics() {
+    const auto metric = [](const char* name, const char* counter, const char* help) {
+        return CountMetric{.name = name, .help = help, .label = "", .series = {{"", counter}}};
+    };
+    return {metric("scalableapp_abandoned_requests_total", "abandoned",
+                   "Requests that visitors abandoned after a long wait, while the web pods of the "
+                   "ScalableApp were overloaded"),
+            metric("scalableapp_timed_responses_total", "timed",
+                   "Requests for the web pods of the ScalableApp whose time the load balancers "
+                   "compared with monitoring.slowMilliseconds"),
+            metric("scalableapp_slow_responses_total", "slow",
+                   "Timed requests of the ScalableApp that had no response after "
+                   "monitoring.slowMilliseconds"),
+            metric("scalableapp_static_responses_total", "static",
+                   "Failed requests of the ScalableApp that got a static response with a status "
+                   "below 500")};
 }
 
 bool hasHighErrorRate(const Counts& lately) {

@@ -4,7 +4,8 @@
 //   plan::reportErrors(app, observed, state);
 //
 // The counts come from HAProxy's own exporter, so balancers of earlier releases have them too.
-// Requests that were abandoned during an overload (common/proxy_usage.h) count as errors.
+// Requests that were abandoned during an overload, and static responses with a status below 500
+// (common/proxy_usage.h), count as errors.
 // Thread safety: pure functions.
 #pragma once
 
@@ -26,6 +27,8 @@ std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket = f
 // `responses` and `errors`, by pod. `bucketResponses` and `bucketErrors` are the bucket's part of
 // them, which does not count for the condition.
 std::map<std::string, Counts> responseCounts(const Observed& observed);
+
+std::vector<CountMetric> responseMetrics();
 
 bool hasHighErrorRate(const Counts& lately);
 

@@ -223,6 +223,12 @@ bool balancersAreAdoptable(const ScalableApp& app, const HaproxyModel& model, co
            releasedConfigFits(annotationOf(*runningPod, kBalancerConfigAnnotation), model);
 }
 
+bool canJudgeCanary(const HaproxyModel& model, const Json* runningPod) {
+    return runningPod != nullptr &&
+           annotationOf(*runningPod, kCanaryScriptAnnotation) == canaryScript() &&
+           countsCanaryAsToday(annotationOf(*runningPod, kBalancerConfigAnnotation), model);
+}
+
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed,
                                 const Handover& handover) {
@@ -249,8 +255,8 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
     const auto* canary = findChild(observed, "Deployment", canaryName(app));
     const ProxyTemplate proxy{
         .adoptable = balancersAreAdoptable(app, model, out["spec"]["template"], running),
-        // A canary test needs the counts of the current configuration.
-        .mustBeCurrent = countAt(canary, "/spec/replicas") > 0};
+        .mustBeCurrent =
+            countAt(canary, "/spec/replicas") > 0 && !canJudgeCanary(model, runningPod)};
     return withKeptTemplate(std::move(out), running, balancerInputs(app, model, zones), proxy);
 }
 
@@ -391,11 +397,7 @@ Tier loadBalancerTier() {
         .polls = balancerPolls,
         .counts = responseCounts,
         .countsAreAlarming = hasHighErrorRate,
-        .countMetrics = {{.name = "scalableapp_abandoned_requests_total",
-                          .help = "Requests that visitors abandoned after a long wait, while the "
-                                  "web pods of the ScalableApp were overloaded",
-                          .label = "",
-                          .series = {{"", "abandoned"}}}},
+        .countMetrics = responseMetrics(),
         .conditionMetrics = {{kCircuitCondition, "scalableapp_circuit_open",
                               "1 while a circuit breaker of the ScalableApp is open or "
                               "half-open, else 0; absent where there is none or its state is "

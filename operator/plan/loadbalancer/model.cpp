@@ -82,7 +82,8 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .memoryMiB = balancerLimits(app).memoryMiB,
                        .warmUp = warmUpOf(app),
                        .clusterDomain = app.platform.domain,
-                       .trustedProxies = app.loadBalancer.trustedProxies};
+                       .trustedProxies = app.loadBalancer.trustedProxies,
+                       .slowMilliseconds = app.monitoring.slowMilliseconds};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{.path = app.bucket->path,
                                      .address = qualifiedHostOf(app, bucketServiceName(app)) + ":" +

@@ -1,12 +1,13 @@
 """client_test.py PLUGIN [CLASS...]: who the client is for the planned proxies, and what follows from it. `Newer` needs HAProxy 3.0."""
 import itertools
 import select
+import signal
 import threading
 import time
 import unittest
 
-from scene import Origin, Scene, haproxy_version, wait_for
-from planned_proxies import get
+from scene import PLUGIN, Origin, Proxy, Scene, haproxy_version, wait_for
+from planned_proxies import ask, get, statuses
 
 BALANCER = {"algorithm": "RoundRobin"}
 EDGE = {"cdn": {"paths": [{"match": "/cached", "ttlSeconds": 60}]}}
@@ -51,6 +52,19 @@ class RateLimits(Scene):
                 self.assertEqual(self.status(spelling, "192.0.2.1"), 429, spelling)
             self.assertEqual((self.status("/login", "192.0.2.1", "GET"), self.status("/order", "192.0.2.1")), (200, 200))
 
+    def test_head_and_path_parameters_count(self):
+        self.start({"resilience": {"rateLimits": [{"path": "/api/login", "methods": ["GET"], "requests": 1, "perSeconds": 3600}]}})
+        self.assertEqual([self.ask("/api/login", method=method).status for method in ("GET", "HEAD", "POST")], [200, 429, 200])
+        for spelling in ("/api;a/login", "/;a=1;b/api;/login;c", "/api;%2fa/login", "/api%3ba/login", "/api;%zz/%6cogin"):
+            self.assertEqual(self.ask(spelling).status, 429, spelling)
+        self.assertEqual(self.ask("/api;a/other").status, 200)
+
+    def test_a_controller_may_replace_the_addresses_with_one(self):
+        self.start({"loadBalancer": {**BALANCER, **INGRESS, "trustedProxies": 2},
+                    "resilience": {"rateLimits": [{"path": "/", "requests": 1}]}})
+        self.assertEqual([self.status("/", f"192.0.2.{number}") for number in (1, 2, 2)], [200, 200, 429])
+        self.assertEqual([self.status("/", f"192.0.2.{number}, unknown, 10.0.0.1") for number in (3, 4)], [200, 429], "a client's claim")
+
     def test_a_dot_segment_does_not_lead_around_the_lowest_limit(self):
         self.start({"resilience": {"rateLimits": [{"path": "/api", "requests": 100}, {"path": "/login", "requests": 2}]}})
         self.assertEqual([self.ask("/api/../login").status for _ in range(3)], [200, 200, 429])
@@ -77,6 +91,18 @@ class Connections(Scene):
         self.ask()
         self.assertTrue(closed.wait(4.5), "Node closes after 5 s")
 
+    def test_a_stopping_balancer_answers_on_a_kept_connection_before_it_closes_it(self):
+        for more in ({}, {"resilience": {"retry": {}}}):
+            with self.subTest(more):
+                self.start({"loadBalancer": BALANCER, **more})
+                kept = self.proxy.connect(1)
+                self.assertEqual(ask(kept, "/"), {200: 1})
+                self.proxy.process.send_signal(signal.SIGUSR1)
+                wait_for("a closed listener", lambda: get(self.proxy.port, "/", 1)[0] == 0)
+                kept[0].sendall(b"POST / HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n\r\n")
+                self.assertRegex(kept[0].makefile("rb").read(), rb"(?is)^HTTP/1.1 200.*connection: close.*ok$")
+                self.assertEqual(self.proxy.process.wait(20), 0)
+
     def test_the_edge_tells_a_slow_web_tier_from_an_unreachable_one(self):
         self.start({**EDGE, "web": {"health": {"path": "/slow"}}})
         self.origin.respond = lambda _: time.sleep(5)
@@ -95,6 +121,28 @@ class Newer(Scene):
     def setUp(self):
         self.assertGreaterEqual(haproxy_version(), (3, 0))
         super().setUp()
+
+    def test_a_get_shares_an_idle_pod_connection_and_a_post_never_fails_by_one(self):
+        def close_at_the_second_request(request):
+            """As a pod whose idle timeout ends just then."""
+            request.close_connection = hasattr(request, "was_used")
+            request.was_used = True
+            if request.close_connection:
+                dropped.append(request.command)
+            else:
+                request.reply()
+
+        self.origin.respond = close_at_the_second_request
+        for more, kept in (({}, False), (EDGE, True), ({**EDGE, "resilience": {"retry": {}}}, True)):
+            with self.subTest(more):
+                dropped = []
+                self.proxy = self.enterContext(Proxy(PLUGIN, {"loadBalancer": BALANCER, **more}, [self.origin.server_port], name="shop-lb"))
+                edge = self.proxy.connect(1)
+                for method in ("GET", "GET", "POST", "POST") * 2:
+                    client = edge if kept else self.proxy.connect(1)
+                    client[0].sendall(f"{method} / HTTP/1.1\r\nHost: shop\r\nContent-Length: 0\r\n\r\n".encode())
+                    self.assertEqual(statuses(client), {200: 1}, method)
+                self.assertEqual(set(dropped), {"GET"})
 
     def test_a_stream_may_pause(self):
         def pause(request):

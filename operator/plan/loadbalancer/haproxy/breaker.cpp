@@ -54,6 +54,27 @@ std::string degradedAnswer(const std::optional<api::StaticResponse>& answer,
            asArgument(api::StaticResponse().body) + ownHeaders(retryAfterSeconds);
 }
 
+std::string ownErrors(const api::StaticResponse& answer) {
+    std::string out;
+    for (const char* status : {"502", "503", "504"}) {
+        out += std::string("    http-error status ") + status +
+               " content-type \"text/plain; charset=utf-8\" string " + asArgument(answer.body) +
+               ownHeaders(answer.retryAfterSeconds) + " hdr " + kDegradedHeader + " yes\n";
+    }
+    return out;
+}
+
+std::string staticResponseRules(const api::StaticResponse& answer) {
+    const auto marked = std::string(" if { res.hdr(") + kDegradedHeader + ") -m found }\n";
+    // From 500 on, HAProxy's own counters have it as an error.
+    const std::string count =
+        answer.statusCode < 500
+            ? "    http-after-response set-var(proc.static) var(proc.static),add(1)" + marked
+            : "";
+    return count + "    http-after-response set-status " + std::to_string(answer.statusCode) +
+           marked + "    http-after-response del-header " + kDegradedHeader + "\n";
+}
+
 std::string breakerVariables() {
     std::string out;
     for (const char* name : {"window", "answers", "answers_before", "errors", "errors_before",

@@ -34,6 +34,11 @@ std::string ownHeaders(int64_t retryAfterSeconds);
 std::string degradedAnswer(const std::optional<api::StaticResponse>& answer,
                            int64_t retryAfterSeconds);
 
+// For `defaults`: HAProxy's own responses when there is no pod, or none that answers.
+std::string ownErrors(const api::StaticResponse& answer);
+// Counts those and gives them their status. Earlier rules, such as a canary's, still see a 5xx.
+std::string staticResponseRules(const api::StaticResponse& answer);
+
 std::string breakerVariables();
 std::string breakerRules(const api::CircuitBreaker& breaker,
                          const std::optional<api::StaticResponse>& answer, int64_t requestSeconds);

@@ -5,6 +5,7 @@
 #include "base/lower_case.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
+#include "plan/common/rate_limits.h"
 #include "plan/loadbalancer/haproxy/admission.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
 #include "plan/loadbalancer/haproxy/dot_segments.h"
@@ -17,9 +18,17 @@ std::string clientSourceRules(const HaproxyModel& model) {
     if (model.addressFrom == AddressFrom::Connection) {
         // Whatever stands before the entries of the trusted proxies is the client's claim.
         const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
-        return proxies == 0 ? ""
-                            : "    http-request set-src req.hdr_ip(x-forwarded-for,-" +
-                                  std::to_string(proxies) + ")\n";
+        if (proxies == 0) {
+            return "";
+        }
+        const auto count = std::to_string(proxies);
+        const auto rule = "    http-request set-src req.hdr_ip(x-forwarded-for,-" + count + ")\n";
+        // A controller may replace the list with the one address that it has found.
+        const auto first =
+            "    http-request set-src req.hdr_ip(x-forwarded-for,1) if "
+            "{ req.hdr_cnt(x-forwarded-for) lt " +
+            count + " }\n";
+        return proxies == 1 ? rule : rule + first;
     }
     const auto withKey =
         std::string(" if { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
@@ -30,7 +39,7 @@ std::string clientSourceRules(const HaproxyModel& model) {
 
 std::string methodCondition(const api::RateLimit& limit) {
     std::string methods;
-    for (const auto& method : limit.methods) {
+    for (const auto& method : countedMethods(limit)) {
         methods += " " + method;
     }
     return methods.empty() ? "" : " { method -i -m str" + methods + " }";

@@ -19,7 +19,9 @@
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/loadbalancer/haproxy/outliers.h"
 #include "plan/loadbalancer/haproxy/pods.h"
+#include "plan/loadbalancer/haproxy/request_log.h"
 #include "plan/loadbalancer/haproxy/retry.h"
+#include "plan/loadbalancer/haproxy/slow.h"
 #include "plan/loadbalancer/haproxy/warm_up.h"
 #include "plan/loadbalancer/haproxy/workers.h"
 
@@ -75,7 +77,8 @@ std::string globalSection(const HaproxyModel& model) {
                 {"pauseSeconds",
                  number(std::max(kStreamPauseSeconds, answerSeconds(model.resilience)))},
                 {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
-        admissionGlobals(model) + outlierMode(model) + warmUpGlobals(model) +
+        admissionGlobals(model) + slowResponseGlobals(model) + outlierMode(model) +
+        warmUpGlobals(model) +
         ".if feature(LUA)\n"
         // 3.1 and later ask which it shall be, before the first script.
         ".if version_atleast(3.1)\n"
@@ -110,17 +113,6 @@ std::string globalSection(const HaproxyModel& model) {
 std::string resolversSection() {
     return filled(withoutComments(kLoadbalancerHaproxyResolversCfg), {{"none", kNoNameserver}}) +
            "\n";
-}
-
-// HAProxy's own answers when there is no pod, or none that answers.
-std::string ownErrors(const api::StaticResponse& answer) {
-    std::string out;
-    for (const char* status : {"502", "503", "504"}) {
-        out += std::string("    http-error status ") + status +
-               " content-type \"text/plain; charset=utf-8\" string " + asArgument(answer.body) +
-               ownHeaders(answer.retryAfterSeconds) + " hdr " + kDegradedHeader + " yes\n";
-    }
-    return out;
 }
 
 std::string defaultsSection(const HaproxyModel& model) {
@@ -255,7 +247,7 @@ std::string entryRules(const HaproxyModel& model) {
         // Probes are not logged, and pass during maintenance.
         ownHealthRules(model),
         // Before any refusal, so that the log has those too.
-        model.requestLogs ? withoutComments(kLoadbalancerHaproxyRequestLogCfg) : "",
+        requestLogRules(model),
         kStrictHeaderNames,
         // It reads the edges' key, which the address rules delete.
         fair ? fairEdgeRules(model.addressFrom) : "",
@@ -272,6 +264,7 @@ std::string entryRules(const HaproxyModel& model) {
         model.bucket ? bucketRequestRules(*model.bucket) : "",
         workerRequestRules(model.routes),
         // Only the remaining requests are counted, ranked, and then judged by breaker and canary.
+        slowResponseRules(model),
         model.reportsLoad ? loadCountRule(model) : "",
         fair ? fairRankRules(model) : "",
     };
@@ -296,10 +289,7 @@ std::string frontendSection(const HaproxyModel& model) {
                (model.routes.empty() ? "" : kWorkerBudgetRule);
     }
     if (resilience.staticResponse) {
-        std::string marked = std::string("{ res.hdr(") + kDegradedHeader + ") -m found }\n";
-        out += "    http-after-response set-status " +
-               number(resilience.staticResponse->statusCode) + " if " + marked +
-               "    http-after-response del-header " + kDegradedHeader + "\n";
+        out += staticResponseRules(*resilience.staticResponse);
     }
     std::string backends = backendRules(model);
     const std::string first = std::string(model.forwarding ? kForwardingRoute : "") +
@@ -316,7 +306,8 @@ std::string frontendSection(const HaproxyModel& model) {
     }
     return out + first + hopRules() + backends + "\n" +
            retryHop(*resilience.retry, requestSeconds(model),
-                    (model.canary ? canaryAttemptRules() : "") + zones + backends);
+                    attemptLogRules(model) + (model.canary ? canaryAttemptRules() : "") + zones +
+                        backends);
 }
 
 // --- the way out
@@ -394,6 +385,15 @@ std::string checkRules(const HaproxyModel& model) {
     return out + "\n    http-check expect status 200-499\n";
 }
 
+// A retry's budget may forbid sending a GET again. Clients other than edges repeat a request
+// themselves if their kept connection is closed.
+std::string reuseRules(const HaproxyModel& model) {
+    const bool behindEdges = model.addressFrom != AddressFrom::Connection;
+    return filled(withoutComments(kLoadbalancerHaproxyReuseCfg),
+                  {{"mode", model.resilience.retry ? "safe" : "always"},
+                   {"condition", behindEdges ? "" : " { http_first_req }"}});
+}
+
 std::string backendSection(const HaproxyModel& model, const std::string& name,
                            const std::vector<HaproxyPool>& pools) {
     const auto& resilience = model.resilience;
@@ -412,7 +412,7 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
     if (waitsToRetry(resilience)) {
         out += otherPodRule();
     }
-    out += outlierTrialRules(model);
+    out += outlierTrialRules(model) + podTraceRules(model) + reuseRules(model);
     out += kLoadbalancerHaproxyStreamPauseCfg;
     out +=
         filled(withoutComments(kLoadbalancerHaproxyServersCfg),

@@ -25,6 +25,7 @@
 #include <string>
 #include <vector>
 
+#include "api/monitoring.h"
 #include "api/platform.h"
 #include "api/traffic.h"
 #include "plan/common/limits.h"
@@ -105,6 +106,7 @@ struct HaproxyModel {
     std::optional<HaproxyWarmUp> warmUp = {};
     std::string clusterDomain = api::kDefaultClusterDomain;
     std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
+    int64_t slowMilliseconds = api::Monitoring().slowMilliseconds;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
@@ -93,10 +94,21 @@ Json haproxyInputs(const HaproxyModel& model) {
     if (model.trustedProxies && model.addressFrom == AddressFrom::Connection) {
         out["trustedProxies"] = *model.trustedProxies;
     }
+    if (model.slowMilliseconds != api::Monitoring().slowMilliseconds) {
+        out["slowMilliseconds"] = model.slowMilliseconds;
+    }
     if (model.outlierDetection) {
         out["outliers"] = Json::array({model.hasDatabase, model.hasExternalDatabase});
     }
     return out;
+}
+
+bool countsCanaryAsToday(const std::string& config, const HaproxyModel& model) {
+    const auto has = [&](const std::string& text) {
+        return config.find(text) != std::string::npos;
+    };
+    return has(canaryVisitorRules(model.resilience, model.healthPath)) &&
+           has(canaryResponseRules()) && has(canaryReportRules());
 }
 
 bool releasedConfigFits(const std::string& config, const HaproxyModel& model) {

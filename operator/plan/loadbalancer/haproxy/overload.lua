@@ -11,6 +11,9 @@ local overload = {
     signs = {},
     holds = false,
     answered = 0, unanswered = 0, left_queue = 0,
+    slow_ms = tonumber(os.getenv("SLOW_MILLISECONDS") or 1000),
+    queue_ms = 0,  -- since the queue was last empty
+    queue_is_slow = false, left_late = 0,
 }
 
 local function has_slow_check(stats)
@@ -46,6 +49,12 @@ local function count_left_queue(queued)
     if overload.holds and queued > answered - overload.answered then
         overload.left_queue = overload.left_queue + stats.hrsp_other - overload.unanswered
     end
+    -- Such a request is also a slow response if, at the last look, the queue was both older and longer than the threshold.
+    if overload.queue_is_slow then
+        overload.left_late = overload.left_late + stats.hrsp_other - overload.unanswered
+    end
+    overload.queue_ms = queued > 0 and overload.queue_ms + 1000 or 0
+    overload.queue_is_slow = overload.queue_ms >= overload.slow_ms and queued * 1000 > (answered - overload.answered) * overload.slow_ms
     overload.answered, overload.unanswered = answered, stats.hrsp_other
 end
 
@@ -67,4 +76,8 @@ end)
 
 core.register_fetches("left_queue", function()
     return overload.left_queue
+end)
+
+core.register_fetches("left_late", function()
+    return overload.left_late
 end)

@@ -1,0 +1,24 @@
+#include "plan/loadbalancer/haproxy/slow.h"
+
+#include "plan/common/filled.h"
+#include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/embedded.h"
+
+namespace plan {
+
+std::string slowResponseGlobals(const HaproxyModel& model) {
+    return "    set-var proc.timed int(0)\n"
+           "    set-var proc.slow int(0)\n"
+           "    setenv SLOW_MILLISECONDS " +
+           std::to_string(model.slowMilliseconds) + "\n";
+}
+
+std::string slowResponseRules(const HaproxyModel& model) {
+    const auto path = distinctHealthPath(model.healthPath);
+    return filled(
+        withoutComments(kLoadbalancerHaproxySlowCfg),
+        {{"milliseconds", std::to_string(model.slowMilliseconds)},
+         {"healthPath", path.empty() ? "" : "    acl untimed path " + asArgument(path) + "\n"}});
+}
+
+}  // namespace plan
