@@ -32,6 +32,6 @@ function(sa_stage stage)
 endfunction()
 
 sa_stage(unit FOLDERS ${unit_folders} NEEDS programs scalableapp-crds LONG sieve_test chaos_stopwatch test-apiserver)
-sa_stage(component FOLDERS component NEEDS kubectl-scalableapp test-apiserver shop_stores_test plan_test planned-bucket planned-objects)
+sa_stage(component FOLDERS component NEEDS kubectl-scalableapp scalableapp-operator test-apiserver shop_stores_test plan_test planned-bucket planned-objects)
 sa_stage(e2e FOLDERS e2e NEEDS programs)
 sa_stage(soak FOLDERS soak)

@@ -84,6 +84,7 @@ chaos:
 alerts:                # about applications, their servers and the operator
   enabled: false       # a PrometheusRule: needs the Prometheus operator's CRDs
   labels: {}
+  ignore: []           # warnings, conditions and missing metrics that you accept: [UntestedVersion, VolumeMetrics]
   runbookBase: ""      # URL of this repository, for runbook links in all alerts: https://HOST/PATH
 dashboard:             # Grafana dashboards: all applications, and one application's tiers
   enabled: false       # a ConfigMap for Grafana's sidecar

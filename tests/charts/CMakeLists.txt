@@ -6,6 +6,10 @@ set_tests_properties(charts.join PROPERTIES LABELS "unit" TIMEOUT 60)
 add_test(NAME charts.macos COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/macos ${PROJECT_BINARY_DIR}/macos)
 add_test(NAME charts.release COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/release)
 set_tests_properties(charts.macos charts.release PROPERTIES LABELS "unit" TIMEOUT 3600 PROCESSORS 2)
+# Debian's PyYAML belongs to Debian's Python.
+add_test(NAME component.Alerts.FollowTheStatesOfTheRealOperator
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/states_test.py $<TARGET_FILE:scalableapp-operator> $<TARGET_FILE:test-apiserver>)
+set_tests_properties(component.Alerts.FollowTheStatesOfTheRealOperator PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
 
 # The oldest Kubernetes that the chart promises, and in the long tests every later one that conda-forge has.
 file(STRINGS ${PROJECT_SOURCE_DIR}/charts/scalableapp/Chart.yaml promised REGEX "^kubeVersion:")

@@ -8,7 +8,7 @@ tests:
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="shop", verdict="Failed"}', values: '0 0 1+0x100'}
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="blog", verdict="Failed"}', values: '0+0x100'}
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="blog", verdict="Degraded"}', values: '0+1x100'}
-      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0+0x100'}
+      - {series: 'leader_election_master_status{name="scalableapp-chaos"}', values: '1x100'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m, exp_samples: []}
       - expr: 'count by (alertname, severity, namespace, app) (ALERTS{alertstate="firing"})'
@@ -32,7 +32,7 @@ tests:
       - {series: 'scalableapp_chaos_schedule_missed_total{namespace="ns", schedule="frozen", reason="QuietHours"}', values: '0+1x100'}
       - {series: 'scalableapp_chaos_schedule_missed_total{namespace="ns", schedule="frozen", reason="Suspended"}', values: '0+1x100'}
       - {series: 'scalableapp_chaos_schedule_missed_total{namespace="ns", schedule="frozen", reason="CoolDown"}', values: '0+1x100'}
-      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0+0x100'}
+      - {series: 'leader_election_master_status{name="scalableapp-chaos"}', values: '1x100'}
     promql_expr_test:
       - expr: 'count by (alertname, severity, schedule, reason) (ALERTS{alertstate="firing"})'
         eval_time: 3m
@@ -46,7 +46,7 @@ tests:
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="shop", verdict="Resilient"}', values: '0x260'}
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="blog", verdict="Inconclusive"}', values: '0x5 1x24 2x24 3x200'}
       - {series: 'scalableapp_chaos_runs_total{namespace="ns", app="blog", verdict="Resilient"}', values: '0x8 1x250'}
-      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0x260'}
+      - {series: 'leader_election_master_status{name="scalableapp-chaos"}', values: '1x260'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20h, exp_samples: []}
       - expr: 'count by (alertname, app) (ALERTS{alertstate="firing"})'
@@ -56,7 +56,7 @@ tests:
     interval: 1m
     input_series:
       - {series: 'scalableapp_chaos_schedule_problem{namespace="ns", name="nightly", reason="Stopped"}', values: '1+0x200'}
-      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0+0x200'}
+      - {series: 'leader_election_master_status{name="scalableapp-chaos"}', values: '1x200'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
       - expr: 'count by (alertname, name, reason) (ALERTS{alertstate="firing"})'
@@ -65,7 +65,9 @@ tests:
   - name: a chaos process that is away is told of
     interval: 1m
     input_series:
-      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0+0x10 stale'}
+      - {series: 'leader_election_master_status{name="scalableapp-chaos"}', values: '1x10 stale'}
+      # The operator has this counter too, if it sweeps nodes.
+      - {series: 'scalableapp_chaos_leftovers_total{result="Left"}', values: '0x40'}
     promql_expr_test:
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'

@@ -17,13 +17,13 @@ tests:
       - expr: 'count by (alertname, severity, name) (ALERTS{alertstate="firing"})'
         eval_time: 5m
         exp_samples:
-          - {labels: '{alertname="ScalableAppStalled", severity="critical", name="stuck"}', value: 1}
+          - {labels: '{alertname="ScalableAppStalled", severity="warning", name="stuck"}', value: 1}
           - {labels: '{alertname="ScalableAppCircuitOpen", severity="critical", name="open"}', value: 1}
       - expr: 'count by (alertname, severity, name) (ALERTS{alertstate="firing"})'
         eval_time: 12m
         exp_samples:
           - {labels: '{alertname="ScalableAppNotReady", severity="warning", name="shop"}', value: 1}
-          - {labels: '{alertname="ScalableAppStalled", severity="critical", name="stuck"}', value: 1}
+          - {labels: '{alertname="ScalableAppStalled", severity="warning", name="stuck"}', value: 1}
           - {labels: '{alertname="ScalableAppCircuitOpen", severity="critical", name="open"}', value: 1}
           - {labels: '{alertname="ScalableAppAutoscalerOff", severity="warning", name="fixed"}', value: 1}
   - name: a withdrawn release fires, and a long test of one does not

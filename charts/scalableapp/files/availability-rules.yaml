@@ -10,7 +10,8 @@
 - record: scalableapp:errors:rate5m
   expr: >-
     sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[5m])
-      or rate(scalableapp_abandoned_requests_total[5m]))
+      or rate(scalableapp_abandoned_requests_total[5m])
+      or label_replace(rate(scalableapp_static_responses_total[5m]), "code", "static", "", ""))
     and scalableapp:requests:rate5m
 - record: scalableapp:error_budget:burn5m
   expr: scalableapp:errors:rate5m / (scalableapp:requests:rate5m > 0) / scalableapp:error_budget:ratio
@@ -30,15 +31,20 @@
   expr: >-
     1 - sum_over_time(scalableapp:errors:rate5m[30d]) / (sum_over_time(scalableapp:requests:rate5m[30d]) > 0)
     / scalableapp:error_budget:ratio
+# With a high target, one failover keeps both burn rates up for five minutes. So the errors have to go on while the alert waits.
 - alert: ScalableAppErrorBudgetFastBurn
-  expr: scalableapp:error_budget:burn1h > 14.4 and scalableapp:error_budget:burn5m > 14.4
-  for: 2m
+  expr: >-
+    scalableapp:error_budget:burn1h > 14.4 and scalableapp:error_budget:burn5m > 14.4 and scalableapp:errors:rate2m > 0
+    unless on (namespace, name) scalableapp:errors_expected
+  explainedBy: [Down]
+  for: 3m
   labels: {severity: critical}
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} would use up its error budget of 30 days within about two days"
     description: "Requests fail {{ $value | humanize }} times as often as monitoring.availabilityTarget allows."
 - alert: ScalableAppErrorBudgetSlowBurn
   expr: scalableapp:error_budget:burn6h > 6 and scalableapp:error_budget:burn30m > 6
+  explainedBy: [Down, ErrorBudgetFastBurn]
   for: 15m
   labels: {severity: warning}
   annotations:

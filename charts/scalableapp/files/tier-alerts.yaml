@@ -1,15 +1,26 @@
 # Alerts about the servers of an application. Each waits longer than a rollout or a switchover disturbs its figure.
+# The floor of three errors a minute keeps a single failed request on a quiet site from paging.
 - alert: ScalableAppErrorRateHigh
   expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m])
-      or rate(scalableapp_abandoned_requests_total[2m]))
-    / (sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 1) > 0.05
-    unless on (namespace, name) scalableapp_maintenance
+    (scalableapp:errors:rate2m > 0.05)
+    / sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 0.05
+    unless on (namespace, name) scalableapp:errors_expected
+  explainedBy: [Down, CircuitOpen]
   for: 5m
   labels: {severity: critical}
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} answers more than 5 % of its requests with an error"
-    description: "{{ $value | humanizePercentage }} of the requests get a 5xx, or are abandoned at overloaded web pods."
+    description: "{{ $value | humanizePercentage }} of the requests get a 5xx or the static response, or are abandoned at overloaded web pods."
+- alert: ScalableAppSlow
+  expr: >-
+    (sum by (namespace, name) (rate(scalableapp_slow_responses_total[5m])) > 0.01)
+    / sum by (namespace, name) (rate(scalableapp_timed_responses_total[5m])) > 0.1
+  explainedBy: [Down, ErrorRateHigh]
+  for: 10m
+  labels: {severity: warning}
+  annotations:
+    summary: "{{ $labels.namespace }}/{{ $labels.name }} is slow"
+    description: "{{ $value | humanizePercentage }} of its responses take longer than monitoring.slowMilliseconds."
 - alert: ScalableAppReplicationLagHigh
   expr: max by (namespace, name, pod) (pg_replication_lag_seconds{tier=~"database|sharding"}) > 30
   for: 5m
@@ -28,6 +39,7 @@
     description: "Further pods, as in a rollout or a scale-up, may be unable to connect."
 - alert: ScalableAppPoolerClientsWaiting
   expr: sum by (namespace, name) (pgbouncer_pools_client_waiting_connections{tier="pooler"}) > 0
+  explainedBy: [Down]
   for: 5m
   labels: {severity: warning}
   annotations:
@@ -43,17 +55,23 @@
   annotations:
     summary: "The cache of {{ $labels.namespace }}/{{ $labels.name }} evicts keys and misses {{ $value | humanizePercentage }} of its lookups"
     description: "Each miss is a query to the database."
+# A long queue does not shrink, a queue is nearly full, or no message has left a short one. Only queues of the spec have a
+# maxLength, so a few dead letters fire nothing.
 - alert: ScalableAppBacklogGrowing
   expr: >-
-    max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"}) > 100
-    and max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"})
-    > max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"} offset 2m)
+    (max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"}) > 100
+      >= 0.99 * max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"} offset 2m)
+    or max by (namespace, name, queue) (rabbitmq_detailed_queue_messages{tier="queue"})
+      >= 0.9 * max by (namespace, name, queue) (last_over_time(scalableapp_queue_max_length[5m]))
+    or max by (namespace, name, queue) (rabbitmq_detailed_queue_messages_ready{tier="queue"}
+        and rabbitmq_detailed_queue_messages_ready offset 20m > 0 and resets(rabbitmq_detailed_queue_messages_ready[20m]) == 0)
+      and on (namespace, name, queue) last_over_time(scalableapp_queue_max_length[5m]))
     unless on (namespace, name) scalableapp_maintenance
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: "The backlog of the queue {{ $labels.queue }} of {{ $labels.namespace }}/{{ $labels.name }} keeps growing"
-    description: "{{ $value }} messages wait, and they arrive faster than the workers acknowledge them."
+    summary: "The queue {{ $labels.queue }} of {{ $labels.namespace }}/{{ $labels.name }} is growing, stuck or full"
+    description: "{{ $value }} messages wait, and the workers do not catch up."
 - alert: ScalableAppDatabaseRunningOut
   expr: max by (namespace, name, reason) (scalableapp_database_running_out) == 1
   for: 5m

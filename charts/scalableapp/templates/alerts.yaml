@@ -1,4 +1,9 @@
 {{- if (.Values.alerts).enabled }}
+{{- /* One cause sends one message: an alert is silent while one in its `explainedBy` fires for the same application. */}}
+{{- $explained := `unless on (namespace, name) ALERTS{alertname=~"ScalableApp(%s)", alertstate="firing"}` }}
+{{- $unlessDown := printf $explained "Down" }}
+{{- $ignored := .Values.alerts.ignore | default list }}
+{{- $exceptions := concat (.Files.Get "files/alert-exceptions.yaml" | fromYamlArray) $ignored }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -14,7 +19,11 @@ spec:
     - name: scalableapp-applications
       rules:
         - alert: ScalableAppNotReady
-          expr: max by (namespace, name) (scalableapp_ready) == 0 unless on (namespace, name) scalableapp_canary_step{step="Testing"}
+          expr: >-
+            max by (namespace, name) (scalableapp_ready) == 0
+            unless on (namespace, name) scalableapp_canary_step{step="Testing"}
+            unless on (namespace, name) scalableapp_stalled == 1
+            {{ $unlessDown }}
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -22,9 +31,12 @@ spec:
             description: "The application does not match its spec. Old pods may still be serving."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppNotReady") | nindent 12 }}
         - alert: ScalableAppStalled
-          expr: max by (namespace, name) (scalableapp_stalled) == 1
+          expr: >-
+            max by (namespace, name) (scalableapp_stalled) == 1
+            unless on (namespace, name) scalableapp_canary_step{step=~"Withdrawing|Withdrawn"}
+            {{ $unlessDown }}
           for: 1m
-          labels: {severity: critical}
+          labels: {severity: warning}
           annotations:
             summary: '{{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled'
             description: "Retries will not fix it. Correct the spec, or the dependency that the Stalled condition names."
@@ -38,15 +50,21 @@ spec:
             description: "The previous release serves. Apply a corrected release, or the previous one."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppReleaseWithdrawn") | nindent 12 }}
         - alert: ScalableAppCircuitOpen
-          expr: max by (namespace, name) (scalableapp_circuit_open) == 1 unless on (namespace, name) scalableapp_maintenance
-          for: 2m
+          expr: >-
+            max by (namespace, name) (scalableapp_circuit_open) == 1
+            unless on (namespace, name) scalableapp:errors_expected
+            {{ $unlessDown }}
+          for: 3m
           labels: {severity: critical}
           annotations:
             summary: A circuit breaker of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is open
             description: "The web pods return errors, so the load balancer rejects requests."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppCircuitOpen") | nindent 12 }}
         - alert: ScalableAppAutoscalerOff
-          expr: max by (namespace, name) (scalableapp_autoscaling_active) == 0 unless on (namespace, name) scalableapp_maintenance
+          expr: >-
+            max by (namespace, name) (scalableapp_autoscaling_active) == 0
+            unless on (namespace, name) scalableapp:errors_expected
+            {{ $unlessDown }}
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -62,7 +80,9 @@ spec:
             description: "Uploads fail once it is full. Raise bucket.storage.sizeGiB, or delete files."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppBucketAlmostFull") | nindent 12 }}
         - alert: ScalableAppBackupOld
-          expr: max by (namespace, name) (scalableapp_backup_current) == 0
+          expr: >-
+            max by (namespace, name) (scalableapp_backup_current) == 0
+            {{ $unlessDown }}
           for: 1h
           labels: {severity: warning}
           annotations:
@@ -78,7 +98,10 @@ spec:
             description: "Its backups, its WAL archive or its rehearsals fail."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppShardBackupBroken") | nindent 12 }}
         - alert: ScalableAppRegionsOutOfSync
-          expr: max by (namespace, name) (scalableapp_regions_in_sync) == 0
+          expr: >-
+            max by (namespace, name) (scalableapp_regions_in_sync) == 0
+            unless on (namespace, name) scalableapp_tier_starting{tier="geo"}
+            {{ $unlessDown }}
           for: 5m
           labels: {severity: critical}
           annotations:
@@ -117,18 +140,26 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: No operator is running as leader
-            description: "Applications keep running, but they are not repaired and spec changes are not applied."
+            description: "Applications keep running, but they are not repaired, and an outage without a load balancer goes unnoticed."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppOperatorAbsent") | nindent 12 }}
-    {{- range $group, $file := dict "tiers" "files/tier-alerts.yaml" "availability" "files/availability-rules.yaml" }}
+    {{- range $group, $file := dict "outages" "outage-rules" "status" "status-alerts" "tiers" "tier-alerts" "availability" "availability-rules" }}
     - name: scalableapp-{{ $group }}
+      {{- if eq $group "outages" }}
+      interval: 30s
+      {{- end }}
       rules:
-        {{- range $.Files.Get $file | fromYamlArray }}
+        {{- $text := $.Files.Get (printf "files/%s.yaml" $file) }}
+        {{- range $text | replace "$EXCEPTIONS" (join "|" $exceptions) | replace "$IGNORED" (join "|" $ignored) | fromYamlArray }}
         {{- if .record }}
         - record: {{ .record }}
           expr: {{ quote .expr }}
         {{- else }}
         - alert: {{ .alert }}
+          {{- if .explainedBy }}
+          expr: {{ printf "(%s) %s" .expr (printf $explained (join "|" .explainedBy)) | quote }}
+          {{- else }}
           expr: {{ quote .expr }}
+          {{- end }}
           for: {{ .for }}
           labels: {{ toJson .labels }}
           annotations:

@@ -59,7 +59,7 @@ spec:
             description: There were at least two runs, and all were Inconclusive, so the application's resilience is not verified.
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppChaosProvesNothing") | nindent 12 }}
         - alert: ScalableAppChaosAbsent
-          expr: absent(scalableapp_chaos_leftovers_total)
+          expr: absent(leader_election_master_status{name="scalableapp-chaos"} == 1)
           for: 15m
           labels: {severity: warning}
           annotations:

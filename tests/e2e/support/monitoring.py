@@ -13,7 +13,8 @@ from typing import Any
 import prometheus
 
 MODE, NAMESPACE, PLUGIN = sys.argv[1:]
-FIRING = f'ALERTS{{alertstate="firing", namespace="{NAMESPACE}", alertname!="ScalableAppNotReady"}}'
+# These two wait less than a real switchover takes when time runs faster. on_call.py tests them in real time.
+FIRING = f'ALERTS{{alertstate="firing", namespace="{NAMESPACE}", alertname!~"ScalableApp(NotReady|Down)"}}'
 
 
 def addresses(tier: str) -> list[str]:
@@ -54,7 +55,8 @@ def customers(edge: str) -> Iterator[None]:
 def check_panels(server: prometheus.Prometheus) -> None:
     dashboard = json.loads(prometheus.rendered("ConfigMap", "scalableapp-dashboard")["data"]["scalableapp-application.json"])
     queries = [target["expr"].replace("$namespace", NAMESPACE).replace("$app", "shop").replace("$__rate_interval", "1m")
-               for panel in dashboard["panels"] for target in panel.get("targets", [])]
+               for panel in dashboard["panels"] for target in panel.get("targets", [])
+               if panel["title"] != "Last backup"]  # this application takes none
     queries += [f"{metric} > 0" for metric in ("shop_orders_total", "shop_revenue_cents_total", "shop_active_users")]
     assert len(queries) > 20
     until_none(150, "queries without data",

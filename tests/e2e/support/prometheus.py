@@ -1,7 +1,7 @@
 """Debian's Prometheus, configured from the chart's monitors and rules as the Prometheus operator would configure it.
 
-Debian's build cannot discover pods, so their labels are written to files. Time runs SPEED times as fast: scrape intervals and the
-durations in rules and queries are divided by it."""
+Debian's build cannot discover pods, so their labels are written to files. By default, time runs SPEED times as fast: scrape
+intervals and the durations in rules and queries are divided by it."""
 import base64
 import contextlib
 import json
@@ -34,8 +34,8 @@ def rendered(kind: str, name: str) -> Any:
     return next(each for each in yaml.safe_load_all(text) if each and each["kind"] == kind and each["metadata"]["name"].endswith(name))
 
 
-def faster(text: str) -> str:
-    return re.sub(r"\b(\d+)([mh])\b", lambda found: f"{int(found[1]) * {'m': 60, 'h': 3600}[found[2]] // SPEED}s", text)
+def faster(text: str, speed: int) -> str:
+    return re.sub(r"\b(\d+)([smh])\b", lambda found: f"{int(found[1]) * {'s': 1, 'm': 60, 'h': 3600}[found[2]] // speed}s", text)
 
 
 def pod_targets(*selection: str) -> list[Any]:
@@ -61,7 +61,7 @@ def monitor_jobs(folder: pathlib.Path) -> Iterator[Any]:
            "static_configs": pod_targets("-n", SYSTEM, "-l", "app.kubernetes.io/component=operator")}
 
 
-def kubelet_jobs(folder: pathlib.Path) -> Iterator[Any]:
+def kubelet_jobs(folder: pathlib.Path, speed: int) -> Iterator[Any]:
     """Through the API server, with the test's own credentials."""
     config = kubectl("config", "view", "--flatten", "--minify")
     given = {**config["clusters"][0]["cluster"], **config["users"][0]["user"]}
@@ -71,8 +71,8 @@ def kubelet_jobs(folder: pathlib.Path) -> Iterator[Any]:
     nodes = [node["metadata"]["name"] for node in kubectl("get", "nodes")["items"]]
     used = {"source_labels": ["__name__"], "regex": "container_(cpu|memory).*|kubelet_volume.*", "action": "keep"}
     for path in ("metrics", "metrics/cadvisor"):
-        yield {"job_name": path, "scheme": "https", "tls_config": {name: str(folder / name) for name in tls}, "scrape_interval": "8s",
-               "metric_relabel_configs": [used],
+        yield {"job_name": path, "scheme": "https", "tls_config": {name: str(folder / name) for name in tls},
+               "scrape_interval": f"{max(8, 60 // speed)}s", "metric_relabel_configs": [used],
                "static_configs": [{"targets": [urllib.parse.urlsplit(given["server"]).netloc],
                                    "labels": {"__metrics_path__": f"/api/v1/nodes/{node}/proxy/{path}", "node": node}} for node in nodes]}
 
@@ -93,7 +93,7 @@ class Prometheus:
 
 
 @contextlib.contextmanager
-def running(namespace: str) -> Iterator[Prometheus]:
+def running(namespace: str, speed: int = SPEED) -> Iterator[Prometheus]:
     with tempfile.TemporaryDirectory() as name, socket.socket() as free:
         folder = pathlib.Path(name)
         free.bind(("127.0.0.1", 0))
@@ -101,10 +101,10 @@ def running(namespace: str) -> Iterator[Prometheus]:
         free.close()
         server = Prometheus(folder, namespace, port)
         server.discover()
-        (folder / "rules.json").write_text(faster(json.dumps(rendered("PrometheusRule", "applications")["spec"])))
+        (folder / "rules.json").write_text(faster(json.dumps(rendered("PrometheusRule", "applications")["spec"]), speed))
         (folder / "prometheus.json").write_text(json.dumps(
-            {"global": {"scrape_interval": f"{30 // SPEED}s", "evaluation_interval": f"{30 // SPEED}s"}, "rule_files": ["rules.json"],
-             "scrape_configs": [*monitor_jobs(folder), *kubelet_jobs(folder)]}))
+            {"global": {"scrape_interval": f"{30 // speed}s", "evaluation_interval": f"{30 // speed}s"}, "rule_files": ["rules.json"],
+             "scrape_configs": [*monitor_jobs(folder), *kubelet_jobs(folder, speed)]}))
         with subprocess.Popen(["prometheus", f"--config.file={folder}/prometheus.json", f"--storage.tsdb.path={folder}/data",
                                f"--web.listen-address=127.0.0.1:{port}", "--log.level=warn"]) as process:
             try:
