@@ -10,6 +10,7 @@
 #include "plan/common/rollout.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/id_mark.h"
 
 namespace plan {
 namespace {
@@ -125,9 +126,7 @@ void recoverWithdrawal(const ScalableApp& app, const Observed& observed, api::Re
 
 void recoverCanary(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     recoverWithdrawal(app, observed, out);
-    if (app.web.canary) {
-        renameEarlierReleaseId(app, observed, out.canary);
-    }
+    recoverUnmarkedValue(observed, out.canary);
 }
 
 std::vector<PodRequest> canaryPolls(const ScalableApp& app, const Observed& observed) {

@@ -10,6 +10,7 @@
 #include "plan/diff.h"
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
+#include "plan/release/id_mark.h"
 #include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
@@ -60,10 +61,6 @@ Json firstDigestContent(const api::ScalableApp& app) {
             {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}};
 }
 
-std::string releaseIdOf(const Json& content) {
-    return intentHash(content).substr(0, kReleaseIdDigits);
-}
-
 }  // namespace
 
 bool canary_step::isAccepted(std::string_view step) {
@@ -84,30 +81,7 @@ std::string canaryReleaseId(const api::ScalableApp& app) {
             content[field.name] = std::move(value);
         }
     }
-    return releaseIdOf(content);
-}
-
-void renameEarlierReleaseId(const api::ScalableApp& app, const Observed& observed, Json& record) {
-    const auto earlier = releaseIdOf(firstDigestContent(app));
-    const auto present = canaryReleaseId(app);
-    if (earlier == present) {
-        return;
-    }
-    // The same id also stands for the spec without the new field, so only the pods can tell.
-    const auto rename = [&](const char* field, const Json& deployment, const Json& annotated) {
-        if (base::viewAt(record, std::string("/") + field) == earlier &&
-            annotationOf(annotated, kReleaseIdAnnotation) == earlier &&
-            hasProgramOfSpec(app, deployment)) {
-            record[field] = present;
-        }
-    };
-    const auto* canary = findChild(observed, "Deployment", canaryName(app));
-    if (const auto* pod = canary == nullptr ? nullptr : base::at(*canary, "/spec/template")) {
-        rename("release", *canary, *pod);
-    }
-    for (const auto* web : liveWebDeployments(observed)) {
-        rename("stableRelease", *web, *web);
-    }
+    return withTimeoutsMark(app, intentHash(content).substr(0, kReleaseIdDigits));
 }
 
 std::vector<const Json*> liveWebDeployments(const Observed& observed) {
@@ -129,8 +103,13 @@ bool runsRequestedRelease(const api::ScalableApp& app, const Json& webDeployment
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed) {
     const auto deployments = liveWebDeployments(observed);
     if (deployments.empty()) {
-        const auto stored = servingReleaseIn(releaseStoreOf(observed));
-        return stored ? canaryReleaseId(*stored) != canaryReleaseId(app) : !writesHere(app);
+        auto stored = servingReleaseIn(releaseStoreOf(observed));
+        if (!stored) {
+            return !writesHere(app);
+        }
+        stored->web.canary = app.web.canary;
+        stored->remembered.canary = app.remembered.canary;
+        return canaryReleaseId(*stored) != canaryReleaseId(app);
     }
     return std::ranges::none_of(deployments, [&](const Json* deployment) {
         return runsRequestedRelease(app, *deployment);

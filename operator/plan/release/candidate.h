@@ -52,11 +52,6 @@ std::string canaryName(const api::ScalableApp& app);
 // A digest of the spec's image, command, arguments and environment (shared_fields.h).
 std::string canaryReleaseId(const api::ScalableApp& app);
 
-// Operator 0.6 left `libpqTimeouts` out of the id. This puts today's id into a `status.canary` that it
-// wrote, so that a release that it withdrew stays withdrawn.
-void renameEarlierReleaseId(const api::ScalableApp& app, const Observed& observed,
-                            base::Json& record);
-
 // Except those that are being deleted.
 std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
 

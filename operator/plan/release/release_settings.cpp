@@ -253,7 +253,7 @@ const std::vector<SharedReleaseField>& sharedReleaseFields() {
         sharedField<&App::runAsUser>("runAsUser", InDigest::Never),
         sharedField<&App::fsGroup>("fsGroup", InDigest::Never),
         sharedField<&App::allowRoot>("allowRoot", InDigest::Never),
-        sharedField<&App::libpqTimeouts>("libpqTimeouts")};
+        sharedField<&App::libpqTimeouts>("libpqTimeouts", InDigest::AsMark)};
     return kFields;
 }
 

@@ -50,6 +50,11 @@ api::ScalableApp appWith(const Json& spec) {
     return api::parseScalableApp(resourceWith(spec)).value();
 }
 
+std::string idWithCanary(api::ScalableApp app) {
+    app.web.canary.emplace();
+    return plan::canaryReleaseId(app);
+}
+
 TEST(ReleaseFields, AreRecordedHeldRolledBackAndTested) {
     int tried = 0;
     for (const auto& field : test::specFields(test::specSchema(CRDS))) {
@@ -73,8 +78,7 @@ TEST(ReleaseFields, AreRecordedHeldRolledBackAndTested) {
         const auto back = cli::planRollback(resource, {{.number = 1, .settings = recorded}}, 1);
         ASSERT_TRUE(back) << back.error().message;
         EXPECT_THAT(changesOf(appWith(resource.patch(back->patch)["spec"])), testing::IsEmpty());
-        EXPECT_EQ(plan::canaryReleaseId(serving) == plan::canaryReleaseId(candidate),
-                  isUntestedByCanary(field.path));
+        EXPECT_EQ(idWithCanary(serving) == idWithCanary(candidate), isUntestedByCanary(field.path));
         ++tried;
     }
     EXPECT_GT(tried, 200);
@@ -87,6 +91,7 @@ TEST(ReleaseFields, KeepTheRecordAndTheIdThatOperator06Stored) {
         "envFrom":[],"sharedEnv":[{"name":"A","value":"1"}],"sharedEnvFrom":[]})");
     EXPECT_EQ(plan::canaryReleaseId(app), plan::intentHash(*content).substr(0, 10));
     app.libpqTimeouts = true;
+    EXPECT_EQ(plan::canaryReleaseId(app), plan::intentHash(*content).substr(0, 10));
     EXPECT_THAT(
         base::dumpJson(plan::releaseSettings(app)),
         testing::StartsWith(R"({"env":[{"name":"A","value":"1"}],"runAsUser":7,"fsGroup":8,)"
@@ -94,41 +99,71 @@ TEST(ReleaseFields, KeepTheRecordAndTheIdThatOperator06Stored) {
                             R"("web.image":"shop:1",)"));
 }
 
+// An application with `libpqTimeouts` whose ids are those that operator 0.6 gave it.
 class ReleaseIdOfOperator06 : public plan_test::CanaryCluster {
   protected:
-    std::string idWithoutTimeouts() {
+    void SetUp() override {
+        begin(kWeb, R"({"libpqTimeouts":true})");
+        (*cluster_.find("Deployment",
+                        "shop-web"))["metadata"]["annotations"][plan::kReleaseIdAnnotation] =
+            plainId();
+        cluster_.app.remembered.canary["stableRelease"] = plainId();
+        steps();
+    }
+
+    std::string plainId() const {
         auto app = cluster_.app;
         app.libpqTimeouts = false;
         return plan::canaryReleaseId(app);
     }
+
+    void setTimeouts(bool value) {
+        auto spec = *cluster_.app.rawSpec;
+        spec["libpqTimeouts"] = value;
+        cluster_.app.rawSpec = std::make_shared<const Json>(spec);
+        cluster_.app.libpqTimeouts = value;
+        ++cluster_.app.generation;
+        steps();
+    }
+
+    bool hasTimeouts(const char* deployment) {
+        return cluster_.find("Deployment", deployment)->at("spec").dump().find("PGSERVICE") !=
+               std::string::npos;
+    }
 };
 
-TEST_F(ReleaseIdOfOperator06, StaysWithdrawnWithLibpqTimeouts) {
-    begin(kWeb, R"({"libpqTimeouts":true})");
-    test();
-    request("abort");
-    ASSERT_EQ(recordedStep(), "Withdrawn");
-    const auto present = said("release");
-    cluster_.app.remembered.canary["release"] = idWithoutTimeouts();
-    (*cluster_.find(
-        "Deployment",
-        "shop-canary"))["spec"]["template"]["metadata"]["annotations"][plan::kReleaseIdAnnotation] =
-        idWithoutTimeouts();
-    steps();
-    EXPECT_EQ(recordedStep(), "Withdrawn");
-    EXPECT_EQ(said("release"), present);
-    EXPECT_EQ(image(), "shop:1");
+TEST_F(ReleaseIdOfOperator06, StaysAndStartsNoTest) {
+    EXPECT_EQ(recordedStep(), "Idle");
+    EXPECT_EQ(said("stableRelease"), plainId());
+    EXPECT_EQ(said("previousRelease"), "");
+    EXPECT_EQ(
+        plan::annotationOf(*cluster_.find("Deployment", "shop-web"), plan::kReleaseIdAnnotation),
+        plainId());
 }
 
-TEST_F(ReleaseIdOfOperator06, IsNotTakenForAWithdrawnReleaseThatGetsLibpqTimeouts) {
-    begin(kWeb, "{}");
+TEST_F(ReleaseIdOfOperator06, IsAlsoThatOfTheReleaseInTheTest) {
     test();
+    EXPECT_EQ(said("release"), plainId());
     request("abort");
-    ASSERT_EQ(recordedStep(), "Withdrawn");
-    cluster_.app.libpqTimeouts = true;
-    ++cluster_.app.generation;
+    cluster_.app.remember(Json::object());
     steps();
-    EXPECT_EQ(recordedStep(), "Testing");
+    EXPECT_EQ(recordedStep(), "Withdrawn");
+    EXPECT_EQ(said("release"), plainId());
+}
+
+TEST_F(ReleaseIdOfOperator06, LeavesAChangeOfTheFieldItsTest) {
+    setTimeouts(false);
+    ASSERT_EQ(recordedStep(), "Testing");
+    EXPECT_TRUE(hasTimeouts("shop-web"));
+    EXPECT_FALSE(hasTimeouts("shop-canary"));
+    const auto tested = said("release");
+    request("promote");
+    EXPECT_EQ(recordedStep(), "Promoted");
+    EXPECT_EQ(said("stableRelease"), tested);
+    EXPECT_FALSE(hasTimeouts("shop-web"));
+    setTimeouts(true);
+    EXPECT_EQ(said("reason"), "Rollback");
+    EXPECT_EQ(said("stableRelease"), plainId());
 }
 
 }  // namespace

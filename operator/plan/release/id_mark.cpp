@@ -1,0 +1,62 @@
+#include "plan/release/id_mark.h"
+
+#include <optional>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/release/candidate.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+// No hexadecimal digits.
+constexpr char kMarkOfTimeouts = 't';
+constexpr char kMarkOfNoTimeouts = 'n';
+constexpr const char* kUnmarkedValue = "/unmarkedLibpqTimeouts";
+
+// Empty: the Deployment has no id. The canary's is on its pods.
+std::optional<bool> unmarkedValueOf(const Json& deployment) {
+    const auto* pod = base::at(deployment, "/spec/template");
+    if (pod == nullptr || base::viewAt(deployment, "/kind") != "Deployment") {
+        return std::nullopt;
+    }
+    const auto id =
+        annotationOf(tierOf(deployment) == kCanaryTier ? *pod : deployment, kReleaseIdAnnotation);
+    if (id.empty()) {
+        return std::nullopt;
+    }
+    if (id.front() == kMarkOfTimeouts || id.front() == kMarkOfNoTimeouts) {
+        return id.front() == kMarkOfNoTimeouts;
+    }
+    return !annotationOf(*pod, "scalableapp.dev/pg-service.conf").empty();
+}
+
+}  // namespace
+
+// The canary goes first: if 0.6 is testing a release that also changes the field, that test goes on.
+void recoverUnmarkedValue(const Observed& observed, Json& record) {
+    for (const auto& children : {childrenOf(observed, kCanaryTier), liveWebDeployments(observed)}) {
+        for (const auto* child : children) {
+            const auto value = unmarkedValueOf(*child);
+            if (value == true) {
+                record[Json::json_pointer(kUnmarkedValue)] = true;
+            }
+            if (value) {
+                return;
+            }
+        }
+    }
+}
+
+// Without a canary, the id only tells whether measurements are of this release.
+std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest) {
+    const bool unmarked = base::boolAt(app.remembered.canary, kUnmarkedValue).value_or(false);
+    if (app.web.canary && app.libpqTimeouts != unmarked) {
+        digest.front() = app.libpqTimeouts ? kMarkOfTimeouts : kMarkOfNoTimeouts;
+    }
+    return digest;
+}
+
+}  // namespace plan
