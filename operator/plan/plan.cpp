@@ -248,7 +248,7 @@ class Planner {
     // A hold ends with what the last status recorded, so the tier that holds the release is done one
     // plan before the other tiers get that release. They look settled meanwhile.
     void awaitHeldRelease(std::vector<TierReport>& reports) const {
-        if (releases_.heldBy() == HeldBy::Nothing) {
+        if (releases_.heldBy() == HeldBy::Nothing || releases_.heldBy() == HeldBy::RefusedTier) {
             return;
         }
         const auto* holder = releases_.heldBy() == HeldBy::Migration ? kMigrationTier : kCanaryTier;

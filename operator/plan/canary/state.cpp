@@ -6,6 +6,7 @@
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/release/refused_tiers.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {
@@ -153,6 +154,10 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
     out.serving = true;
     out.summary = toJson(record);
     describeStep(app, record, seen, observed.now, out);
+    if (record.step == kWaiting && needsRefusedServer(app, observed)) {
+        out.doing = "RollingOut";
+        out.progress = record.image + " is tested once the refused data tier is corrected";
+    }
     if (out.doing.empty() && heldByCanary(app, observed)) {
         out.doing = "RollingOut";  // from the next plan on
     }

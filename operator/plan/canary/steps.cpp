@@ -9,6 +9,7 @@
 #include "plan/common/region.h"
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
+#include "plan/release/refused_tiers.h"
 
 namespace plan {
 namespace {
@@ -48,8 +49,7 @@ class CanarySteps {
             startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
         // A migration that is added or corrected also keeps the id.
-        if ((record_.step == kStarting || record_.step == kTesting) &&
-            !mayRollOut(app_, observed_)) {
+        if ((record_.step == kStarting || record_.step == kTesting) && !mayBegin()) {
             reset(kWaiting);
         }
         const bool requested = followRequest();
@@ -63,6 +63,10 @@ class CanarySteps {
     }
 
   private:
+    bool mayBegin() const {
+        return mayRollOut(app_, observed_) && !needsRefusedServer(app_, observed_);
+    }
+
     bool isAborted() const {
         return record_.isWithdrawn() &&
                (record_.reason == kAbortedByPerson ||
@@ -71,7 +75,7 @@ class CanarySteps {
 
     void advance() {
         const auto step = record_.step;
-        if (step == kWaiting && mayRollOut(app_, observed_)) {
+        if (step == kWaiting && mayBegin()) {
             begin();
         } else if (step == kAwaitingRegion) {
             reset(kWaiting);

@@ -13,6 +13,7 @@
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
 #include "plan/release/outgoing.h"
+#include "plan/release/refused_tiers.h"
 #include "plan/release/serving.h"
 #include "plan/release/stored.h"
 #include "plan/release/unrecorded.h"
@@ -40,6 +41,9 @@ ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Obs
 HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) {
     if (!mayRollOut(candidate, observed)) {
         return HeldBy::Migration;
+    }
+    if (needsRefusedServer(candidate, observed)) {
+        return HeldBy::RefusedTier;
     }
     return heldByCanary(candidate, observed) ? HeldBy::Canary : HeldBy::Nothing;
 }
@@ -211,7 +215,9 @@ std::optional<Json> Releases::store() const {
         notes[kOutgoingAnnotation] = outgoingText_;
     }
     if (heldBy() != HeldBy::Nothing) {
-        notes[kHeldByAnnotation] = heldBy() == HeldBy::Migration ? "Migration" : "Canary";
+        notes[kHeldByAnnotation] = heldBy() == HeldBy::Migration ? "Migration"
+                                   : heldBy() == HeldBy::Canary  ? "Canary"
+                                                                 : "RefusedTier";
     }
     return out;
 }

@@ -17,7 +17,7 @@
 
 namespace plan {
 
-enum class HeldBy { Nothing, Migration, Canary };
+enum class HeldBy { Nothing, Migration, RefusedTier, Canary };
 
 class Releases {
   public:

@@ -24,7 +24,7 @@ inline constexpr const char* kOutgoingAnnotation = "scalableapp.dev/outgoing";
 // Of both together. With the history's 96 kB, this stays below the 256 kB that Kubernetes allows
 // for annotations.
 inline constexpr size_t kLongestServingRelease = 150 << 10;
-// "Migration" or "Canary" while the spec's release is held.
+// "Migration", "RefusedTier" or "Canary" while the spec's release is held.
 inline constexpr const char* kHeldByAnnotation = "scalableapp.dev/held-by";
 
 std::string releaseStoreName(const std::string& app);
