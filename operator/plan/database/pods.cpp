@@ -432,9 +432,8 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
                      {kBundleAnnotation, base::version()}};
     Json pod{{"metadata", {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}}},
              {"spec", std::move(spec)}};
-    if (db.spec.backup || db.spec.restore) {
-        setBackupProcesses(backupProcessesOfMembers(db), kPostgresContainer, pod);
-    }
+    // Also without backups, because adding them restarts no member.
+    setBackupProcesses(backupProcessesOfMembers(db), kPostgresContainer, pod);
     mountSecrets(secretMounts(db), pod);
     signInInitContainer(pod);
     followServiceAccount(db.app, pod);
