@@ -152,7 +152,7 @@ endfunction()
 # Sources that take most of the time of tests are optimised also where nothing else is. Each is compiled alone, not in a batch.
 function(sa_optimise)
   if(CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
-    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O1)
+    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O1 SKIP_PRECOMPILE_HEADERS ON)
   endif()
 endfunction()
 

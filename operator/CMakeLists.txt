@@ -11,7 +11,8 @@ set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/base/version.cpp TARGET_
 sa_layer(NAME kube DIR operator/kube DEPENDS base
          LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers
          GROUPS "/(cpprest_)?transport.cpp" beast_transport)
-sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp)
+sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp
+            plan/diff.cpp plan/common/children.cpp)
 # Time zones come from the system's own database, through Howard Hinnant's library: what C++20 has in <chrono>, and this
 # compiler's library does not yet.
 find_package(date REQUIRED)
