@@ -6,6 +6,7 @@
 
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/kubernetes.h"
 #include "plan/objects.h"
 
 namespace plan_test {
@@ -15,18 +16,6 @@ using base::Json;
 
 std::string nameOf(const Json& object) {
     return base::stringAt(object, "/metadata/name").value_or("");
-}
-
-Json replicaSetOf(const Json& deployment) {
-    Json out{
-        {"apiVersion", "apps/v1"}, {"kind", "ReplicaSet"}, {"metadata", deployment.at("metadata")}};
-    out["metadata"]["name"] = nameOf(deployment) + "-1";
-    out["metadata"]["uid"] = nameOf(deployment) + "-1-uid";
-    out["metadata"]["ownerReferences"] = Json::array({{{"kind", "Deployment"},
-                                                       {"name", nameOf(deployment)},
-                                                       {"uid", deployment.at("metadata").at("uid")},
-                                                       {"controller", true}}});
-    return out;
 }
 
 }  // namespace
@@ -50,25 +39,16 @@ void Simulation::apply(const plan::Plan& plan) {
     for (const auto& intent : plan.intents) {
         auto* there = find(intent.object["kind"], nameOf(intent.object));
         if (there == nullptr) {
-            seen.children.push_back(intent.object);
-            there = &seen.children.back();
-            (*there)["metadata"]["uid"] = base::textAt(*there, "/kind") + "-" + nameOf(*there);
-            (*there)["metadata"]["generation"] = 1;
-            if ((*there)["kind"] == "Deployment") {
-                (*there)["spec"]["replicas"] = 1;
-                (*there)["metadata"]["annotations"]["deployment.kubernetes.io/revision"] = "1";
-                seen.children.push_back(replicaSetOf(*there));
+            const auto uid = base::textAt(intent.object, "/kind") + "-" + nameOf(intent.object);
+            auto& made = seen.children.emplace_back(kubernetes::created(intent.object, uid));
+            if (made["kind"] == "Deployment") {
+                made["metadata"]["annotations"][kubernetes::kRevision] = "1";
+                const auto name = nameOf(made) + "-1";
+                seen.children.push_back(
+                    kubernetes::created(kubernetes::replicaSetOf(made, name, 1), name + "-uid"));
             }
         } else if (plan::differs(intent.object, *there)) {
-            Json kept = *there;
-            *there = intent.object;
-            (*there)["metadata"]["uid"] = kept["metadata"]["uid"];
-            (*there)["metadata"]["generation"] = kept["metadata"]["generation"].get<int>() + 1;
-            if (kept["kind"] == "Deployment") {
-                (*there)["metadata"]["annotations"]["deployment.kubernetes.io/revision"] = "1";
-                (*there)["spec"]["replicas"] = kept["spec"]["replicas"];
-                (*there)["status"] = kept.value("status", Json::object());
-            }
+            *there = kubernetes::applied(intent.object, *there);
         }
     }
     for (const auto& removal : plan.removals) {
@@ -85,31 +65,10 @@ void Simulation::apply(const plan::Plan& plan) {
     }
 }
 
-// As the Deployment's controller has them: complete once is complete until another rollout.
-Json Simulation::conditionsOf(const Json& deployment, bool whole) const {
-    auto before = api::parseConditions(base::arrayAt(deployment, "/status/conditions"));
-    const auto* available = api::findCondition(before, "Available");
-    const auto* progressing = api::findCondition(before, "Progressing");
-    const char* status = whole ? "True" : "False";
-    bool same = available != nullptr && available->status == status;
-    bool complete =
-        whole || (progressing != nullptr && progressing->reason == "NewReplicaSetAvailable");
-    return Json::array({{{"type", "Available"},
-                         {"status", status},
-                         {"lastTransitionTime",
-                          same ? available->lastTransitionTime : base::formatTime(seen.now)}},
-                        {{"type", "Progressing"},
-                         {"status", "True"},
-                         {"reason", complete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated"}}});
-}
-
 void Simulation::followSpec(Json& deployment) {
     auto& count = deployment["spec"]["replicas"];
-    const auto* scaler = find("HorizontalPodAutoscaler", nameOf(deployment));
-    // Zero is how a person switches an autoscaler off.
-    if (scaler != nullptr && count != 0) {
-        count = std::clamp(count.get<int64_t>(), (*scaler)["spec"]["minReplicas"].get<int64_t>(),
-                           (*scaler)["spec"]["maxReplicas"].get<int64_t>());
+    if (const auto* scaler = find("HorizontalPodAutoscaler", nameOf(deployment))) {
+        count = kubernetes::autoscaledReplicas(*scaler, deployment, count.get<int64_t>());
     }
     bool changed = base::intAt(deployment, "/status/observedGeneration").value_or(0) <
                    deployment["metadata"]["generation"].get<int64_t>();
@@ -123,13 +82,8 @@ void Simulation::followSpec(Json& deployment) {
     auto wanted = deployment["spec"]["replicas"].get<int64_t>();
     auto before = base::intAt(deployment, "/status/replicas").value_or(0);
     auto ready = broken ? 0 : std::min(wanted, before);
-    auto conditions = conditionsOf(deployment, ready == wanted);
-    deployment["status"] = {{"observedGeneration", deployment["metadata"]["generation"]},
-                            {"replicas", wanted},
-                            {"updatedReplicas", wanted},
-                            {"readyReplicas", ready},
-                            {"availableReplicas", ready},
-                            {"conditions", conditions}};
+    deployment["status"] = kubernetes::deploymentStatus(
+        deployment, {.all = wanted, .updated = wanted, .ready = ready}, seen.now);
 }
 
 bool Simulation::step() {

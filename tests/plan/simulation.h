@@ -1,5 +1,6 @@
 // A cluster that carries a plan out step by step: objects are applied, autoscalers and Deployments
-// follow, and pods are ready one step after they were asked for.
+// follow, and pods are ready one step after they were asked for. It only counts pods, so that a test
+// can add its own. ModelCluster has real ones, and both follow the rules of kubernetes.h.
 //
 //   Simulation cluster(app(...));
 //   cluster.settle();
@@ -43,7 +44,6 @@ class Simulation {
   private:
     void apply(const plan::Plan& plan);
     void followSpec(base::Json& deployment);
-    base::Json conditionsOf(const base::Json& deployment, bool whole) const;
 
     std::vector<std::string> broken_;
 };

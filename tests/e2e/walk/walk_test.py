@@ -1,7 +1,7 @@
 """walk_test.py PLUGIN SEED [EDITS]: random edits of one application on the local cluster, under the ledger and a visitor.
 
-An edit may arrive before the previous one has settled. In place of EDITS, words such as `maintenance cdn cdn` name the features
-to switch, one after the other. tests/plan/model has the same walk on a simulated cluster, with every field.
+An edit may arrive before the previous one has settled. In place of EDITS, words such as `maintenance cdn cdn+pooler` name the
+features to switch, one word after the other. tests/plan/model has the same walk on a simulated cluster, with every field.
 """
 import copy
 import http.client
@@ -164,7 +164,7 @@ def rounds(draw: random.Random) -> Iterator[list[str]]:
     """The features that are switched until the next rest."""
     words = sys.argv[3:] or ["8"]
     if not words[0].isdigit():
-        yield from ([word] for word in words)
+        yield from (word.split("+") for word in words)
         return
     # With few features, their edits meet more often, and some are taken back.
     features, left = draw.sample(sorted(FEATURES), 6), int(words[0])

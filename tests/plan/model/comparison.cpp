@@ -27,6 +27,10 @@ constexpr std::array kAllowedDifferences{
                       "they cannot change, so the PVCs grow instead"},
     AllowedDifference{"Service/shop-pg-rw-(config|sync)",
                       "they stay with a removed database's PVCs, and say which has every write"},
+    AllowedDifference{"StatefulSet/shop-pg/.*~1(patroni.yml/bootstrap/.*|template-hash)",
+                      "only a new database reads them; the settings in force are compared instead"},
+    AllowedDifference{"StatefulSet/shop-pg/.*(~1zones|/affinity.*)|Settings/.*_created/locale",
+                      "a database keeps the zones and the locale that it was created with"},
 };
 
 bool isAllowedDifference(const std::string& difference) {
@@ -40,14 +44,24 @@ bool isAllowedDifference(const std::string& difference) {
     return std::regex_match(difference, kAny);
 }
 
-std::map<std::string, const Json*> objectsOfOperator(const ModelCluster& cluster) {
-    std::map<std::string, const Json*> out;
+void parseTextAt(Json& object, const std::string& pointer) {
+    if (auto parsed = base::parseJson(base::viewAt(object, pointer))) {
+        object[Json::json_pointer(pointer)] = std::move(*parsed);
+    }
+}
+
+std::map<std::string, Json> objectsOfOperator(const ModelCluster& cluster) {
+    std::map<std::string, Json> out;
     for (const auto& [kind, objects] : cluster.objects()) {
         for (const auto& [name, stored] : objects) {
             if (api::controllerOf(stored.object).uid == cluster.app().uid) {
-                out[kind + ("/" + name)] = &stored.object;
+                parseTextAt(out[kind + ("/" + name)] = stored.object,
+                            "/spec/template/metadata/annotations/scalableapp.dev~1patroni.yml");
             }
         }
+    }
+    if (cluster.app().database) {
+        parseTextAt(out["Settings/shop-pg"] = cluster.databaseSettings(), "/scalableapp");
     }
     return out;
 }
@@ -86,12 +100,12 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
             }
             continue;
         }
-        for (const auto& change : Json::diff(*other->second, *object)) {
+        for (const auto& change : Json::diff(other->second, object)) {
             const auto pointer = base::textAt(change, "/path");
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
                 !isCountOfScaledWorker(walked.app(), key + pointer)) {
-                out.push_back(key + pointer + " is " + excerptAt(*object, pointer) + ", not " +
-                              excerptAt(*other->second, pointer));
+                out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
+                              excerptAt(other->second, pointer));
             }
         }
     }

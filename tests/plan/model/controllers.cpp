@@ -5,6 +5,8 @@
 #include "api/object.h"
 #include "api/pod.h"
 #include "plan/common/annotations.h"
+#include "plan/diff.h"
+#include "plan/kubernetes.h"
 #include "plan/model/model_cluster.h"
 
 namespace model_test {
@@ -13,7 +15,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-constexpr const char* kModelRevision = "deployment.kubernetes.io/revision";
+namespace kubernetes = plan_test::kubernetes;
 
 int64_t replicasAskedOf(const Stored& workload) {
     return base::intAt(workload.object, "/spec/replicas").value_or(1);
@@ -21,13 +23,6 @@ int64_t replicasAskedOf(const Stored& workload) {
 
 std::string keyOfWorkload(const Stored& workload) {
     return textAt(workload.object, "/kind") + "/" + workload.name();
-}
-
-Json referenceToController(const Stored& owner) {
-    return Json::array({{{"kind", owner.object["kind"]},
-                         {"name", owner.name()},
-                         {"uid", owner.object["metadata"]["uid"]},
-                         {"controller", true}}});
 }
 
 Json oneCondition(const char* type, const char* status, const char* reason = "") {
@@ -58,23 +53,21 @@ const char* phaseFor(PodState state) {
                                                                     : "Pending";
 }
 
-int64_t countReadyPods(const std::vector<Stored*>& pods) {
-    return std::ranges::count_if(pods, &Stored::isReady);
-}
-
-int64_t countUpdatedPods(const std::vector<Stored*>& pods, const Stored& workload) {
-    return std::ranges::count(pods, workload.revision, &Stored::revision);
+kubernetes::PodCounts countPodsOf(const Stored& workload, const std::vector<Stored*>& pods) {
+    return {.all = std::ssize(pods),
+            .updated = std::ranges::count(pods, workload.revision, &Stored::revision),
+            .ready = std::ranges::count_if(pods, &Stored::isReady)};
 }
 
 }  // namespace
 
 Stored& ModelCluster::addChild(const Stored& owner, const std::string& kind,
                                const std::string& name, Json object) {
-    object["apiVersion"] = kind == "ReplicaSet" ? "apps/v1" : "v1";
+    object["apiVersion"] = "v1";
     object["kind"] = kind;
     object["metadata"]["name"] = name;
     object["metadata"]["namespace"] = "ns";
-    object["metadata"]["ownerReferences"] = referenceToController(owner);
+    object["metadata"]["ownerReferences"] = kubernetes::referenceToController(owner.object);
     return create(std::move(object));
 }
 
@@ -171,23 +164,30 @@ bool ModelCluster::syncReplicaSet(Stored& deployment) {
     for (const auto& [other, replicas] : real_["ReplicaSet"]) {
         if (replicas.workload == key && other != name) {
             highest = std::max<int64_t>(
-                highest, std::stol(plan::annotationOf(replicas.object, kModelRevision)));
+                highest, std::stol(plan::annotationOf(replicas.object, kubernetes::kRevision)));
         }
     }
-    Json notes = deployment.object["metadata"]["annotations"];
-    const int64_t own =
-        current == nullptr ? 0 : std::stol(plan::annotationOf(current->object, kModelRevision));
-    notes[kModelRevision] = std::to_string(std::max(own, highest + 1));
+    const int64_t own = current == nullptr
+                            ? 0
+                            : std::stol(plan::annotationOf(current->object, kubernetes::kRevision));
+    const int64_t revision = std::max(own, highest + 1);
     if (current == nullptr) {
-        const auto& pod = deployment.object["spec"]["template"];
-        addChild(deployment, "ReplicaSet", name,
-                 {{"metadata", {{"labels", pod["metadata"]["labels"]}, {"annotations", notes}}},
-                  {"spec", {{"template", pod}}}})
-            .workload = key;
+        auto object = kubernetes::replicaSetOf(deployment.object, name, revision);
+        object["spec"]["template"] = deployment.object["spec"]["template"];
+        create(std::move(object)).workload = key;
         return true;
     }
-    return set(*current, "/metadata/annotations", notes) ||
-           set(deployment, "/metadata/annotations", notes);
+    Json notes = deployment.object["metadata"]["annotations"];
+    notes[kubernetes::kRevision] = std::to_string(revision);
+    if (plan::differs(notes, current->object["metadata"]["annotations"])) {
+        set(*current, "/metadata/annotations", notes);
+        return true;
+    }
+    const bool rollsOut = set(deployment, "/metadata/annotations", notes);
+    if (rollsOut && base::at(deployment.object, "/status/conditions") != nullptr) {
+        set(deployment, "/status/conditions/1/reason", "ReplicaSetUpdated");
+    }
+    return rollsOut;
 }
 
 // With a surge of all pods.
@@ -204,8 +204,7 @@ bool ModelCluster::syncPods(Stored& deployment) {
         recreates ? 0 : wanted - base::intAt(strategy, "/rollingUpdate/maxUnavailable").value_or(0);
     auto pods = podsOf(deployment);
     std::ranges::stable_partition(pods, [](const Stored* pod) { return !pod->isReady(); });
-    int64_t ready = countReadyPods(pods);
-    int64_t updated = countUpdatedPods(pods, deployment);
+    auto [all, updated, ready] = countPodsOf(deployment, pods);
     for (auto* pod : pods) {
         const bool isUpdated = pod->revision == deployment.revision;
         if (isUpdated ? updated > wanted : !pod->isReady() || ready > least) {
@@ -222,23 +221,14 @@ bool ModelCluster::syncPods(Stored& deployment) {
 
 bool ModelCluster::syncStatus(Stored& deployment) {
     const auto* current = lookUp("ReplicaSet", deployment.name() + "-" + deployment.revision);
-    if (current == nullptr || !base::sameJson(current->object["metadata"]["annotations"],
-                                              deployment.object["metadata"]["annotations"])) {
+    if (current == nullptr ||
+        plan::differs(deployment.object["metadata"]["annotations"],
+                      current->object["metadata"]["annotations"]) ||
+        plan::annotationOf(deployment.object, kubernetes::kRevision).empty()) {
         return false;
     }
-    const auto pods = podsOf(deployment);
-    const int64_t updated = countUpdatedPods(pods, deployment);
-    const int64_t ready = countReadyPods(pods);
-    const bool complete = std::ssize(pods) == updated && ready == replicasAskedOf(deployment);
-    return set(
-        deployment, "/status",
-        {{"observedGeneration", deployment.object["metadata"]["generation"]},
-         {"replicas", pods.size()},
-         {"updatedReplicas", updated},
-         {"readyReplicas", ready},
-         {"availableReplicas", ready},
-         {"conditions", oneCondition("Progressing", "True",
-                                     complete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated")}});
+    const auto pods = countPodsOf(deployment, podsOf(deployment));
+    return set(deployment, "/status", kubernetes::deploymentStatus(deployment.object, pods, now_));
 }
 
 // ---- StatefulSets
@@ -288,7 +278,7 @@ bool ModelCluster::syncClaims(Stored& members) {
                 claim = &addChild(members, "PersistentVolumeClaim", name, std::move(object));
             }
             set(*claim, "/metadata/ownerReferences",
-                owns ? referenceToController(members) : Json::array());
+                owns ? kubernetes::referenceToController(members.object) : Json::array());
             set(*claim, "/status/capacity", Json(claim->object["spec"]["resources"]["requests"]));
         }
     }
@@ -296,14 +286,9 @@ bool ModelCluster::syncClaims(Stored& members) {
 }
 
 bool ModelCluster::syncMemberStatus(Stored& members) {
-    const auto pods = podsOf(members);
-    return set(members, "/status",
-               {{"observedGeneration", members.object["metadata"]["generation"]},
-                {"replicas", pods.size()},
-                {"readyReplicas", countReadyPods(pods)},
-                {"availableReplicas", countReadyPods(pods)},
-                {"updatedReplicas", countUpdatedPods(pods, members)},
-                {"updateRevision", members.revision}});
+    auto status = kubernetes::workloadStatus(members.object, countPodsOf(members, podsOf(members)));
+    status["updateRevision"] = members.revision;
+    return set(members, "/status", status);
 }
 
 // ---- The others
@@ -331,12 +316,13 @@ bool ModelCluster::syncJob(Stored& job) {
     return set(job, "/status/conditions", conditions);
 }
 
-// There is no load, so it asks for its minimum. Zero pods switch it off.
+// There is no load, so it asks for its minimum.
 bool ModelCluster::syncAutoscaler(Stored& autoscaler) {
     auto* deployment = lookUp("Deployment", autoscaler.name());
     return set(autoscaler, "/status/conditions", oneCondition("ScalingActive", "True")) ||
-           (deployment != nullptr && replicasAskedOf(*deployment) > 0 &&
-            set(*deployment, "/spec/replicas", autoscaler.object["spec"]["minReplicas"]));
+           (deployment != nullptr &&
+            set(*deployment, "/spec/replicas",
+                kubernetes::autoscaledReplicas(autoscaler.object, deployment->object, 0)));
 }
 
 bool ModelCluster::syncAddress(Stored& entry) {

@@ -23,7 +23,7 @@ constexpr std::array kLeftOutOfTheWalk{"geo",
                                        "database.import",
                                        "database.upgradeTo",
                                        "migration.shards"};
-constexpr size_t kSectionsOfAWalk = 5;
+constexpr size_t kSectionsOfAWalk = 4;
 
 template <class Items>
 const auto& oneOf(const Items& items, std::mt19937& random) {
@@ -101,10 +101,10 @@ bool isValidSpec(const Json& spec) {
 }  // namespace
 
 Edit editByPatch(const std::string& mergePatch) {
-    return {.field = "", .apply = [patch = base::parseJson(mergePatch).value()](Json spec) {
-                spec.merge_patch(patch);
-                return std::optional(std::move(spec));
-            }};
+    return {.apply = [patch = base::parseJson(mergePatch).value()](Json spec) {
+        spec.merge_patch(patch);
+        return std::optional(std::move(spec));
+    }};
 }
 
 Edits::Edits(const Json& schema) : fields_(test::specFields(schema)) {
@@ -118,6 +118,7 @@ Edits::Edits(const Json& schema) : fields_(test::specFields(schema)) {
     const std::set<std::string> ofEveryProcess{"env", "envFrom", "imagePullSecrets"};
     for (size_t i = 0; i < fields_.size(); ++i) {
         const auto keys = keysOfPath(fields_[i].path);
+        pointers_.push_back(pointerOfPath(fields_[i].path));
         const auto& top = schema.at("properties").at(keys[0]);
         const bool isSection = (top.contains("properties") || top.contains("items")) &&
                                !ofEveryProcess.contains(keys[0]);
@@ -179,6 +180,10 @@ std::optional<Json> Edits::ifValid(const Json& from, Json to) const {
 
 std::vector<std::string> Edits::drawSections(std::mt19937& random) const {
     std::set<std::string> out{"", "web"};
+    // Its promise holds during the edits of every other section.
+    if (random() % 2 == 0) {
+        out.insert("maintenance");
+    }
     while (out.size() < 2 + kSectionsOfAWalk) {
         out.insert(oneOf(sections_, random).first);
     }
@@ -210,30 +215,28 @@ Edit Edits::setting(const test::SpecField& field, std::mt19937& random) const {
         sample[Json::json_pointer(pointer)] = *number + oneOf(std::array{-1, 0, 0, 2}, random);
     }
     const bool appends = random() % 2 == 0;
-    return {.field = field.path,
-            .apply = [this, sample, pointer, appends, path = field.path](const Json& spec) {
-                if (auto longer = appends ? withItemOf(spec, sample, pointer) : std::nullopt) {
-                    return ifValid(spec, std::move(*longer));
-                }
-                for (const auto taking :
-                     {Taking::OnlyTheField, Taking::WhatIsMissing, Taking::TheSection}) {
-                    auto next = withFieldOf(spec, sample, path, taking);
-                    if (isValidSpec(next)) {
-                        return ifValid(spec, std::move(next));
-                    }
-                }
-                return std::optional<Json>();
-            }};
+    return {.apply = [this, sample, pointer, appends, path = field.path](const Json& spec) {
+        if (auto longer = appends ? withItemOf(spec, sample, pointer) : std::nullopt) {
+            return ifValid(spec, std::move(*longer));
+        }
+        for (const auto taking :
+             {Taking::OnlyTheField, Taking::WhatIsMissing, Taking::TheSection}) {
+            auto next = withFieldOf(spec, sample, path, taking);
+            if (isValidSpec(next)) {
+                return ifValid(spec, std::move(next));
+            }
+        }
+        return std::optional<Json>();
+    }};
 }
 
 Edit Edits::removing(const std::string& path) const {
-    return {
-        .field = "", .apply = [this, pointer = pointerOfPath(path)](const Json& spec) {
-            if (base::at(spec, pointer) == nullptr) {
-                return std::optional<Json>();
-            }
-            return ifValid(spec, spec.patch(Json::array({{{"op", "remove"}, {"path", pointer}}})));
-        }};
+    return {.apply = [this, pointer = pointerOfPath(path)](const Json& spec) {
+        if (base::at(spec, pointer) == nullptr) {
+            return std::optional<Json>();
+        }
+        return ifValid(spec, spec.patch(Json::array({{{"op", "remove"}, {"path", pointer}}})));
+    }};
 }
 
 Edit Edits::drawAny(const Json& spec, const std::string& section, std::mt19937& random) const {
@@ -270,6 +273,39 @@ Edit Edits::draw(const Json& spec, const std::vector<std::string>& sections,
             return edit;
         }
     }
+}
+
+std::vector<const test::SpecField*> Edits::shareOf(uint32_t seed) const {
+    const size_t part = seed % kSeedsForAllFields;
+    std::vector<const test::SpecField*> out;
+    for (size_t i = part * fields_.size() / kSeedsForAllFields;
+         i < (part + 1) * fields_.size() / kSeedsForAllFields; ++i) {
+        out.push_back(&fields_[i]);
+    }
+    return out;
+}
+
+std::optional<Edit> Edits::drawChange(const Json& spec, const test::SpecField& field,
+                                      std::mt19937& random) const {
+    constexpr int kAttempts = 6;
+    for (int i = 0; i < kAttempts; ++i) {
+        if (auto edit = setting(field, random); edit.apply(spec)) {
+            return edit;
+        }
+    }
+    return std::nullopt;
+}
+
+std::set<std::string> Edits::changedFields(const Json& from, const Json& to) const {
+    std::set<std::string> out;
+    for (size_t i = 0; i < fields_.size(); ++i) {
+        const auto* before = base::at(from, pointers_[i]);
+        const auto* after = base::at(to, pointers_[i]);
+        if (before == nullptr || after == nullptr ? before != after : *before != *after) {
+            out.insert(fields_[i].path);
+        }
+    }
+    return out;
 }
 
 }  // namespace model_test

@@ -5,10 +5,12 @@
 //   if (const auto next = edit.apply(spec)) { ... }
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
 #include <random>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,12 +20,14 @@
 namespace model_test {
 
 struct Edit {
-    std::string field;  // that it sets; empty: it removes something, or is not from the schema
     // Empty: an API server would refuse it for this spec, or it changes nothing.
     std::function<std::optional<base::Json>(const base::Json& spec)> apply;
 };
 
 Edit editByPatch(const std::string& mergePatch);
+
+// So many seeds in a row try every field between them.
+inline constexpr uint32_t kSeedsForAllFields = 12;
 
 class Edits {
   public:
@@ -34,6 +38,13 @@ class Edits {
     // It applies to `spec`, and refers to this object.
     Edit draw(const base::Json& spec, const std::vector<std::string>& sections,
               std::mt19937& random) const;
+
+    // The fields that the walk of this seed has to change: neighbours in the schema.
+    std::vector<const test::SpecField*> shareOf(uint32_t seed) const;
+    // Empty: no value of the field fits `spec`.
+    std::optional<Edit> drawChange(const base::Json& spec, const test::SpecField& field,
+                                   std::mt19937& random) const;
+    std::set<std::string> changedFields(const base::Json& from, const base::Json& to) const;
 
     // Whether the schema's rules about the previous value allow it.
     bool allowsChange(const base::Json& from, const base::Json& to) const;
@@ -56,6 +67,7 @@ class Edits {
     std::optional<base::Json> ifValid(const base::Json& from, base::Json to) const;
 
     std::vector<test::SpecField> fields_;
+    std::vector<std::string> pointers_;  // of the fields
     std::vector<Transition> transitions_;
     // By section: the objects that switch a tier or a feature on, such as "database.pooler".
     std::map<std::string, std::vector<std::string>> switches_;

@@ -66,6 +66,37 @@ TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
                             stepOf(R"({"database": {"resources": {"requests": {"cpu": "2"}}}})")});
 }
 
+constexpr const char* kRefusedDatabase =
+    R"({"web": {"image": "shop:2"}, "database": {"resources": {"limits": {"memory": "64Mi"}}}})";
+
+TEST(FaultsOfWalks, NoPodIsBoundToATierThatIsRefused) {
+    for (const auto& first : {stepOf("{}", 0), stepOf("{}"), stepOf(kWithCanary)}) {
+        expectEveryPromiseKept({first, stepOf(kRefusedDatabase),
+                                stepOf(R"({"database": {"replicas": 0, "resources": null}})")},
+                               1);
+    }
+}
+
+TEST(FaultsOfWalks, AReleaseWaitsForATierThatIsRefused) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}})");
+    cluster.settle();
+    const auto before = cluster.runningTemplates();
+    cluster.edit(kRefusedDatabase);
+    cluster.settle();
+    EXPECT_EQ(cluster.runningTemplates(), before);
+    EXPECT_EQ(textAt(cluster.status(), "/rootCause/reason"), "MemoryTooSmall");
+    cluster.edit(R"({"web": {"replicas": 5}})");
+    cluster.settle();
+    EXPECT_EQ(cluster.status()["web"]["ready"], 5) << "the release that serves is still managed";
+}
+
+TEST(FaultsOfWalks, BackupsThatAreAddedLaterAwaitNoRestart) {
+    expectEveryPromiseKept({stepOf(R"({"database": {"replicas": 0, "resources":
+                                       {"requests": {"cpu": "2"}, "limits": {"memory": "2Gi"}}}})"),
+                            stepOf(R"({"database": {"backup": {}}})")},
+                           1);
+}
+
 // New edges must not get visitors while a load balancer would count each edge as one client.
 TEST(FaultsOfWalks, RateLimitsHoldWhileEdgesComeAndGo) {
     ModelCluster cluster(R"({"web": {"image": "shop:1"},

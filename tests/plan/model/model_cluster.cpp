@@ -8,6 +8,7 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "plan/diff.h"
+#include "plan/kubernetes.h"
 
 namespace model_test {
 namespace {
@@ -289,10 +290,8 @@ void ModelCluster::touch(Stored& stored) {
 }
 
 Stored& ModelCluster::create(Json object) {
-    auto& metadata = object["metadata"];
-    metadata["uid"] = std::to_string(++created_);
-    metadata["generation"] = 1;
-    metadata["creationTimestamp"] = base::formatTime(now_);
+    object = plan_test::kubernetes::created(std::move(object), std::to_string(++created_));
+    object["metadata"]["creationTimestamp"] = base::formatTime(now_);
     auto& stored = real_[textAt(object, "/kind")][textAt(object, "/metadata/name")];
     stored.object = std::move(object);
     touch(stored);
@@ -336,25 +335,13 @@ void ModelCluster::apply(const Json& intent) {
         next["spec"]["clusterIP"] = clusterIpOf(name);
     }
     if (stored == nullptr) {
-        if (kind == "Deployment") {
-            next["spec"]["replicas"] = 1;
-        }
         stored = &create(std::move(next));
     } else {
         const auto& object = stored->object;
-        for (const char* kept :
-             {"/metadata/uid", "/metadata/creationTimestamp", "/status",
-              "/metadata/annotations/deployment.kubernetes.io~1revision",
-              "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt",
-              "/spec/replicas"}) {
-            if (base::at(object, kept) != nullptr && base::at(next, kept) == nullptr) {
-                next[Json::json_pointer(kept)] = *base::at(object, kept);
-            }
-        }
+        next = plan_test::kubernetes::applied(std::move(next), object);
         for (const auto& [annotation, value] : stored->patchedAnnotations) {
             next["metadata"]["annotations"].emplace(annotation, value);
         }
-        next["metadata"]["generation"] = object["metadata"]["generation"].get<int64_t>() + 1;
         refusal_ = refusal_.empty() ? changedImmutableField(object, next) : refusal_;
         stored->object = std::move(next);
         touch(*stored);
@@ -401,7 +388,7 @@ void ModelCluster::remove(const std::string& kind, const std::string& name) {
 
 // ---- Steps
 
-// They find their objects by name, because an earlier one may have removed them.
+// They find their objects by name, because an earlier one may have removed them. The operator is last.
 std::vector<ModelCluster::Actor> ModelCluster::actors() {
     std::vector<Actor> out;
     addControllers(out);
@@ -441,6 +428,14 @@ bool ModelCluster::stepMost(std::mt19937& random) {
 
 bool ModelCluster::stepEverything() {
     return std::ranges::count_if(actors(), [&](const Actor& actor) { return act(actor); }) > 0;
+}
+
+bool ModelCluster::stepWithFewPlans() {
+    auto all = actors();
+    const auto reconciling = std::move(all.back());
+    all.pop_back();
+    return std::ranges::count_if(all, [&](const Actor& actor) { return act(actor); }) > 0 ||
+           act(reconciling);
 }
 
 void ModelCluster::settle() {

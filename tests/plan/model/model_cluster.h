@@ -65,6 +65,8 @@ class ModelCluster {
     // About two in three of those that have something to do, in any order.
     bool stepMost(std::mt19937& random);
     bool stepEverything();
+    // The operator acts only when nobody else does. Plans take most of the time.
+    bool stepWithFewPlans();
     void settle();
     // Lets time pass, and reconciles. False: the operator wrote nothing, and its status is the same.
     bool reconcileAfter(std::chrono::milliseconds time);
@@ -82,6 +84,8 @@ class ModelCluster {
     const Stored* find(const std::string& kind, const std::string& name) const;
     const std::map<std::string, StoredByName>& objects() const { return real_; }
     const std::map<std::string, base::Json>& secrets() const { return secrets_; }
+    // Patroni's, as they are in force.
+    const base::Json& databaseSettings() const { return settings_; }
     // The first write that an API server would have refused. Empty: none.
     const std::string& refusal() const { return refusal_; }
     // The ReplicaSets that web pods and workers really have, with "unready" if one of the pods is.

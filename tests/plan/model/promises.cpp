@@ -91,8 +91,17 @@ void Promises::noteEdit() {
     }
 }
 
+void Promises::noteSingleMembers() {
+    for (const auto& [name, members] : cluster_.all("StatefulSet")) {
+        if (base::intAt(members.object, "/spec/replicas") == 1) {
+            since_.stoppable.insert("StatefulSet/" + name);
+        }
+    }
+}
+
 void Promises::noteRest() {
     since_ = {};
+    noteSingleMembers();
     noteEdit();
 }
 
@@ -110,11 +119,7 @@ void Promises::checkPods() {
         }
     }
     since_.webHadNoPod = since_.webHadNoPod || !webIsReady;
-    for (const auto& [name, members] : cluster_.all("StatefulSet")) {
-        if (base::intAt(members.object, "/spec/replicas") == 1) {
-            since_.stoppable.insert("StatefulSet/" + name);
-        }
-    }
+    noteSingleMembers();
     checkServices();
     checkVisitors();
     checkData();
@@ -306,7 +311,10 @@ void Promises::checkReady() {
     }
     if (readyGeneration_ == app.generation) {
         for (const auto& [workload, revision] : revisions) {
-            if (readyRevisions_[workload] != revision) {
+            // Proxies and servers forget a dropped tier or worker only when it goes.
+            const bool mayChange =
+                readyWithDroppedParts_ && !workload.starts_with("Deployment/shop-w");
+            if (readyRevisions_[workload] != revision && !mayChange) {
                 throw Violation(rule::kReady, workload + " was changed after Ready");
             }
         }
@@ -316,6 +324,9 @@ void Promises::checkReady() {
     }
     readyGeneration_ = app.generation;
     readyRevisions_ = revisions;
+    readyWithDroppedParts_ = std::ranges::any_of(
+        base::arrayAt(cluster_.status(), "/warnings"),
+        [](const Json& warning) { return base::viewAt(warning, "/reason") == "RemovalPending"; });
     for (const auto& [name, pod] : cluster_.all("Pod")) {
         const auto asked = revisions.find(pod.workload);
         if (pod.isReady() && asked != revisions.end() && asked->second != pod.revision &&

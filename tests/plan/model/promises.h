@@ -59,6 +59,7 @@ class Promises {
         std::set<std::string> stoppable;  // workloads that may be without a pod
     };
 
+    void noteSingleMembers();
     void checkPods();
     void checkServices();
     void checkVisitors();
@@ -84,6 +85,7 @@ class Promises {
     std::set<std::string> testedProcesses_;
     std::set<std::string> migrations_;  // that have completed
     int64_t readyGeneration_ = 0;
+    bool readyWithDroppedParts_ = false;
     std::map<std::string, std::string> readyRevisions_;  // by workload
 };
 

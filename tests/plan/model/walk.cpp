@@ -17,8 +17,9 @@ using namespace std::chrono_literals;
 
 constexpr const char* kFirstSpecOfAWalk = R"({"web": {"image": "shop:1"}})";
 constexpr int kEditsBeforeInstall = 5;
-constexpr int kEditsAfterInstall = 12;
-constexpr int kMostRoundsUntilRest = 200;
+constexpr int kManifestsAfterInstall = 9;
+constexpr int kFreeEditsOfAManifest = 2;
+constexpr int kMostRoundsUntilRest = 400;
 
 Json withBrokenField(Json spec, const std::string& pointer) {
     if (pointer == "/migration" && spec.contains("migration")) {
@@ -103,9 +104,10 @@ class Walker {
     WalkResult run(const std::vector<Step>& steps) {
         try {
             for (const auto& step : steps) {
+                ++result_.stepsTaken;
                 take(step);
             }
-            if (!atRest_ || applied_ != spec_ || spec_.contains("management")) {
+            if (!atRest_ || applied_ != spec_) {
                 take({.edit = editByPatch("{}")});
             }
         } catch (const Violation& violation) {
@@ -117,11 +119,17 @@ class Walker {
 
   private:
     void take(const Step& step) {
-        // An operator that only observes would hide the rest of the walk.
-        spec_.erase("management");
+        if (cluster_.lastPlan().refusals.empty()) {
+            // The last plan is about the last manifest only if the operator has seen that.
+            accepted_ =
+                base::intAt(cluster_.status(), "/observedGeneration") == cluster_.app().generation
+                    ? spec_
+                    : accepted_;
+        } else if (step.mayUndo && step.mayUndo(spec_, accepted_)) {
+            spec_ = accepted_;
+        }
         if (auto next = step.edit.apply(spec_)) {
             spec_ = std::move(*next);
-            result_.changedFields.insert(step.edit.field);
         }
         std::mt19937 random(step.seed);
         if (auto manifest = withBrokenField(spec_, step.broken); manifest != applied_) {
@@ -134,6 +142,7 @@ class Walker {
             return;
         }
         promises_.noteEdit();
+        result_.manifests.push_back(applied_);
         result_.story += "---\n" + cli::toYaml({{"apiVersion", api::kApiVersion},
                                                 {"kind", api::kKind},
                                                 {"metadata", {{"name", "shop"}}},
@@ -148,6 +157,8 @@ class Walker {
                 "# The next edit comes after " + std::to_string(step.rounds) + " rounds.\n";
             runRounds(step.rounds, random);
         }
+        // An operator that only observes would hide the rest of the walk.
+        spec_.erase("management");
     }
 
     void runRounds(int rounds, std::mt19937& random) {
@@ -192,11 +203,12 @@ class Walker {
             return;
         }
         ModelCluster fresh(base::dumpJson(applied_));
-        bringToRest(fresh, [&] { return fresh.stepEverything(); });
+        bringToRest(fresh, [&] { return fresh.stepWithFewPlans(); });
         if (!cluster_.isReady()) {
             throw Violation(fresh.isReady() ? rule::kUndo : rule::kRest, reasonOfReady(cluster_));
         }
         promises_.noteRest();
+        ++result_.comparisons;
         std::string text;
         for (const auto& difference : differencesBetween(cluster_, fresh)) {
             text += "\n  " + difference;
@@ -209,7 +221,8 @@ class Walker {
     ModelCluster cluster_{kFirstSpecOfAWalk};
     Promises promises_{cluster_};
     Json spec_ = base::parseJson(kFirstSpecOfAWalk).value();
-    Json applied_ = spec_;  // with its broken field
+    Json applied_ = spec_;   // with its broken field
+    Json accepted_ = spec_;  // the last one of which the operator refused nothing
     bool atRest_ = false;
     WalkResult result_;
 };
@@ -235,24 +248,45 @@ std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
     const auto sections = edits.drawSections(random);
     auto spec = base::parseJson(kFirstSpecOfAWalk).value();
     std::vector<Step> out;
+    const auto add = [&](Edit edit) -> Step& {
+        spec = edit.apply(spec).value();
+        return out.emplace_back(
+            Step{.edit = std::move(edit), .rounds = 0, .seed = static_cast<uint32_t>(random())});
+    };
+    // Only with a canary is there a promise about every change of the processes.
+    if (random() % 2 == 0) {
+        add(editByPatch(R"({"web": {"canary": {}}})"));
+    }
+    for (int i = 0; i < kEditsBeforeInstall; ++i) {
+        add(edits.draw(spec, sections, random));
+    }
+    out.back().rounds = kUntilRest;
+    auto share = edits.shareOf(seed);
+    std::ranges::shuffle(share, random);
     std::string broken;
-    for (int i = 1; i <= kEditsBeforeInstall + kEditsAfterInstall; ++i) {
-        Step step{.edit = edits.draw(spec, sections, random),
-                  .seed = static_cast<uint32_t>(random())};
-        spec = step.edit.apply(spec).value();
+    for (size_t left = kManifestsAfterInstall; left > 0; --left) {
+        const size_t first = out.size();
         spec.erase("management");
-        if (i < kEditsBeforeInstall) {
-            step.rounds = 0;
-        } else if (i > kEditsBeforeInstall) {
-            if (random() % (broken.empty() ? 10 : 2) == 0) {
-                broken = broken.empty() ? drawBrokenField(spec, random) : "";
-            }
-            step.broken = broken;
-            step.rounds = random() % 3 == 0 ? kUntilRest : static_cast<int>(random() % 14);
-            step.mishap =
-                random() % 4 == 0 ? kMishaps.at(random() % kMishaps.size()) : Mishap::None;
+        // These often remove a tier, so they come before the fields of the share.
+        for (int i = 0; i < kFreeEditsOfAManifest; ++i) {
+            add(edits.draw(spec, sections, random));
         }
-        out.push_back(std::move(step));
+        for (size_t count = (share.size() + left - 1) / left; count > 0; --count) {
+            if (auto edit = edits.drawChange(spec, *share.back(), random)) {
+                add(std::move(*edit));
+            }
+            share.pop_back();
+        }
+        out[first].mayUndo = [&edits](const Json& from, const Json& to) {
+            return edits.allowsChange(from, to);
+        };
+        if (random() % (broken.empty() ? 10 : 2) == 0) {
+            broken = broken.empty() ? drawBrokenField(spec, random) : "";
+        }
+        auto& step = out.back();
+        step.broken = broken;
+        step.rounds = random() % 3 == 0 ? kUntilRest : 1 + static_cast<int>(random() % 13);
+        step.mishap = random() % 4 == 0 ? kMishaps.at(random() % kMishaps.size()) : Mishap::None;
     }
     return out;
 }
@@ -264,21 +298,26 @@ WalkResult walk(const std::vector<Step>& steps, const Distortion& distortion) {
 std::vector<Step> shortestWalk(std::vector<Step> steps, const std::string& rule,
                                const Distortion& distortion) {
     const auto keepIfItFails = [&](std::vector<Step> shorter) {
-        const auto violation = walk(shorter, distortion).violation;
-        const bool fails = violation && violation->rule == rule;
+        const auto result = walk(shorter, distortion);
+        const bool fails = result.violation && result.violation->rule == rule;
         if (fails) {
+            shorter.resize(result.stepsTaken);
             steps = std::move(shorter);
         }
         return fails;
     };
-    for (auto i = std::ssize(steps) - 1; i >= 0; --i) {
-        auto shorter = steps;
-        shorter.erase(shorter.begin() + i);
-        if (keepIfItFails(std::move(shorter))) {
-            continue;
+    keepIfItFails(steps);
+    for (auto size = std::ssize(steps) / 2; size > 0; size /= 2) {
+        for (auto end = std::ssize(steps); end > 0; end = std::min(end - size, std::ssize(steps))) {
+            auto shorter = steps;
+            shorter.erase(shorter.begin() + std::max<ptrdiff_t>(end - size, 0),
+                          shorter.begin() + end);
+            keepIfItFails(std::move(shorter));
         }
+    }
+    for (size_t i = 0; i < steps.size(); ++i) {
         auto calmer = steps;
-        auto& step = calmer[static_cast<size_t>(i)];
+        auto& step = calmer[i];
         if (step.mishap != Mishap::None || !step.broken.empty()) {
             step.mishap = Mishap::None;
             step.broken.clear();

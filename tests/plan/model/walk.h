@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -27,13 +26,17 @@ struct Step {
     Mishap mishap = Mishap::None;
     int rounds = kUntilRest;  // of ModelCluster::stepMost, before the next edit arrives
     uint32_t seed = 1;        // for the order in which things happen
+    // If set and true, a manifest that the operator has refused is taken back before this edit.
+    std::function<bool(const base::Json& from, const base::Json& to)> mayUndo = {};
 };
 
 struct WalkResult {
     std::optional<Violation> violation;
-    std::string story;  // each manifest, and what happened after it
-    int64_t edits = 0;
-    std::set<std::string> changedFields;
+    std::string story;                  // each manifest, and what happened after it
+    std::vector<base::Json> manifests;  // that the operator saw
+    int64_t edits = 0;                  // a manifest may have several
+    int64_t comparisons = 0;            // with a fresh application
+    size_t stepsTaken = 0;
 };
 
 using Distortion = std::function<void(const ModelCluster&, plan::Plan&)>;

@@ -26,7 +26,12 @@ class Walks : public testing::Test {
         const auto steps = drawWalk(editsOfSchema(), seed);
         auto result = walk(steps);
         edits_ += result.edits;
-        changed_.merge(result.changedFields);
+        manifests_ += result.manifests.size();
+        comparisons_ += result.comparisons;
+        for (size_t i = 1; i < result.manifests.size(); ++i) {
+            changed_.merge(
+                editsOfSchema().changedFields(result.manifests[i - 1], result.manifests[i]));
+        }
         if (!result.violation) {
             return;
         }
@@ -46,17 +51,21 @@ class Walks : public testing::Test {
                 ++count;
             }
         }
-        std::cout << edits_ << " edits; " << count << " of " << editsOfSchema().fields().size()
-                  << " fields were never changed:" << unchanged << "\n";
+        std::cout << edits_ << " edits in " << manifests_ << " manifests, " << comparisons_
+                  << " comparisons with a fresh application; " << count << " of "
+                  << editsOfSchema().fields().size() << " fields were never changed:" << unchanged
+                  << "\n";
     }
 
   private:
     int64_t edits_ = 0;
+    size_t manifests_ = 0;
+    int64_t comparisons_ = 0;
     std::set<std::string> changed_;
 };
 
 TEST_F(Walks, OfFixedSeedsKeepEveryPromise) {
-    for (uint32_t seed = 1; seed <= 12; ++seed) {
+    for (uint32_t seed = 1; seed <= kSeedsForAllFields; ++seed) {
         walkSeed(seed);
     }
 }
