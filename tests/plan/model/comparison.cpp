@@ -75,6 +75,13 @@ bool isCountOfScaledWorker(const api::ScalableApp& app, const std::string& diffe
     });
 }
 
+// All visitors return at once, so the autoscaler removes no web pods during maintenance.
+bool isCountKeptInMaintenance(const api::ScalableApp& app, const std::string& difference) {
+    return app.maintenance.enabled && app.web.autoscaling &&
+           difference.find("/shop-web") != std::string::npos &&
+           (difference.ends_with("/spec/replicas") || difference.ends_with("/spec/minReplicas"));
+}
+
 std::string excerptAt(const Json& object, const std::string& pointer) {
     constexpr size_t kLongest = 200;
     const auto* value = base::at(object, pointer);
@@ -103,7 +110,8 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
         for (const auto& change : Json::diff(other->second, object)) {
             const auto pointer = base::textAt(change, "/path");
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
-                !isCountOfScaledWorker(walked.app(), key + pointer)) {
+                !isCountOfScaledWorker(walked.app(), key + pointer) &&
+                !isCountKeptInMaintenance(walked.app(), key + pointer)) {
                 out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
                               excerptAt(other->second, pointer));
             }

@@ -112,6 +112,14 @@ Edits::Edits(const Json& schema) : fields_(test::specFields(schema)) {
         return std::ranges::any_of(kLeftOutOfTheWalk,
                                    [&](const char* path) { return isAtOrBelow(field.path, path); });
     });
+    // The samples of `database.databases` come with shards.
+    for (auto& field : fields_) {
+        for (auto& sample : field.specs) {
+            if (sample.contains("database")) {
+                sample["database"].erase("sharding");
+            }
+        }
+    }
     readSchema(schema, "");
     // Every tier has these, and they only hold settings.
     const std::set<std::string> settings{"overrides", "resources", "storage", "health"};
