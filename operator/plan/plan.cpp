@@ -172,8 +172,8 @@ class Planner {
                 {{"tier", "operator"},
                  {"what", "the only replica"},
                  {"why",
-                  "nothing repairs or scales while it restarts or moves; `replicas` of 2 or more "
-                  "in the operator's chart removes it"}});
+                  "nothing repairs or scales while it restarts or moves; set `replicas` to 2 or "
+                  "more in the operator's chart"}});
         }
         plan_.events = std::move(verdict.events);
         plan_.requeueAfter = verdict.requeueAfter;

@@ -247,7 +247,7 @@ TEST(SinglePoints, SayWhatTheyAreAndWhatRemovesThem) {
     EXPECT_THAT(
         told, ElementsAre(testing::Pair("loadBalancer: all replicas in zone z1", HasSubstr("zone")),
                           testing::Pair("web: the only pod",
-                                        HasSubstr("`replicas` of 2 or more removes it"))));
+                                        HasSubstr("set `web.replicas` to 2 or more"))));
 }
 
 TEST(Zones, AllPodsInOneAreASinglePointOfFailure) {

@@ -217,7 +217,7 @@ TierState ownBucketState(const api::ScalableApp& app, const Observed& observed) 
     out.endpoints = {{kBucketTier, bucketEndpoint(app)}};
     out.singlePoints = {{kBucketTier, "the only pod",
                          "no file is stored or served while it restarts or moves, and its volume "
-                         "has the only current copy; `bucket.external` removes it"}};
+                         "has the only current copy; use `bucket.external`"}};
     if (bucketLacksBalancer(app)) {
         out.warnings.push_back({.reason = "BucketNotServed",
                                 .message = "browsers cannot reach " + app.loadBalancer.host +

@@ -90,7 +90,7 @@ void merge(const CacheSet& set, SetState now, TierState& out) {
     if (set.members == 1) {
         out.singlePoints.push_back({kCacheTier, "the only member of " + set.name,
                                     "nothing takes over while it restarts; "
-                                    "`cache.highlyAvailable: true` removes it"});
+                                    "set `cache.highlyAvailable: true`"});
     }
 }
 

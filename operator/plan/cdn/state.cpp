@@ -264,8 +264,8 @@ std::optional<Cause> worstCause(const std::vector<Part>& parts) {
 std::vector<SinglePoint> singlePoints(const Observed& observed, int64_t wanted) {
     if (wanted == 1) {
         return {{kEdgeTier, "the only edge",
-                 "while it restarts or moves requests wait; `cdn.replicasPerZone` of 2 or more, or "
-                 "`zones`, removes it"}};
+                 "requests wait while it restarts or moves; set `cdn.replicasPerZone` to 2 or "
+                 "more, or add `zones`"}};
     }
     return sharedPlaces(kEdgeTier, readyPodsOf(childrenOf(observed, kEdgeTier)));
 }

@@ -88,13 +88,13 @@ std::vector<SinglePoint> sharedPlaces(const char* tier, const std::vector<const 
     std::string node = onlyPlace(readyPods, nodeOfPod);
     if (!node.empty()) {
         return {{tier, "node " + node,
-                 "all ready pods run on it; another node with room for a pod removes it"}};
+                 "all ready pods run on it; add another node with room for a pod"}};
     }
     std::string zone = onlyPlace(readyPods, zoneOfPod);
     if (!zone.empty()) {
         return {{tier, "all replicas in zone " + zone,
-                 "nothing serves while the zone is down; a second one in `zones`, or nodes in "
-                 "another zone, removes it"}};
+                 "nothing serves while the zone is down; add a second one to `zones`, or add nodes "
+                 "in another zone"}};
     }
     return {};
 }

@@ -438,8 +438,8 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     }
     if (db.spec.replicas == 0) {
         out.singlePoints = {{kDatabaseTier, "the only pod",
-                             "no standby takes over while it restarts or moves; `replicas` of 1 or "
-                             "more removes it"}};
+                             "no standby takes over while it restarts or moves; set "
+                             "`database.replicas` to 1 or more"}};
     } else {
         out.conditions.push_back(replication(db, database));
         out.singlePoints =
@@ -448,7 +448,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     if (!db.spec.backup) {
         out.singlePoints.push_back({kDatabaseTier, "no backup",
                                     "a dropped table or the loss of all volumes cannot be undone; "
-                                    "`database.backup` removes it"});
+                                    "add `database.backup`"});
     }
     out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(db.app, db.writeName()) + ":" +
                                          std::to_string(kPostgresPort) + "/app"}};

@@ -139,7 +139,7 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
             ? sharedPlaces(kPoolerTier, workload.readyPods)
             : std::vector<SinglePoint>{{kPoolerTier, "the only pod",
                                         "no query reaches the database while it restarts or "
-                                        "moves; `replicas` of 2 or more removes it"}};
+                                        "moves; set `database.pooler.replicas` to 2 or more"}};
     out.endpoints = {{kPoolerTier, "postgresql://" + hostOf(app, poolerName(app)) + ":" +
                                        std::to_string(kPostgresPort) + "/app"}};
     addPoolerFindings(app, observed, out);

@@ -30,7 +30,7 @@ std::vector<SinglePoint> singlePoints(const ScalableApp& app,
     if (app.queue->replicas == 1) {
         return {{kQueueTier, "the only broker",
                  "no message is published or delivered while it restarts or moves, and its disk "
-                 "has the only copy; `replicas` of 3 removes it"}};
+                 "has the only copy; set `queue.replicas` to 3"}};
     }
     return sharedPlaces(kQueueTier, readyPodsOf(children));
 }

@@ -160,9 +160,10 @@ std::string resizeText(const Web& web) {
 std::vector<SinglePoint> singlePoints(const ScalableApp& app, const Web& web) {
     if (leastPods(app) == 1) {
         return {{kWebTier, "the only pod",
-                 "there is no second one while it restarts or moves; " +
-                     std::string(app.web.autoscaling ? "`autoscaling.minReplicas`" : "`replicas`") +
-                     " of 2 or more removes it"}};
+                 "requests fail while it restarts or moves; set " +
+                     std::string(app.web.autoscaling ? "`web.autoscaling.minReplicas`"
+                                                     : "`web.replicas`") +
+                     " to 2 or more"}};
     }
     return sharedPlaces(kWebTier, web.readyPods);
 }

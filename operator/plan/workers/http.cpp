@@ -64,8 +64,8 @@ std::vector<SinglePoint> singlePointsOfWorker(const ScalableApp& app, const api:
         1) {
         return {{.tier = kWorkersTier,
                  .what = "the only pod of the worker " + worker.name,
-                 .why = "its requests fail while it restarts or moves; `workers[].replicas` of 2 "
-                        "or more removes it"}};
+                 .why = "its requests fail while it restarts or moves; set `workers[].replicas` to "
+                        "2 or more"}};
     }
     auto pods = readyPodsOf(childrenOf(observed, kWorkersTier));
     std::erase_if(pods, [&](const Json* pod) {

@@ -86,7 +86,7 @@ TEST_F(Uploads, NoneThatWasAcknowledgedIsLostWhenTheBucketsPodIsKilled) {
           "  bucket: {storage: {sizeGiB: 1}}\n");
     ASSERT_TRUE(becomesReady("shop", 180s));
     EXPECT_THAT(base::dumpJson(get("scalableapp", "shop").value_or(base::Json())),
-                testing::HasSubstr("`bucket.external` removes it"));
+                testing::HasSubstr("use `bucket.external`"));
     startWriters();
     ASSERT_TRUE(uploadsGoOn());
     if (havePower()) {

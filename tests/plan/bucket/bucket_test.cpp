@@ -148,7 +148,7 @@ TEST_F(OwnBucket, IsReadyAndASinglePointOfFailure) {
     EXPECT_EQ(plan_test::condition(plan, "Ready")->status, "True");
     EXPECT_EQ(plan_test::condition(plan, "BucketReady")->status, "True");
     EXPECT_THAT(base::dumpJson(plan.status["singlePointsOfFailure"]),
-                HasSubstr("`bucket.external` removes it"));
+                HasSubstr("use `bucket.external`"));
     EXPECT_THAT(plan.secrets, IsEmpty());
     EXPECT_THAT(plan.removals, IsEmpty());
     EXPECT_THAT(reasonsOfWarnings(plan), IsEmpty());
