@@ -45,10 +45,6 @@ std::string outcome(const Json& spec) {
     for (const auto& scale : plan.scales) {
         out["scales"].push_back({scale.name, scale.replicas});
     }
-    // Without a cluster, and so without waiting for servers.
-    for (const auto& intent : plan::objectsOf(*app).intents) {
-        out["objects"].push_back(intent.object);
-    }
     for (const auto& secret : plan.secrets) {
         out["secrets"].push_back(secret.object);
     }

@@ -18,6 +18,15 @@ class Failover : public ClusterTest {
                               "jsonpath={.spec.holderIdentity}"});
         return lease.out;
     }
+    std::string zoneOf(const std::string& node) const {
+        return field("node", node, "/metadata/labels/topology.kubernetes.io~1zone");
+    }
+    static std::string leadersNode() {
+        const std::string leader = holder();
+        return cluster({"-n", kSystemNamespace, "get", "pod", leader.substr(0, leader.find('_')),
+                        "-o", "jsonpath={.spec.nodeName}"})
+            .out;
+    }
     static std::vector<std::string> operatorPods() {
         auto pods = cluster({"-n", kSystemNamespace, "get", "pods", "-l",
                              "app.kubernetes.io/component=operator", "-o",
@@ -100,20 +109,25 @@ TEST_F(Failover, AZoneWithoutPowerIsSurvived) {
     }
     apply(appYaml("shop", "replicas: 3"));
     ASSERT_TRUE(becomesReady("shop"));
-    ASSERT_TRUE(power({"zone", "off", "z2"}).ok());
-    EXPECT_TRUE(eventually(60s, "the app says that it is not whole",
-                           [&] { return readyPods("shop").size() < 3; }));
+    // The leader has to survive. Otherwise the pod can be replaced before anybody writes a status.
+    const std::string leader = leadersNode();
+    ASSERT_FALSE(leader.empty());
+    const std::string zone = zoneOf(leader) == "z2" ? "z3" : "z2";
+    ASSERT_TRUE(power({"zone", "off", zone}).ok());
+    EXPECT_TRUE(eventually(60s, "the status reports the missing web pod", [&] {
+        return conditionIs("shop", "Ready", "False") &&
+               field("scalableapp", "shop", "/status/rootCause/tier") == "web";
+    }));
     EXPECT_TRUE(eventually(120s, "three ready pods outside the zone", [&] {
         size_t outside = 0;
         for (const auto& pod : readyPods("shop")) {
-            auto node = base::stringAt(pod, "/spec/nodeName").value_or("");
-            if (field("node", node, "/metadata/labels/topology.kubernetes.io~1zone") != "z2") {
+            if (zoneOf(base::stringAt(pod, "/spec/nodeName").value_or("")) != zone) {
                 ++outside;
             }
         }
         return outside == 3;
     }));
-    ASSERT_TRUE(power({"zone", "on", "z2"}).ok());
+    ASSERT_TRUE(power({"zone", "on", zone}).ok());
     EXPECT_TRUE(eventually(60s, "all nodes are Ready", [] {
         auto nodes = cluster({"get", "nodes", "--no-headers"});
         return nodes.ok() && nodes.out.find("NotReady") == std::string::npos;
