@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
@@ -211,16 +212,37 @@ TEST(PlanCommand, WhatCannotBeBuiltIsToldAndFails) {
 // they upgrade the operator.
 class GoldenPlan : public testing::TestWithParam<const char*> {};
 
+// Embedded scripts and configurations have their own tests, and are too long to review here.
+std::string withoutLiteralBlocks(const std::string& yaml) {
+    std::istringstream in(yaml);
+    std::string out;
+    std::string bodyIndent;
+    bool bodyFollows = false;
+    for (std::string line; std::getline(in, line);) {
+        if (bodyFollows && !line.empty()) {
+            bodyIndent = line.substr(0, line.find_first_not_of(' '));
+            bodyFollows = false;
+            out.append(bodyIndent).append("(left out)\n");
+        } else if (!line.empty() && (bodyIndent.empty() || !line.starts_with(bodyIndent))) {
+            bodyIndent.clear();
+            bodyFollows = line.ends_with(" |") || line.ends_with(" |-");
+            out.append(line).append("\n");
+        }
+    }
+    return out;
+}
+
 TEST_P(GoldenPlan, IsPrinted) {
-    std::string name = GetParam();
-    std::ifstream golden(GOLDEN "/" + name + "-plan.yaml");
+    const std::string stem = std::string(GOLDEN "/") + GetParam();
+    const auto result = run({KUBECTL_SCALABLEAPP, "plan", "-f", stem + ".yaml"});
+    ASSERT_EQ(result.exitCode, 0) << result.err;
+    const std::string printed = withoutLiteralBlocks(result.out);
+    if (std::getenv("UPDATE_GOLDEN") != nullptr) {
+        std::ofstream(stem + "-plan.yaml") << printed;
+    }
     std::stringstream expected;
-    expected << golden.rdbuf();
-    auto result = run({KUBECTL_SCALABLEAPP, "plan", "-f", GOLDEN "/" + name + ".yaml"});
-    EXPECT_EQ(result.exitCode, 0) << result.err;
-    EXPECT_EQ(result.out, expected.str())
-        << "wanted? then: kubectl-scalableapp plan -f tests/cli/golden/" << name
-        << ".yaml >tests/cli/golden/" << name << "-plan.yaml";
+    expected << std::ifstream(stem + "-plan.yaml").rdbuf();
+    EXPECT_EQ(printed, expected.str()) << "if the change is intended, run with UPDATE_GOLDEN=1";
 }
 
 // web alone, and every tier with every clause that its configuration is rendered from
