@@ -29,7 +29,7 @@ install(TARGETS scalableapp-ledger)
 
 # A process of its own: it shares the runtime and the API types with the operator, nothing of its reconciler.
 sa_layer(NAME chaos DIR chaos DEPENDS runtime api probe EXCLUDE main.cpp ${probe_sources} ${ledger_sources}
-         PRECOMPILED sa_precompiled GROUPS "/(effects|faults|run)/")
+         PRECOMPILED sa_precompiled GROUPS "/(effects|faults|run)/" "/controller/")
 
 add_executable(scalableapp-chaos main.cpp)
 target_link_libraries(scalableapp-chaos PRIVATE sa_chaos CLI11::CLI11)

@@ -3,8 +3,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "chaos/controller.h"
-#include "chaos/farewell.h"
+#include "chaos/controller/controller.h"
+#include "chaos/controller/farewell.h"
 #include "runtime/process.h"
 
 namespace {

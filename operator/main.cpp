@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/json.h"
-#include "chaos/sweep_loop.h"
+#include "chaos/controller/sweep_loop.h"
 #include "kube/encoding.h"
 #include "plan/default_images.h"
 #include "reconcile/operator.h"

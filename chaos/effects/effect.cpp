@@ -5,7 +5,7 @@
 #include "chaos/effects/freeze.h"
 #include "chaos/effects/isolation.h"
 #include "chaos/effects/node_mark.h"
-#include "chaos/probes/places.h"
+#include "chaos/pods/places.h"
 
 namespace chaos::effects {
 namespace {

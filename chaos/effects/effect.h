@@ -15,7 +15,7 @@
 #include <optional>
 #include <string>
 
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::effects {
 

@@ -10,7 +10,7 @@
 
 #include <string>
 
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::effects {
 

@@ -3,7 +3,7 @@
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/ledger/flush.h"
-#include "chaos/probes/pod.h"
+#include "chaos/pods/pod.h"
 
 namespace chaos::faults {
 namespace {

@@ -1,4 +1,4 @@
-// Dependency: the run's requests go to a copy of a web pod (probes/twin.h), whose connections to one
+// Dependency: the run's requests go to a copy of a web pod (pods/twin.h), whose connections to one
 // server are delayed, silenced or reset. The application's own pods are not touched.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"

@@ -10,7 +10,7 @@
 
 #include <vector>
 
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 #include "chaos/topology/topology.h"
 
 namespace chaos::faults {

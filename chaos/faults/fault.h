@@ -20,7 +20,7 @@
 
 #include "chaos/effects/effect.h"
 #include "chaos/faults/evidence.h"
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::faults {
 

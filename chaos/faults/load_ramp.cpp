@@ -3,8 +3,8 @@
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/strain.h"
+#include "chaos/pods/pod.h"
 #include "chaos/probe/ramp.h"
-#include "chaos/probes/pod.h"
 
 namespace chaos::faults {
 namespace {

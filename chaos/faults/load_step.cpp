@@ -5,8 +5,8 @@
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
-#include "chaos/probes/pod.h"
-#include "chaos/probes/window.h"
+#include "chaos/model/window.h"
+#include "chaos/pods/pod.h"
 
 namespace chaos::faults {
 namespace {

@@ -2,7 +2,7 @@
 // and ends when the workers have cleared the backlog (ledger/burst.h).
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
-#include "chaos/probes/pod.h"
+#include "chaos/pods/pod.h"
 
 namespace chaos::faults {
 namespace {

@@ -21,7 +21,7 @@ using Micros = std::chrono::microseconds;
 constexpr int kRest = 10;
 constexpr auto kLongestRest = 15s;
 constexpr auto kReading = 10s;
-// The pod's grace period (probes/pod.cpp) has to cover kReading and these two.
+// The pod's grace period (pods/pod.cpp) has to cover kReading and these two.
 constexpr auto kLastReading = 5s;
 constexpr auto kRemoving = 20s;
 // After a fault the Service may still route a connection to a lost server, where it hangs.

@@ -9,7 +9,7 @@
 #include <optional>
 
 #include "chaos/faults/fault.h"
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::predict {
 

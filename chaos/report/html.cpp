@@ -9,7 +9,7 @@
 #include "chaos/report/statistics.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
-#include "chaos/run/compare.h"
+#include "chaos/verdict/compare.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::report {

@@ -6,7 +6,7 @@
 #include "chaos/report/journeys.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
-#include "chaos/run/compare.h"
+#include "chaos/verdict/compare.h"
 #include "chaos/verdict/expectations.h"
 #include "chaos/verdict/starvation.h"
 

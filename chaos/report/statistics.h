@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "base/json.h"
-#include "chaos/run/sight.h"
+#include "chaos/model/sight.h"
 
 namespace chaos::report {
 

@@ -1,7 +1,7 @@
 #include "chaos/report/throughput.h"
 
 #include "base/json.h"
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 #include "chaos/verdict/throughput.h"
 
 namespace chaos::report {

@@ -1,6 +1,6 @@
 #include "chaos/run/clearance.h"
 
-#include "chaos/restore.h"
+#include "chaos/model/restore.h"
 #include "chaos/run/machine.h"
 
 namespace chaos::run {

@@ -3,7 +3,7 @@
 #include <tuple>
 
 #include "base/json.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "runtime/finalizer.h"
 
 namespace chaos::run {

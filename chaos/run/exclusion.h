@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "base/json_fwd.h"
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 
 namespace chaos::run {
 

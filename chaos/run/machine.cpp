@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "chaos/kinds.h"
-#include "chaos/run/sight.h"
+#include "chaos/model/kinds.h"
+#include "chaos/model/sight.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
 

@@ -31,7 +31,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::run {
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "api/condition.h"
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 
 namespace chaos::run {
 

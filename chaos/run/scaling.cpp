@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "chaos/probes/window.h"
+#include "chaos/model/window.h"
 
 namespace chaos::run {
 namespace {

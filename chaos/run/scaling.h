@@ -10,7 +10,7 @@
 // Thread safety: pure.
 #pragma once
 
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::run {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <cstdio>
 
-#include "chaos/probes/window.h"
-#include "chaos/run/measure.h"
+#include "chaos/model/measure.h"
+#include "chaos/model/window.h"
 #include "chaos/verdict/verdict.h"
 
 namespace chaos::run {

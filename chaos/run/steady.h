@@ -9,7 +9,7 @@
 
 #include <string>
 
-#include "chaos/run/seen.h"
+#include "chaos/model/seen.h"
 
 namespace chaos::run {
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "chaos/effects/neighbours.h"
-#include "chaos/probes/window.h"
+#include "chaos/model/sight.h"
+#include "chaos/model/window.h"
 #include "chaos/run/clearance.h"
-#include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
 
 namespace chaos::run {

@@ -1,7 +1,7 @@
 // The run's own pods: where they run, whether they are lost, and their removal.
 #include "chaos/faults/plan.h"
-#include "chaos/probes/places.h"
-#include "chaos/probes/twin.h"
+#include "chaos/pods/places.h"
+#include "chaos/pods/twin.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
 

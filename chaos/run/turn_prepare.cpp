@@ -1,10 +1,10 @@
 // The phases before anything is touched: Pending, Predicting and SteadyState.
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
+#include "chaos/model/sight.h"
 #include "chaos/run/clearance.h"
 #include "chaos/run/reported.h"
-#include "chaos/run/sight.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
 

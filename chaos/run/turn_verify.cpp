@@ -3,12 +3,12 @@
 
 #include "chaos/faults/plan.h"
 #include "chaos/freeze/protocol.h"
-#include "chaos/run/compare.h"
-#include "chaos/run/measure.h"
+#include "chaos/model/measure.h"
+#include "chaos/model/sight.h"
 #include "chaos/run/reported.h"
 #include "chaos/run/scaling.h"
-#include "chaos/run/sight.h"
 #include "chaos/run/turn.h"
+#include "chaos/verdict/compare.h"
 #include "chaos/verdict/starvation.h"
 #include "chaos/verdict/verdict.h"
 

@@ -27,7 +27,7 @@
 
 #include "api/chaos_schedule.h"
 #include "base/cron.h"
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 
 namespace chaos::schedule {
 

@@ -2,8 +2,8 @@
 
 #include "api/object.h"
 #include "base/digest.h"
-#include "chaos/kinds.h"
-#include "chaos/pause.h"
+#include "chaos/controller/pause.h"
+#include "chaos/model/kinds.h"
 #include "runtime/time_zones.h"
 
 namespace chaos::schedule {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/json.h"
-#include "chaos/restore.h"
+#include "chaos/model/restore.h"
 #include "chaos/schedule/decide.h"
 
 namespace chaos::schedule {

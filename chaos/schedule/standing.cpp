@@ -4,8 +4,8 @@
 #include <string>
 
 #include "api/condition.h"
-#include "chaos/kinds.h"
-#include "chaos/pause.h"
+#include "chaos/controller/pause.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/history.h"
 
 namespace chaos::schedule {

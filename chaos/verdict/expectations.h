@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "api/chaos.h"
-#include "chaos/run/sight.h"
-#include "chaos/run/status.h"
+#include "chaos/model/sight.h"
+#include "chaos/model/status.h"
 
 namespace chaos::verdict {
 
-// Unknown: it holds, or does not, by what nobody saw (run/sight.h).
+// Unknown: it holds, or does not, by what nobody saw (model/sight.h).
 enum class Grade { Holds, Narrowly, Broken, Unknown };
 
 struct Assertion {

@@ -7,7 +7,7 @@
 
 #include <string>
 
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 
 namespace chaos::verdict {
 

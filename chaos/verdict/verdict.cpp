@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "chaos/model/measure.h"
+#include "chaos/model/window.h"
 #include "chaos/predict/predict.h"
-#include "chaos/probes/window.h"
-#include "chaos/run/measure.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::verdict {

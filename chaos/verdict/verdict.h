@@ -28,7 +28,7 @@
 //   Degraded: the tier is whole at the end and visitors are served as expected again, but it was
 //     whole too late, or errors during the fault exceeded the limit by at most one point.
 //   Inconclusive: an expectation holds by one bound of its number and not by the other, because the
-//     controller did not watch when it happened (run/sight.h), and none is broken for certain.
+//     controller did not watch when it happened (model/sight.h), and none is broken for certain.
 //   Failed: anything else. The tier never became whole, errors exceeded the limit by more, or they
 //     did not go away after the fault.
 // Reasons are made from the assertions themselves: there is no claim without a number behind it.
@@ -40,7 +40,7 @@
 #include <vector>
 
 #include "api/chaos.h"
-#include "chaos/run/status.h"
+#include "chaos/model/status.h"
 
 namespace chaos::verdict {
 

@@ -1,4 +1,4 @@
-# A ChaosRun, but for what its spec has of its experiment. `status` is written by chaos/run/status.cpp.
+# A ChaosRun, but for what its spec has of its experiment. `status` is written by chaos/model/status.cpp.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -3,8 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "chaos/abort.h"
-#include "chaos/kinds.h"
+#include "chaos/controller/abort.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/cluster.h"
 #include "chaos/support/samples.h"

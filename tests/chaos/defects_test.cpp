@@ -8,8 +8,8 @@
 #include <random>
 
 #include "chaos/faults/fault.h"
+#include "chaos/model/measure.h"
 #include "chaos/probe/recorder.h"
-#include "chaos/run/measure.h"
 #include "chaos/run/scaling.h"
 #include "chaos/support/world.h"
 #include "chaos/verdict/verdict.h"

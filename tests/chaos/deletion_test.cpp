@@ -2,7 +2,7 @@
 // and the run is gone soon after, whatever happens to the process meanwhile.
 #include <gtest/gtest.h>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 
 namespace {

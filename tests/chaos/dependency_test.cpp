@@ -3,7 +3,7 @@
 
 #include "api/labels.h"
 #include "chaos/faults/fault.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

@@ -1,6 +1,6 @@
 // What is left of a fault when the release goes in the middle of it: nothing, with a chaos process
 // that still works and without one.
-#include "chaos/farewell.h"
+#include "chaos/controller/farewell.h"
 
 #include <gtest/gtest.h>
 

@@ -10,7 +10,7 @@
 #include "chaos/effects/effect.h"
 #include "chaos/effects/node_mark.h"
 #include "chaos/faults/fault.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 #include "chaos/topology/topology.h"

@@ -4,7 +4,7 @@
 
 #include "chaos/faults/fault.h"
 #include "chaos/freeze/protocol.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

@@ -1,5 +1,5 @@
 // The reason that the log gives while runs do not go on is the real one, and it is given once.
-#include "chaos/hindrance.h"
+#include "chaos/controller/hindrance.h"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 
 namespace {
 

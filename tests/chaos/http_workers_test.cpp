@@ -3,7 +3,7 @@
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
-#include "chaos/probes/places.h"
+#include "chaos/pods/places.h"
 #include "chaos/support/samples.h"
 
 namespace http_workers_test {

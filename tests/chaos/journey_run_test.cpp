@@ -1,7 +1,7 @@
 // Journeys in a whole run: the probe's pod, the expectations and the report.
 #include <gmock/gmock.h>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/report.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"

@@ -1,4 +1,4 @@
-#include "chaos/run/measure.h"
+#include "chaos/model/measure.h"
 
 #include <gtest/gtest.h>
 

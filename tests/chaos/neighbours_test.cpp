@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/report.h"
 #include "chaos/support/cases.h"
 

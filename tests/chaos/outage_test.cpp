@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "base/log.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 
 namespace {

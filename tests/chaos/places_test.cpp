@@ -1,5 +1,5 @@
 // Where a run looks beside the public Service.
-#include "chaos/probes/places.h"
+#include "chaos/pods/places.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // When a run lists the pods of a large application, and when it follows a watch.
-#include "chaos/pod_reader.h"
+#include "chaos/controller/pod_reader.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 
 #include "api/labels.h"
 #include "apiserver/server.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "support/fake_clock.h"
 
 namespace pod_reader_test {

@@ -1,6 +1,6 @@
 // The command that switches nodes: its word counts, it is ended in time, and a node is switched by
 // one at a time.
-#include "chaos/power.h"
+#include "chaos/controller/power.h"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

@@ -2,7 +2,7 @@
 // never touches.
 #include <gtest/gtest.h>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

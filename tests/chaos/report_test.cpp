@@ -6,7 +6,7 @@
 #include <fstream>
 #include <limits>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/series.h"
 #include "chaos/report/statistics.h"
 #include "chaos/support/cluster.h"

@@ -7,7 +7,7 @@
 #include <condition_variable>
 
 #include "chaos/effects/node_mark.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

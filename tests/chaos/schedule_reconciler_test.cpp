@@ -1,11 +1,11 @@
 // A ChaosSchedule against an API server in memory, and the process killed after each of its writes.
-#include "chaos/schedule_reconciler.h"
+#include "chaos/controller/schedule_reconciler.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cluster.h"
 
 namespace {

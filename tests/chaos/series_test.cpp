@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "chaos/kinds.h"
-#include "chaos/pause.h"
+#include "chaos/controller/pause.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

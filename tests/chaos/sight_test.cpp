@@ -1,11 +1,11 @@
 // Gaps of sight: what nobody saw has bounds, and is never called better than it may have been.
-#include "chaos/run/sight.h"
+#include "chaos/model/sight.h"
 
 #include <gtest/gtest.h>
 
-#include "chaos/run/compare.h"
-#include "chaos/run/measure.h"
+#include "chaos/model/measure.h"
 #include "chaos/support/world.h"
+#include "chaos/verdict/compare.h"
 #include "chaos/verdict/verdict.h"
 
 namespace {

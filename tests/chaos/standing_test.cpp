@@ -6,9 +6,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "chaos/controller/webhook.h"
 #include "chaos/report/schedule_history.h"
 #include "chaos/support/hourly.h"
-#include "chaos/webhook.h"
 #include "cli/chaos/schedule_summary.h"
 #include "cli/chaos/schedules.h"
 #include "support/http_stub.h"

@@ -2,7 +2,7 @@
 // A model that knows only what was done says when a fault may start, and when one has to.
 #include <random>
 
-#include "chaos/restore.h"
+#include "chaos/model/restore.h"
 #include "chaos/support/hourly.h"
 
 namespace chaos::fake {

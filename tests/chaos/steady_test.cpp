@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "chaos/run/measure.h"
+#include "chaos/model/measure.h"
 #include "chaos/support/samples.h"
 #include "chaos/verdict/verdict.h"
 

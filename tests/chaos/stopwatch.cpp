@@ -22,8 +22,8 @@
 #include <thread>
 #include <vector>
 
+#include "chaos/model/window.h"
 #include "chaos/probe/samples.h"
-#include "chaos/probes/window.h"
 #include "chaos/support/flaky_server.h"
 
 namespace {

@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "base/json.h"
-#include "chaos/observe.h"
-#include "chaos/probes/pod.h"
-#include "chaos/run_reconciler.h"
+#include "chaos/controller/observe.h"
+#include "chaos/controller/run_reconciler.h"
+#include "chaos/pods/pod.h"
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "chaos/probes/window.h"
+#include "chaos/model/window.h"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,7 @@
 #include <thread>
 
 #include "base/json.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/report.h"
 #include "cli/chaos/chaos_objects.h"
 #include "cli/chaos/chaos_run.h"

@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "chaos/abort.h"
-#include "chaos/kinds.h"
-#include "chaos/pause.h"
+#include "chaos/controller/abort.h"
+#include "chaos/controller/pause.h"
+#include "chaos/controller/sweep.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/report.h"
 #include "chaos/report/series.h"
-#include "chaos/sweep.h"
 
 namespace cli {
 

@@ -6,11 +6,11 @@
 
 #include "api/condition.h"
 #include "api/object.h"
-#include "chaos/experiment_reconciler.h"
-#include "chaos/kinds.h"
+#include "chaos/controller/experiment_reconciler.h"
+#include "chaos/model/kinds.h"
+#include "chaos/model/restore.h"
 #include "chaos/report/report.h"
 #include "chaos/report/series.h"
-#include "chaos/restore.h"
 #include "cli/common/token.h"
 
 namespace cli {

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "base/clock.h"
-#include "chaos/experiment_reconciler.h"
-#include "chaos/kinds.h"
-#include "chaos/run/status.h"
+#include "chaos/controller/experiment_reconciler.h"
+#include "chaos/model/kinds.h"
+#include "chaos/model/status.h"
 #include "cli/chaos/suite/formats.h"
 #include "cli/chaos/suite/observe.h"
 #include "cli/chaos/suite/runner.h"

@@ -3,7 +3,7 @@
 #include "api/object.h"
 #include "base/json.h"
 #include "base/text.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/schedule/standing.h"
 #include "kube/client.h"
 

@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "base/text.h"
-#include "chaos/kinds.h"
+#include "chaos/controller/owned_runs.h"
+#include "chaos/model/kinds.h"
 #include "chaos/report/report.h"
 #include "chaos/report/schedule_history.h"
-#include "chaos/schedule/owned_runs.h"
 #include "cli/common/table.h"
 
 namespace cli {

@@ -9,7 +9,7 @@
 
 #include "api/labels.h"
 #include "base/json.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "cli/chaos/schedule_summary.h"
 #include "cli/check/checks.h"
 #include "cli/check/platform_checks.h"

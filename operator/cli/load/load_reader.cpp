@@ -1,7 +1,7 @@
 #include "cli/load/load_reader.h"
 
 #include "api/labels.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "kube/encoding.h"
 
 namespace cli::load {

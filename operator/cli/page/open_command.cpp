@@ -3,7 +3,7 @@
 #include <iostream>
 
 #include "api/labels.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/lookup.h"
 #include "cli/load/load_reader.h"

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "api/labels.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "cli/status/operator_presence.h"
 #include "cli/status/out_of_date.h"
 #include "cli/status/stale_secrets.h"

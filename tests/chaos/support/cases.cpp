@@ -3,7 +3,7 @@
 #include <stdexcept>
 
 #include "chaos/faults/fault.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 
 namespace chaos::fake {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "api/labels.h"
 #include "base/log.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/samples.h"
 
 namespace chaos::fake {

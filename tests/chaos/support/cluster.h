@@ -20,12 +20,12 @@
 
 #include "apiserver/server.h"
 #include "base/json.h"
-#include "chaos/experiment_reconciler.h"
-#include "chaos/power.h"
+#include "chaos/controller/experiment_reconciler.h"
+#include "chaos/controller/power.h"
+#include "chaos/controller/run_reconciler.h"
+#include "chaos/controller/schedule_reconciler.h"
+#include "chaos/controller/sweep.h"
 #include "chaos/probe/samples.h"
-#include "chaos/run_reconciler.h"
-#include "chaos/schedule_reconciler.h"
-#include "chaos/sweep.h"
 #include "support/fake_clock.h"
 
 namespace chaos::fake {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
 #include "chaos/support/samples.h"
 

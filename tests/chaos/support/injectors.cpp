@@ -1,6 +1,6 @@
 // The ephemeral containers of Freeze in the cluster of support/cluster.h.
 #include "chaos/freeze/protocol.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cluster.h"
 
 namespace chaos::fake {

@@ -1,6 +1,6 @@
 // The switches of the cluster in memory, and what its nodes do when power comes and goes.
 #include "api/labels.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cluster.h"
 
 namespace chaos::fake {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "api/chaos.h"
+#include "chaos/model/status.h"
 #include "chaos/probe/samples.h"
-#include "chaos/run/status.h"
 #include "chaos/topology/topology.h"
 
 namespace chaos::fake {

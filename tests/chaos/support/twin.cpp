@@ -1,6 +1,6 @@
 // The pods of a Dependency fault in the cluster in memory.
 #include "api/labels.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "chaos/support/cluster.h"
 
 namespace chaos::fake {

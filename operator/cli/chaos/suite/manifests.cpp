@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/digest.h"
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 
 namespace cli::suite {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "api/labels.h"
 #include "base/text.h"
-#include "chaos/kinds.h"
-#include "chaos/probes/pod.h"
+#include "chaos/model/kinds.h"
+#include "chaos/pods/pod.h"
 
 namespace cli::suite {
 namespace {

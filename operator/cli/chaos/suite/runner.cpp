@@ -6,10 +6,10 @@
 
 #include "base/clock.h"
 #include "base/text.h"
-#include "chaos/experiment_reconciler.h"
-#include "chaos/kinds.h"
-#include "chaos/pause.h"
-#include "chaos/run/status.h"
+#include "chaos/controller/experiment_reconciler.h"
+#include "chaos/controller/pause.h"
+#include "chaos/model/kinds.h"
+#include "chaos/model/status.h"
 #include "cli/chaos/suite/manifests.h"
 #include "cli/chaos/suite/observe.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iostream>
 
-#include "chaos/kinds.h"
+#include "chaos/model/kinds.h"
 #include "cli/chaos/chaos_run.h"
 #include "cli/chaos/suite/formats.h"
 

@@ -1,0 +1,299 @@
+#include "chaos/controller/observe.h"
+
+#include <algorithm>
+
+#include "api/labels.h"
+#include "base/json.h"
+#include "chaos/controller/owned_runs.h"
+#include "chaos/controller/pause.h"
+#include "chaos/controller/pod_reader.h"
+#include "chaos/faults/fault.h"
+#include "chaos/model/kinds.h"
+#include "chaos/predict/predict.h"
+#include "chaos/run/exclusion.h"
+
+namespace chaos {
+namespace {
+
+using kube::ApiResult;
+using kube::ErrorKind;
+
+std::string appSelector(const std::string& app) {
+    return std::string(api::kAppLabel) + "=" + app;
+}
+
+// Sums an integer over all objects of the application, by tier; nothing where none carries it.
+ApiResult<std::map<std::string, int64_t>> sums(kube::Client& client, const kube::ResourceType& type,
+                                               const run::Run& run, const char* pointer,
+                                               const std::stop_token& stop) {
+    std::map<std::string, int64_t> out;
+    auto list = client.list(
+        type, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
+    if (!list && list.error().is(ErrorKind::Forbidden)) {
+        // Not known, then: the rules that need it fall back to the stricter side.
+        return out;
+    }
+    if (!list) {
+        return base::failWith(list.error());
+    }
+    for (const auto& item : list->items) {
+        const auto object = item->json();
+        auto tier = topology::tierLabelOf(object);
+        auto value = base::intAt(object, pointer);
+        if (value && !tier.empty()) {
+            out[tier] += *value;
+        }
+    }
+    return out;
+}
+
+// Sentinel and RabbitMQ do not label their primaries, so the roles come from `status.sets`.
+ApiResult<void> nameRoles(kube::Client& client, const run::Run& run,
+                          std::vector<topology::Pod>& pods, const std::stop_token& stop) {
+    const auto* tier = topology::tierOf(run.spec.target);
+    auto members = tier == nullptr ? std::vector<topology::Pod>() : ofTier(pods, tier->label);
+    if (members.empty() || !tier->hasPrimary ||
+        std::any_of(members.begin(), members.end(),
+                    [](const auto& pod) { return !pod.role.empty(); })) {
+        return {};
+    }
+    auto app = client.get(kScalableApps, {run.namespace_, run.spec.app}, stop);
+    if (!app) {
+        return app.error().is(ErrorKind::NotFound) ? ApiResult<void>()
+                                                   : base::failWith(app.error());
+    }
+    auto sets = topology::parseApp((*app)->json()).sets;
+    std::erase_if(sets,
+                  [&](const auto& set) { return set.tier != tier->label || set.primary.empty(); });
+    for (auto& pod : pods) {
+        if (pod.tier == tier->label && !sets.empty()) {
+            bool primary =
+                std::ranges::find(sets, pod.name, &topology::MemberSet::primary) != sets.end();
+            pod.role = primary ? topology::kPrimary : "Replica";
+        }
+    }
+    return {};
+}
+
+bool wouldKillIntruders(const run::Run& run, const run::Seen& seen) {
+    const auto* fault = predict::faultOf(run);
+    const auto& targets = run.status.targets;
+    return run.status.phase == run::Phase::Observing && fault != nullptr &&
+           std::ranges::any_of(fault->intruders({run, seen}), [&](const topology::Pod& pod) {
+               return std::ranges::find(targets, pod.uid, &run::Target::uid) == targets.end();
+           });
+}
+
+}  // namespace
+
+Observer::Observer(kube::Client& client, const base::Clock& clock, run::Site site)
+    : client_(client),
+      clock_(clock),
+      site_(std::move(site)),
+      pods_(std::make_shared<PodReader>(client, clock)) {}
+
+ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs,
+                                    const std::stop_token& stop) {
+    run::Seen seen;
+    seen.site = site_;
+    using Part = ApiResult<void> (Observer::*)(const run::Run&, run::Seen&, const std::stop_token&);
+    const std::pair<bool, Part> parts[] = {{needs.otherRuns, &Observer::lookAtOtherRuns},
+                                           {needs.maker, &Observer::lookAtMaker},
+                                           {needs.app, &Observer::lookAtApp},
+                                           {needs.cpu, &Observer::lookAtCpu},
+                                           {needs.pods, &Observer::lookAtPods},
+                                           {needs.capacity, &Observer::lookAtCapacity},
+                                           {needs.nodes, &Observer::lookAtNodes},
+                                           {needs.operators, &Observer::lookAtOperators},
+                                           {needs.probe, &Observer::lookAtProbe},
+                                           {needs.step, &Observer::lookAtStep},
+                                           {needs.twin, &Observer::lookAtTwin},
+                                           {needs.ledger, &Observer::lookAtLedger},
+                                           {needs.policy, &Observer::lookAtPolicy},
+                                           {needs.series, &Observer::readSeries},
+                                           {needs.injectorLogs, &Observer::readInjectorLogs},
+                                           {needs.tail, &Observer::readTail},
+                                           {needs.stepTail, &Observer::readStepTail}};
+    for (const auto& [needed, part] : parts) {
+        if (!needed) {
+            continue;
+        }
+        if (auto done = (this->*part)(run, seen, stop); !done) {
+            return base::failWith(done.error());
+        }
+    }
+    // A watch may not show the last kill yet, which would then be repeated and counted twice.
+    if (seen.app && wouldKillIntruders(run, seen) && pods_->forget(run)) {
+        seen.pods.clear();
+        if (auto done = lookAtPods(run, seen, stop); !done) {
+            return base::failWith(done.error());
+        }
+    }
+    for (const auto& node : needs.tenantsOf) {
+        if (auto done = lookAtTenants(node, seen, stop); !done) {
+            return base::failWith(done.error());
+        }
+    }
+    // Stamped after the reads: nothing is said to have happened before it was seen.
+    seen.now = std::chrono::floor<std::chrono::microseconds>(clock_.wall());
+    seen.chance = chance();
+    return seen;
+}
+
+ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
+                                          const std::stop_token& stop) {
+    // With `watchNamespaces` the runs of others are not for this account to see, nor their zones.
+    bool everywhere = run.spec.fault.type == "ZoneOutage";
+    auto list = client_.list(kChaosRuns, {.namespace_ = everywhere ? "" : run.namespace_}, stop);
+    if (!list && everywhere && list.error().is(ErrorKind::Forbidden)) {
+        list = client_.list(kChaosRuns, {.namespace_ = run.namespace_}, stop);
+    }
+    if (!list) {
+        return base::failWith(list.error());
+    }
+    run::Contender self;
+    std::vector<run::Contender> others;
+    for (const auto& item : list->items) {
+        auto contender = run::parseContender(item->json());
+        bool own = contender.name == run.name && contender.namespace_ == run.namespace_;
+        (own ? self : others.emplace_back()) = std::move(contender);
+    }
+    seen.otherRun = run::goesFirst(self, others);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
+                                      const std::stop_token& stop) {
+    const bool isSchedule = run.maker.value().isSchedule;
+    const auto got = client_.get(isSchedule ? kChaosSchedules : kChaosExperiments,
+                                 {run.namespace_, run.maker.value().name}, stop);
+    if (!got) {
+        return got.error().is(ErrorKind::NotFound) ? ApiResult<void>()
+                                                   : base::failWith(got.error());
+    }
+    if ((*got)->meta().deleting) {
+        return {};
+    }
+    const auto object = (*got)->json();
+    const char* dryRun = isSchedule ? "/spec/experiment/safety/dryRun" : "/spec/safety/dryRun";
+    auto& maker =
+        seen.maker.emplace(run::MakerSeen{.uid = (*got)->meta().uid,
+                                          .paused = isPaused(object),
+                                          .dryRun = base::boolAt(object, dryRun) == true});
+    if (!isSchedule) {
+        return {};
+    }
+    auto timetable = schedule::timetableOf(object, clock_.wall());
+    if (!timetable) {
+        return {};
+    }
+    // Only the cooldown depends on the other runs.
+    const auto runs = timetable->spec.cooldownSeconds > 0
+                          ? schedule::ownedRuns(client_, object, stop)
+                          : std::vector<base::Json>();
+    if (!runs) {
+        return base::failWith(runs.error());
+    }
+    maker.state = schedule::seenOf(object, *timetable, *runs, clock_.wall());
+    maker.timetable = std::move(*timetable);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtApp(const run::Run& run, run::Seen& seen,
+                                    const std::stop_token& stop) {
+    auto got = client_.get(kScalableApps, {run.namespace_, run.spec.app}, stop);
+    if (got) {
+        seen.app = topology::parseApp((*got)->json());
+    } else if (!got.error().is(ErrorKind::NotFound)) {
+        return base::failWith(got.error());
+    }
+    return {};
+}
+
+ApiResult<void> Observer::lookAtPods(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop) {
+    auto list = pods_->read(run, stop);
+    if (!list) {
+        return base::failWith(list.error());
+    }
+    for (auto& [object, pod] : *list) {
+        const auto& labels = object->meta().labels;
+        if (labels.find(probes::kRunLabel) != labels.end()) {
+            continue;  // a run's own, which is let into the application's data
+        }
+        auto zone = zoneOf(pod.node, stop);
+        if (!zone) {
+            return base::failWith(zone.error());
+        }
+        pod.zone = std::move(*zone);
+        seen.pods.push_back(std::move(pod));
+    }
+    return nameRoles(client_, run, seen.pods, stop);
+}
+
+// The metrics API is optional, and so is the permission to read it: a run goes on without either.
+ApiResult<void> Observer::lookAtCpu(const run::Run& run, run::Seen& seen,
+                                    const std::stop_token& stop) {
+    const auto text =
+        client_.getRaw("/apis/metrics.k8s.io/v1beta1/namespaces/" + run.namespace_ +
+                           "/pods?labelSelector=" + api::kAppLabel + "%3D" + run.spec.app,
+                       stop);
+    const auto metrics = base::parseJson(text ? *text : "");
+    if (!metrics) {
+        return {};
+    }
+    auto pods = pods_->read(run, stop);
+    if (!pods) {
+        return base::failWith(pods.error());
+    }
+    seen.cpu.emplace();
+    for (const auto& pod : *pods) {
+        if (auto use = topology::cpuUseOf(pod.object->json(), *metrics)) {
+            seen.cpu->push_back(std::move(*use));
+        }
+    }
+    return {};
+}
+
+ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
+                                         const std::stop_token& stop) {
+    auto budgets = sums(client_, kDisruptionBudgets, run, "/status/desiredHealthy", stop);
+    if (!budgets) {
+        return base::failWith(budgets.error());
+    }
+    seen.budgets = std::move(*budgets);
+    for (const auto& type : {kDeployments, kStatefulSets}) {
+        auto desired = sums(client_, type, run, "/spec/replicas", stop);
+        if (!desired) {
+            return base::failWith(desired.error());
+        }
+        for (const auto& [tier, replicas] : *desired) {
+            seen.desired[tier] += replicas;
+        }
+    }
+    if (!run.spec.expectations.autoscaling.asks() && !run.spec.fault.requestsPerSecond &&
+        !run.spec.fault.ramp) {
+        return {};
+    }
+    auto scalers = client_.list(
+        kScalers, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
+    if (!scalers) {
+        return scalers.error().is(ErrorKind::Forbidden) ? ApiResult<void>()
+                                                        : base::failWith(scalers.error());
+    }
+    std::vector<base::Json> all;
+    for (const auto& item : scalers->items) {
+        all.push_back(item->json());
+    }
+    if (!all.empty()) {
+        seen.scaler = topology::parseScalers(all);
+    }
+    return {};
+}
+
+uint64_t Observer::chance() {
+    std::lock_guard lock(mutex_);
+    return (uint64_t{entropy_()} << 32U) | entropy_();
+}
+
+}  // namespace chaos

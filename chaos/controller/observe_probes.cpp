@@ -1,0 +1,213 @@
+// The Observer's reads of a run's own pods and their logs.
+#include <array>
+#include <tuple>
+
+#include "api/labels.h"
+#include "api/object.h"
+#include "base/json.h"
+#include "chaos/controller/observe.h"
+#include "chaos/model/kinds.h"
+#include "chaos/pods/twin.h"
+
+namespace chaos {
+namespace {
+
+using kube::ApiResult;
+using kube::ErrorKind;
+
+// The last seconds of a probe that looks at as many places as it may, one line each.
+constexpr int kTailLines = 300;
+
+std::string waitingText(const base::Json& pod) {
+    for (const auto& container : base::arrayAt(pod, "/status/containerStatuses")) {
+        for (const char* state : {"/state/waiting", "/state/terminated"}) {
+            const auto* found = base::at(container, state);
+            if (found != nullptr) {
+                auto reason = base::stringAt(*found, "/reason").value_or("");
+                auto message = base::stringAt(*found, "/message").value_or("");
+                return message.empty() ? reason : reason.append(": ").append(message);
+            }
+        }
+    }
+    for (const auto& condition : base::arrayAt(pod, "/status/conditions")) {
+        if (base::stringAt(condition, "/type") == "PodScheduled" &&
+            base::stringAt(condition, "/status") == "False") {
+            return base::stringAt(condition, "/reason").value_or("Unschedulable") + ": " +
+                   base::stringAt(condition, "/message").value_or("");
+        }
+    }
+    return base::stringAt(pod, "/status/message").value_or("");
+}
+
+}  // namespace
+
+run::ProbeSeen parseProbe(const base::Json& pod) {
+    auto phase = base::stringAt(pod, "/status/phase").value_or("Pending");
+    run::ProbeSeen seen;
+    seen.uid = base::stringAt(pod, "/metadata/uid").value_or("");
+    seen.running = phase == "Running";
+    seen.ended = phase == "Succeeded" || phase == "Failed";
+    seen.deleting = base::at(pod, "/metadata/deletionTimestamp") != nullptr;
+    if (!seen.running) {
+        seen.problem = waitingText(pod);
+    }
+    return seen;
+}
+
+ApiResult<run::ProbeSeen> Observer::ownPod(const run::Run& run, const std::string& name,
+                                           const std::stop_token& stop) {
+    auto got = client_.get(kPods, {run.namespace_, name}, stop);
+    if (got) {
+        for (const auto& owner : (*got)->meta().owners) {
+            if (owner.uid == run.uid) {
+                return parseProbe((*got)->json());
+            }
+        }
+        run::ProbeSeen none;
+        none.problem = "pod " + name + " is in its way and not of this run: delete it";
+        return none;
+    } else if (!got.error().is(ErrorKind::NotFound)) {
+        return base::failWith(got.error());
+    }
+    return run::ProbeSeen();
+}
+
+ApiResult<void> Observer::lookAtProbe(const run::Run& run, run::Seen& seen,
+                                      const std::stop_token& stop) {
+    auto pod = ownPod(run, probes::podName(run.name), stop);
+    if (!pod) {
+        return base::failWith(pod.error());
+    }
+    seen.probe = std::move(*pod);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtStep(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop) {
+    auto pod = ownPod(run, probes::stepName(run.name), stop);
+    if (!pod) {
+        return base::failWith(pod.error());
+    }
+    seen.step = std::move(*pod);
+    return {};
+}
+
+ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop) {
+    const auto got = client_.get(kPods, {run.namespace_, probes::twinName(run.name)}, stop);
+    if (!got && !got.error().is(ErrorKind::NotFound)) {
+        return base::failWith(got.error());
+    }
+    if (const auto pod = got ? (*got)->json() : base::Json();
+        got && api::controllerOf(pod).uid == run.uid) {
+        seen.twin = parseProbe(pod);
+        seen.twinPod = topology::parsePod(pod, {});
+    }
+    if (run.status.phase > run::Phase::SteadyState) {
+        return {};
+    }
+    // The template, because a running pod has what admission has injected, and would get it twice.
+    const auto deployments =
+        client_.list(kDeployments,
+                     {.namespace_ = run.namespace_,
+                      .labelSelector = std::string(api::kAppLabel) + "=" + run.spec.app + "," +
+                                       api::kTierLabel + "=web"},
+                     stop);
+    if (!deployments) {
+        return base::failWith(deployments.error());
+    }
+    for (const auto& item : deployments->items) {
+        const auto deployment = item->json();
+        const auto* found = base::at(deployment, "/spec/template");
+        if (found != nullptr &&
+            (seen.webTemplate.is_null() || base::intAt(deployment, "/status/readyReplicas") > 0)) {
+            seen.webTemplate = *found;
+        }
+    }
+    return {};
+}
+
+ApiResult<void> Observer::lookAtLedger(const run::Run& run, run::Seen& seen,
+                                       const std::stop_token& stop) {
+    auto pod = ownPod(run, probes::ledgerName(run.name), stop);
+    if (!pod) {
+        return base::failWith(pod.error());
+    }
+    seen.ledger = std::move(*pod);
+    return {};
+}
+
+ApiResult<std::optional<probe::Series>> Observer::logOf(const run::Run& run, const std::string& pod,
+                                                        int lines, const std::stop_token& stop) {
+    auto path = kPods.path({run.namespace_, pod}) + "/log?container=" + probes::kContainer;
+    auto log =
+        client_.getRaw(lines == 0 ? path : path + "&tailLines=" + std::to_string(lines), stop);
+    if (log) {
+        return std::optional(probe::parseSeries(*log));
+    }
+    if (log.error().is(ErrorKind::Forbidden) || log.error().is(ErrorKind::Unreachable) ||
+        log.error().is(ErrorKind::Cancelled)) {
+        return base::failWith(log.error());
+    }
+    // Any other refusal: its container has not started, or its node does not answer. The run waits
+    // for it, but not for ever.
+    return std::optional<probe::Series>();
+}
+
+ApiResult<void> Observer::readLog(const run::Run& run, const run::ProbeSeen& pod,
+                                  const std::string& name, int lines,
+                                  std::optional<probe::Series>& into, const std::stop_token& stop) {
+    if (pod.uid.empty()) {
+        return {};
+    }
+    auto series = logOf(run, name, lines, stop);
+    if (!series) {
+        return base::failWith(series.error());
+    }
+    into = std::move(*series);
+    return {};
+}
+
+ApiResult<void> Observer::readSeries(const run::Run& run, run::Seen& seen,
+                                     const std::stop_token& stop) {
+    using Log = std::tuple<const run::ProbeSeen&, std::string, std::optional<probe::Series>&>;
+    const std::array<Log, 3> all{{{seen.probe, probes::podName(run.name), seen.series},
+                                  {seen.step, probes::stepName(run.name), seen.stepSeries},
+                                  {seen.ledger, probes::ledgerName(run.name), seen.ledgerSeries}}};
+    for (const auto& [pod, name, series] : all) {
+        if (auto read = readLog(run, pod, name, 0, series, stop); !read) {
+            return read;
+        }
+    }
+    return {};
+}
+
+ApiResult<void> Observer::readInjectorLogs(const run::Run& run, run::Seen& seen,
+                                           const std::stop_token& stop) {
+    for (auto& pod : seen.pods) {
+        for (auto& injector : pod.injection.injectors) {
+            if (injector.runUid != run.uid || (!injector.running && !injector.exitCode)) {
+                continue;
+            }
+            auto log = client_.getRaw(
+                kPods.path({run.namespace_, pod.name}) + "/log?container=" + injector.name, stop);
+            if (!log && log.error().is(ErrorKind::Forbidden)) {
+                return base::failWith(log.error());
+            }
+            injector.log = log ? *log : "";  // the run asks again until the fault's deadline
+        }
+    }
+    return {};
+}
+
+ApiResult<void> Observer::readTail(const run::Run& run, run::Seen& seen,
+                                   const std::stop_token& stop) {
+    return readLog(run, seen.probe, probes::podName(run.name), kTailLines, seen.tail, stop);
+}
+
+ApiResult<void> Observer::readStepTail(const run::Run& run, run::Seen& seen,
+                                       const std::stop_token& stop) {
+    return readLog(run, seen.step, probes::stepName(run.name), kTailLines, seen.stepTail, stop);
+}
+
+}  // namespace chaos

@@ -1,0 +1,120 @@
+#include "chaos/pods/twin.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "chaos/probe/relay.h"
+
+namespace chaos::probes {
+namespace {
+
+constexpr int64_t kHttpsPort = 443;
+constexpr int64_t kFirstUnprivilegedPort = 1024;
+
+struct DependencyServices {
+    std::vector<const char*> suffixes;
+    int64_t port = 0;
+};
+
+// A Service that the application lacks costs only an unused port.
+const std::map<std::string, DependencyServices>& servicesOfDependencies() {
+    static const std::map<std::string, DependencyServices> kAll{
+        {"Database", {{"-pg-rw", "-pg-ro", "-pooler"}, 5432}},
+        {"Cache", {{"-redis-rw", "-redis-ro"}, 6379}},
+        {"Sessions", {{"-sessions-rw", "-sessions-ro"}, 6379}},
+        {"Queue", {{"-queue"}, 5672}},
+        {"Bucket", {{"-bucket"}, 7070}}};
+    return kAll;
+}
+
+base::Json relayContainer(const PodRequest& request, const base::Json& args) {
+    auto context = restrictedContext();
+    context["runAsNonRoot"] = true;
+    if (!request.platform.openShift) {
+        context["runAsUser"] = kProbeUser;
+    }
+    const base::Json listens{{"tcpSocket", {{"port", probe::kRelayControlPort}}},
+                             {"periodSeconds", 1},
+                             {"failureThreshold", 30}};
+    const auto cpu = std::to_string(request.cpuMillicores.value_or(50)) + "m";
+    return {{"name", "scalableapp-relay"},
+            {"image", request.image},
+            {"command", base::Json::array({"scalableapp-probe"})},
+            {"args", args},
+            {"restartPolicy", "Always"},
+            {"startupProbe", listens},
+            {"terminationMessagePolicy", "FallbackToLogsOnError"},
+            {"resources",
+             {{"requests", {{"cpu", cpu}, {"memory", "24Mi"}}},
+              {"limits", {{"cpu", "1"}, {"memory", "128Mi"}}}}},
+            {"securityContext", context}};
+}
+
+// Kubernetes counts this sysctl as safe, so PodSecurity `restricted` allows it.
+void allowLowPorts(base::Json& spec) {
+    constexpr const char* kName = "net.ipv4.ip_unprivileged_port_start";
+    auto sysctls = base::Json::array({{{"name", kName}, {"value", "0"}}});
+    for (const auto& other : base::arrayAt(spec, "/securityContext/sysctls")) {
+        if (base::viewAt(other, "/name") != kName) {
+            sysctls.push_back(other);
+        }
+    }
+    spec["securityContext"]["sysctls"] = std::move(sysctls);
+}
+
+}  // namespace
+
+std::string twinName(const std::string& runName) {
+    return runName + "-twin";
+}
+
+std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, const std::string& app,
+                                    const std::string& namespace_, const std::string& domain) {
+    const auto own = servicesOfDependencies().find(dependency.name);
+    if (own == servicesOfDependencies().end()) {
+        return {{.names = {dependency.host}, .port = dependency.port.value_or(kHttpsPort)}};
+    }
+    std::vector<Twin::Server> out;
+    for (const char* suffix : own->second.suffixes) {
+        const auto service = app + suffix;
+        const auto inNamespace = std::string(service).append(".").append(namespace_);
+        out.push_back({.names = {inNamespace + ".svc", (inNamespace + ".svc.").append(domain),
+                                 inNamespace, service},
+                       .port = own->second.port});
+    }
+    return out;
+}
+
+base::Json twinSpec(const PodRequest& request, const Twin& twin) {
+    auto spec = twin.podTemplate.value("spec", base::Json::object());
+    // They count web pods, which the twin is not, and gates wait for a load balancer to add it.
+    spec.erase("topologySpreadConstraints");
+    spec.erase("readinessGates");
+    if (base::at(spec, "/affinity/podAntiAffinity") != nullptr) {
+        spec["affinity"].erase("podAntiAffinity");
+    }
+    auto aliases = base::Json::array();
+    auto args = base::Json::array({"relay", "--token=" + request.runUid});
+    for (const auto& server : twin.servers) {
+        const auto address = "127.77.0." + std::to_string(aliases.size() + 1);
+        aliases.push_back({{"ip", address}, {"hostnames", server.names}});
+        args.push_back("--route=" + address + "=" + server.names.front() + ":" +
+                       std::to_string(server.port));
+        if (server.port < kFirstUnprivilegedPort) {
+            allowLowPorts(spec);
+        }
+    }
+    // Ours come first: the first alias of a name counts, and init containers may need the server.
+    auto initContainers = base::Json::array({relayContainer(request, args)});
+    for (const auto& [field, items] :
+         {std::pair("hostAliases", &aliases), std::pair("initContainers", &initContainers)}) {
+        for (const auto& item : base::arrayAt(spec, std::string("/") + field)) {
+            items->push_back(item);
+        }
+        spec[field] = *items;
+    }
+    return spec;
+}
+
+}  // namespace chaos::probes

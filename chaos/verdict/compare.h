@@ -1,0 +1,20 @@
+// Prediction against observation, line by line. A wrong prediction is a finding, not a failure: it
+// says that the application is not understood.
+//
+//   status.comparison = run::compare(status);   // after it was measured
+//
+// Thread safety: pure.
+#pragma once
+
+#include <vector>
+
+#include "chaos/model/status.h"
+
+namespace chaos::run {
+
+// In place of a prediction: nothing can be as predicted then.
+inline constexpr const char* kNotKnown = "not known";
+
+std::vector<Comparison> compare(const Status& status);
+
+}  // namespace chaos::run
