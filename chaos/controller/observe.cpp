@@ -5,12 +5,13 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "chaos/controller/owned_runs.h"
-#include "chaos/controller/pause.h"
 #include "chaos/controller/pod_reader.h"
 #include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/paused.h"
 #include "chaos/predict/predict.h"
 #include "chaos/run/exclusion.h"
+#include "chaos/schedule/objects.h"
 
 namespace chaos {
 namespace {

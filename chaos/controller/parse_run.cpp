@@ -1,10 +1,11 @@
 // A ChaosRun object as the value that the state machine takes.
 #include "api/labels.h"
 #include "api/object.h"
-#include "chaos/controller/pause.h"
 #include "chaos/controller/run_reconciler.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/paused.h"
 #include "chaos/model/restore.h"
+#include "chaos/schedule/objects.h"
 #include "chaos/verdict/verdict.h"
 #include "runtime/finalizer.h"
 

@@ -41,12 +41,6 @@ void pauseKind(kube::Client& client, const kube::ResourceType& type, Paused& out
 
 }  // namespace
 
-bool isPaused(const base::Json& object) {
-    const auto* annotations = base::at(object, "/metadata/annotations");
-    return annotations != nullptr &&
-           base::stringAt(*annotations, "/scalableapp.dev~1pause") == "true";
-}
-
 Paused pauseAll(kube::Client& client, const std::stop_token& stop) {
     Paused out;
     pauseKind(client, kChaosSchedules, out, stop);

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "base/json_fwd.h"
+#include "chaos/model/paused.h"
 #include "kube/client.h"
 
 namespace chaos {
@@ -22,7 +22,6 @@ struct Paused {
     std::vector<std::string> problems;  // what may still start something, and why
 };
 
-bool isPaused(const base::Json& object);
 // Every schedule, and every experiment with runs that are not started yet.
 Paused pauseAll(kube::Client& client, const std::stop_token& stop);
 

@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 
+#include "chaos/model/effect_kinds.h"
 #include "chaos/model/seen.h"
 
 namespace chaos::effects {
@@ -23,17 +24,6 @@ struct Scene {
     const run::Run& run;
     const run::Seen& seen;
 };
-
-inline constexpr const char* kNodeMark = "NodeMark";
-inline constexpr const char* kNodePower = "NodePower";
-inline constexpr const char* kNodeCable = "NodeCable";
-inline constexpr const char* kLoadPod = "LoadPod";
-inline constexpr const char* kBurstPod = "BurstPod";
-inline constexpr const char* kIsolation = "Isolation";
-inline constexpr const char* kFreeze = "Freeze";
-inline constexpr const char* kFlushPod = "FlushPod";
-inline constexpr const char* kRelayPod = "RelayPod";  // keeps the relay of a twin disturbing
-inline constexpr const char* kExternal = "External";  // changes nothing: it only marks the time
 
 // The next action to bring it into force; empty: it is in force, as far as can be seen.
 std::optional<run::Action> apply(const run::Effect& effect, const Scene& scene);

@@ -4,10 +4,10 @@
 #include <cstdlib>
 #include <map>
 
-#include "chaos/effects/effect.h"
 
+#include "chaos/model/effect_kinds.h"
 #include "chaos/model/sight.h"
-#include "chaos/probe/tallies.h"
+#include "chaos/model/tallies.h"
 
 namespace chaos::run {
 namespace {

@@ -227,15 +227,15 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
 
 std::optional<Refusal> tooThin(const api::ChaosExperimentSpec& spec) {
     auto before = spec.load.requestsPerSecond * spec.steadyState.holdSeconds;
-    if (before >= kMinimumRequests) {
+    if (before >= verdict::kMinimumRequests) {
         return std::nullopt;
     }
     return Refusal{"TooLittleTraffic",
                    "spec.load.requestsPerSecond " + to_string(spec.load.requestsPerSecond) +
                        " over spec.steadyState.holdSeconds " +
                        to_string(spec.steadyState.holdSeconds) + " makes " + to_string(before) +
-                       " requests before the fault: at least " + to_string(kMinimumRequests) +
-                       " are needed, raise either"};
+                       " requests before the fault: at least " +
+                       to_string(verdict::kMinimumRequests) + " are needed, raise either"};
 }
 
 }  // namespace

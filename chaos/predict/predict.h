@@ -28,7 +28,4 @@ std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen);
 // The fault that a run carries out: its spec's, or none for a control run. Null: no such fault.
 const faults::Fault* faultOf(const run::Run& run);
 
-// Fewer requests than this before the fault prove nothing.
-inline constexpr int64_t kMinimumRequests = 50;
-
 }  // namespace chaos::predict

@@ -2,6 +2,7 @@
 
 #include "chaos/model/restore.h"
 #include "chaos/run/machine.h"
+#include "chaos/schedule/decide.h"
 
 namespace chaos::run {
 namespace {

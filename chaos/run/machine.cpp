@@ -1,8 +1,5 @@
 #include "chaos/run/machine.h"
 
-#include <algorithm>
-
-#include "chaos/model/kinds.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
@@ -155,37 +152,11 @@ void Turn::describe() {
                       now());
 }
 
-std::vector<std::string> ledgersOf(const api::ChaosExperimentSpec& spec) {
-    std::vector<std::string> out;
-    if (spec.load.writesPerSecond) {
-        out.emplace_back(kWrites);
-    }
-    if (spec.load.messagesPerSecond) {
-        out.emplace_back(kMessages);
-    }
-    return out;
-}
-
-const probe::Series* ledgerOf(const Seen& seen, const std::string& view) {
-    if (seen.ledgerSeries) {
-        for (const auto& one : seen.ledgerSeries->views) {
-            if (one.name == view) {
-                return &one.series;
-            }
-        }
-    }
-    return nullptr;
-}
-
 Step next(const Run& run, const Seen& seen) {
     if (run.deleting && !run.held()) {
         return {.status = run.status, .actions = {}, .notes = {}, .lookAgain = {}, .tenantsOf = {}};
     }
     return Turn(run, seen).take();
-}
-
-bool Run::held() const {
-    return std::find(finalizers.begin(), finalizers.end(), kHeldFinalizer) != finalizers.end();
 }
 
 }  // namespace chaos::run

@@ -27,21 +27,9 @@
 
 #include "api/chaos_schedule.h"
 #include "base/cron.h"
-#include "chaos/model/status.h"
+#include "chaos/model/timetable.h"
 
 namespace chaos::schedule {
-
-// A run of this schedule.
-struct Child {
-    std::string name;
-    std::string uid;
-    std::optional<base::WallTime> scheduledAt;
-    std::optional<base::WallTime> completedAt;
-    std::optional<run::Verdict> verdict;
-    bool aborting = false;
-    bool acknowledged = false;
-    bool active() const { return !verdict; }
-};
 
 // Why a time passed without a run.
 inline constexpr const char* kSuspended = "Suspended";
@@ -54,19 +42,6 @@ inline constexpr const char* kStopped = "Stopped";
 inline constexpr const char* kRunActive = "RunActive";
 inline constexpr const char* kAppBusy = "AppBusy";
 inline constexpr std::array kMissReasons{kSuspended, kQuietHours, kCoolDown, kTooLate, kOvertaken};
-
-struct Seen {
-    base::WallTime now;
-    base::WallTime createdAt;
-    std::optional<base::WallTime> lastScheduleTime;
-    std::string waiting;  // as it was last told
-    std::string name;     // of the schedule
-    std::vector<Child> children;
-    std::optional<base::WallTime> appReadySince;  // empty: it is not Ready
-    std::optional<base::WallTime> timingChangedAt = {};
-    bool appMissing = false;
-    std::string appBusy = {};  // why no run may start; empty: one may
-};
 
 struct Told {
     bool warning = false;

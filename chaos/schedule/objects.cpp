@@ -2,8 +2,8 @@
 
 #include "api/object.h"
 #include "base/digest.h"
-#include "chaos/controller/pause.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/paused.h"
 #include "runtime/time_zones.h"
 
 namespace chaos::schedule {

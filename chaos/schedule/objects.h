@@ -16,12 +16,6 @@
 
 namespace chaos::schedule {
 
-struct Timetable {
-    api::ChaosScheduleSpec spec;  // `suspend` is also set by a pause and by a restore
-    base::Cron cron;
-    base::TimeZone zone;
-};
-
 base::Result<Timetable, Told> timetableOf(const base::Json& schedule, base::WallTime now);
 
 Restore restoreOfSchedule(const base::Json& schedule);

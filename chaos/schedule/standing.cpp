@@ -4,8 +4,8 @@
 #include <string>
 
 #include "api/condition.h"
-#include "chaos/controller/pause.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/paused.h"
 #include "chaos/report/history.h"
 
 namespace chaos::schedule {

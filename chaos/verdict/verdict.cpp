@@ -4,7 +4,6 @@
 
 #include "chaos/model/measure.h"
 #include "chaos/model/window.h"
-#include "chaos/predict/predict.h"
 #include "chaos/verdict/expectations.h"
 
 namespace chaos::verdict {
@@ -235,10 +234,10 @@ Judgement gradeAll(const api::ChaosExperimentSpec& spec, const run::Status& stat
 }  // namespace
 
 std::optional<Gate> trafficGate(const api::ChaosExperimentSpec& spec, const PhaseMeasure& before) {
-    if (before.requests < predict::kMinimumRequests) {
+    if (before.requests < kMinimumRequests) {
         return Gate{"TooLittleTraffic", to_string(before.requests) +
                                             " requests before the fault, at least " +
-                                            to_string(predict::kMinimumRequests) + " are needed"};
+                                            to_string(kMinimumRequests) + " are needed"};
     }
     auto asked = spec.load.requestsPerSecond * before.seconds;
     if (static_cast<double>(before.requests) < kMinimumRateShare * static_cast<double>(asked)) {

@@ -65,6 +65,8 @@ std::optional<Gate> trafficGate(const api::ChaosExperimentSpec& spec,
 
 bool asksAnything(const api::ChaosExperimentSpec& spec);
 
+// Fewer requests than this before the fault prove nothing.
+inline constexpr int64_t kMinimumRequests = 50;
 // Excess over webErrorPercent, in percentage points, up to which a run is Degraded and not Failed.
 inline constexpr double kDegradedExcess = 1.0;
 // Share of the asked rate that must have been sent.

@@ -1,0 +1,17 @@
+// The values of `status.effects[].kind`. effects/effect.cpp says how each is applied and reverted.
+#pragma once
+
+namespace chaos::effects {
+
+inline constexpr const char* kNodeMark = "NodeMark";
+inline constexpr const char* kNodePower = "NodePower";
+inline constexpr const char* kNodeCable = "NodeCable";
+inline constexpr const char* kLoadPod = "LoadPod";
+inline constexpr const char* kBurstPod = "BurstPod";
+inline constexpr const char* kIsolation = "Isolation";
+inline constexpr const char* kFreeze = "Freeze";
+inline constexpr const char* kFlushPod = "FlushPod";
+inline constexpr const char* kRelayPod = "RelayPod";  // keeps the relay of a twin disturbing
+inline constexpr const char* kExternal = "External";  // changes nothing: it only marks the time
+
+}  // namespace chaos::effects
