@@ -1,6 +1,4 @@
-// Everything that can be added to without touching the machine in run/, in one place: tiers, faults
-// and expectations. README.md says what each entry has to bring.
-#include "chaos/faults/faults.h"
+// The lists of tiers and expectations. README.md says what each entry has to bring.
 #include "chaos/topology/topology.h"
 #include "chaos/verdict/expectations.h"
 #include "chaos/verdict/journeys.h"
@@ -15,27 +13,6 @@ const std::vector<topology::Tier>& topology::tiers() {
                                        {"Workers", "workers"},   {"Pooler", "pooler"},
                                        {"Bucket", "bucket"}};
     return all;
-}
-
-const std::vector<const faults::Fault*>& faults::all() {
-    static const std::vector<const Fault*> all{
-        &podKill(),          &containerKill(), &nodeDrain(), &nodeStop(),       &zoneOutage(),
-        &networkPartition(), &operatorKill(),  &loadStep(),  &loadRamp(),       &queueBurst(),
-        &processFreeze(),    &cacheFlush(),    &external(),  &dependencyFault()};
-    return all;
-}
-
-const faults::Fault* faults::named(const std::string& type) {
-    for (const auto* fault : all()) {
-        if (type == fault->type()) {
-            return fault;
-        }
-    }
-    return nullptr;
-}
-
-const faults::Fault& faults::none() {
-    return nothing();
 }
 
 const std::vector<verdict::Expectation>& verdict::expectations() {

@@ -144,7 +144,8 @@ ApiResult<run::Seen> Observer::look(const run::Run& run, const run::Needs& needs
 ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
                                           const std::stop_token& stop) {
     // With `watchNamespaces` the runs of others are not for this account to see, nor their zones.
-    bool everywhere = run.spec.fault.type == "ZoneOutage";
+    const auto* fault = faults::named(run.spec.fault.type);
+    bool everywhere = fault != nullptr && fault->closesZone();
     auto list = client_.list(kChaosRuns, {.namespace_ = everywhere ? "" : run.namespace_}, stop);
     if (!list && everywhere && list.error().is(ErrorKind::Forbidden)) {
         list = client_.list(kChaosRuns, {.namespace_ = run.namespace_}, stop);
@@ -272,8 +273,8 @@ ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
             seen.desired[tier] += replicas;
         }
     }
-    if (!run.spec.expectations.autoscaling.asks() && !run.spec.fault.requestsPerSecond &&
-        !run.spec.fault.ramp) {
+    const auto* fault = faults::named(run.spec.fault.type);
+    if (!run.spec.expectations.autoscaling.asks() && (fault == nullptr || !fault->addsRequests())) {
         return {};
     }
     auto scalers = client_.list(

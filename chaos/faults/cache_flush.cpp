@@ -2,6 +2,7 @@
 // then measures for spec.fault.durationSeconds while the cache fills again.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 #include "chaos/ledger/flush.h"
 #include "chaos/pods/pod.h"
 
@@ -49,6 +50,11 @@ class CacheFlush final : public Fault {
         }
         return "the flush was not confirmed: " +
                (step.end.empty() ? "the pod reported nothing" : step.end);
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&,
+                          const run::Status& status) const override {
+        return unusedTierWarning("Cache", status);
     }
 };
 

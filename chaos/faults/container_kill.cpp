@@ -21,6 +21,7 @@ using std::to_string;
 class ContainerKill final : public Fault {
   public:
     const char* type() const override { return "ContainerKill"; }
+    Reach reach() const override { return Reach::TargetTier; }
     bool targetsReturn() const override { return true; }
 
     std::optional<Refusal> refuses(const api::ChaosExperimentSpec&,

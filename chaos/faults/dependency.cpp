@@ -2,6 +2,8 @@
 // server are delayed, silenced or reset. The application's own pods are not touched.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/pods/places.h"
+#include "chaos/pods/twin.h"
 
 namespace chaos::faults {
 namespace {
@@ -43,6 +45,7 @@ std::string whyNoTwin(const Scene& scene, const api::ChaosDependency& dependency
 class Dependency final : public Fault {
   public:
     const char* type() const override { return "Dependency"; }
+    Reach reach() const override { return Reach::Twin; }
     bool lasts() const override { return true; }
     bool endsItself() const override { return true; }
     bool over(const Scene& scene) const override { return scene.seen.step.ended; }
@@ -91,6 +94,48 @@ class Dependency final : public Fault {
         return out;
     }
 
+    std::optional<probes::PodRequest> twin(const Scene& scene,
+                                           const probes::PodRequest& like) const override {
+        const auto& [run, seen] = scene;
+        if (seen.webTemplate.is_null()) {
+            return std::nullopt;
+        }
+        auto pod = like;
+        pod.name = probes::twinName(run.name);
+        pod.twin = probes::Twin{
+            .podTemplate = seen.webTemplate,
+            .app = run.spec.app,
+            .servers = probes::serversOf(run.spec.fault.dependency.value(), run.spec.app,
+                                         run.namespace_, pod.platform.domain)};
+        return pod;
+    }
+
+    void aimProbe(const Scene& scene, probes::PodRequest& pod) const override {
+        const auto& [run, seen] = scene;
+        if (!seen.twinPod) {
+            return;
+        }
+        pod.url = probes::urlOfPod(*seen.twinPod, seen.app.value().webPort, run.spec.load.path);
+        // What web pods get from the Service.
+        pod.headers.try_emplace("Host", run.spec.app + "." + run.namespace_ + ".svc");
+        pod.places.clear();
+    }
+
+    // The probe needs the twin's address, and would count its start as errors.
+    std::optional<Refusal> unprepared(const Scene& scene) const override {
+        const auto& seen = scene.seen;
+        if (seen.twinPod && seen.twinPod->serving()) {
+            return std::nullopt;
+        }
+        return Refusal{"TwinNotReady",
+                       "the copy of a web pod is not ready" +
+                           (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
+    }
+
+    std::chrono::seconds preparation(const topology::App& app) const override {
+        return std::chrono::seconds(app.startupSeconds);
+    }
+
     void conclude(const Scene& scene, run::Status& status) const override {
         const auto& seen = scene.seen;
         if (status.measurements && seen.stepSeries) {
@@ -113,6 +158,22 @@ class Dependency final : public Fault {
                    " passed the relay during the fault: choose a path or a journey that uses it. A "
                    "client that uses an IP address, Sentinel or a proxy bypasses the relay";
         }
+        return "";
+    }
+
+    // The probe visits the twin even then, but a Service would have had no pod left.
+    std::optional<Refusal> broken(const run::Status& status) const override {
+        if (status.twinPodUid.empty() || status.readyLowest >= status.readyBefore) {
+            return std::nullopt;
+        }
+        return Refusal{
+            "ReadinessLost",
+            "readiness is broken: the copy of a web pod failed its health check, so every "
+            "web pod would have left the Service; give the client a timeout, and use a "
+            "health path that needs no other server"};
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
         return "";
     }
 };

@@ -42,6 +42,7 @@ bool clientsNoticed(const run::Measurements& all) {
 class External final : public Fault {
   public:
     const char* type() const override { return "External"; }
+    bool takesReadiness(const run::Status&) const override { return false; }
     bool lasts() const override { return true; }
     bool kills() const override { return false; }
     bool takesZone() const override { return true; }
@@ -112,6 +113,10 @@ class External final : public Fault {
         }
         return "no effect of an external fault was observed in requests, writes, ready pods or the "
                "primary: cause the fault while the run is in the phase Observing";
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
+        return "";
     }
 };
 

@@ -1,6 +1,7 @@
 #include "chaos/faults/fault.h"
 
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 
 namespace chaos::faults {
 
@@ -45,6 +46,11 @@ std::string Fault::unproved(const run::Run& run, const probe::Series&) const {
         }
     }
     return "";
+}
+
+std::string Fault::unreached(const api::ChaosExperimentSpec& spec,
+                             const run::Status& status) const {
+    return unusedTierWarning(spec.target.tier, status);
 }
 
 }  // namespace chaos::faults

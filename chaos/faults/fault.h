@@ -1,5 +1,5 @@
 // What every fault is, to the run that carries it out. A fault is one file in this folder and one
-// line in chaos/registry.cpp; the run's machine knows none of them by name.
+// line each in faults.h and faults.cpp; no other folder knows any of them by name.
 //
 //   const Fault* fault = faults::named("PodKill");
 //   auto plan = fault->plan(scene);            // who, what remains, why not
@@ -14,8 +14,10 @@
 // safety and the order of writes come with the machine. Thread safety: pure, stateless.
 #pragma once
 
+#include <chrono>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "chaos/effects/effect.h"
@@ -40,6 +42,13 @@ struct Plan {
     std::optional<Refusal> refusal;
 };
 
+// Whose traffic a fault can disturb.
+enum class Reach {
+    TargetTier,  // only what passes the tier of spec.target
+    Twin,        // only the requests that the probe sends to the fault's own pod
+    Anything
+};
+
 class Fault {
   public:
     virtual ~Fault() = default;
@@ -53,11 +62,31 @@ class Fault {
     virtual bool takesZone() const { return false; }
     // Whether its targets are to die; otherwise they are only named.
     virtual bool kills() const { return true; }
+    // Whether it closes a zone's nodes to everybody. Only one such run goes on in a cluster.
+    virtual bool closesZone() const { return false; }
+    // Whether it sends HTTP requests beside those of the probe.
+    virtual bool addsRequests() const { return false; }
+    virtual Reach reach() const { return Reach::Anything; }
+    // For the fields of spec.expectations that need the results of one particular fault.
+    virtual bool measures(std::string_view /*expectation*/) const { return false; }
+    // Whether its targets have to become unready, so that the number of ready pods can be predicted.
+    virtual bool takesReadiness(const run::Status&) const { return true; }
     virtual run::Needs needs() const { return {}; }
     // What cannot be done with this spec, or not here, whatever the cluster looks like.
     virtual std::optional<Refusal> refuses(const api::ChaosExperimentSpec& spec,
                                            const run::Site& site) const = 0;
     virtual Plan plan(const Scene& scene, uint64_t seed) const = 0;
+
+    // For a fault with Needs::twin, which happens in a pod of its own. `like`: the probe's pod.
+    virtual std::optional<probes::PodRequest> twin(const Scene&,
+                                                   const probes::PodRequest& /*like*/) const {
+        return std::nullopt;
+    }
+    virtual void aimProbe(const Scene&, probes::PodRequest&) const {}
+    // What the probe has to wait for, and how much longer the steady state may take because of it.
+    virtual std::optional<Refusal> unprepared(const Scene&) const { return std::nullopt; }
+    virtual std::chrono::seconds preparation(const topology::App&) const { return {}; }
+
     // The pods among which its targets are and whose capacity it takes.
     virtual std::vector<topology::Pod> subjects(const Scene& scene) const;
     // How many of them are wanted now, where something else than the fault may have changed it.
@@ -78,9 +107,16 @@ class Fault {
     virtual void conclude(const Scene&, run::Status&) const {}
     // Why nothing proves that the fault was there; empty: it was. `step`: of a pod of its own.
     virtual std::string unproved(const run::Run& run, const probe::Series& step) const;
+    // The reason of a run that has ended early, if the fault itself is the cause.
+    virtual std::string reasonOfEarlyEnd(const run::Status&) const { return ""; }
+    // What fails the run whatever its expectations are.
+    virtual std::optional<Refusal> broken(const run::Status&) const { return std::nullopt; }
+    // A warning if the measured load may never have met the fault (unreached.h); empty: none.
+    virtual std::string unreached(const api::ChaosExperimentSpec& spec,
+                                  const run::Status& status) const;
 };
 
-// chaos/registry.cpp
+// faults.cpp
 const std::vector<const Fault*>& all();
 const Fault* named(const std::string& type);
 // The fault of a control run: nothing at all.

@@ -1,4 +1,4 @@
-// The faults there are, each in a file of its own. They are put to use in chaos/registry.cpp only.
+// The faults there are, each in a file of its own. faults.cpp lists them.
 // Thread safety: stateless.
 #pragma once
 

@@ -5,6 +5,7 @@
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/freeze/protocol.h"
 
 namespace chaos::faults {
 namespace {
@@ -40,6 +41,8 @@ bool primaryCannotStepDown(const Scene& scene, const run::Target& target) {
 class ProcessFreeze final : public Fault {
   public:
     const char* type() const override { return "Freeze"; }
+    Reach reach() const override { return Reach::TargetTier; }
+    bool takesReadiness(const run::Status&) const override { return false; }
     bool lasts() const override { return true; }
     bool kills() const override { return false; }
     bool targetsReturn() const override { return true; }
@@ -126,6 +129,15 @@ class ProcessFreeze final : public Fault {
             }
         }
         return "";
+    }
+
+    std::string reasonOfEarlyEnd(const run::Status& status) const override {
+        if (std::ranges::all_of(status.effects,
+                                [](const run::Effect& one) { return one.appliedAt.has_value(); })) {
+            return "";
+        }
+        const bool refused = status.aborted.find(freeze::kNoPtrace) != std::string::npos;
+        return refused ? "FaultNotSupported" : "TargetMissed";
     }
 };
 

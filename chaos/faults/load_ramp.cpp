@@ -17,6 +17,10 @@ int64_t rateOfStep(const api::ChaosExperimentSpec& spec, int64_t number) {
 class LoadRamp final : public Fault {
   public:
     const char* type() const override { return "LoadRamp"; }
+    bool addsRequests() const override { return true; }
+    bool measures(std::string_view expectation) const override {
+        return expectation == "minRequestsPerSecond";
+    }
     bool lasts() const override { return true; }
     bool endsItself() const override { return true; }
     bool over(const Scene& scene) const override { return scene.seen.step.ended; }
@@ -96,6 +100,10 @@ class LoadRamp final : public Fault {
         return result && !result->steps.empty()
                    ? ""
                    : "the pod that adds the load did not report a complete step";
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
+        return "";
     }
 };
 

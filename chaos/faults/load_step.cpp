@@ -47,6 +47,10 @@ std::optional<run::LoadStepMeasure> measureLoadStep(const probe::Series& steady,
 class LoadStep final : public Fault {
   public:
     const char* type() const override { return "LoadStep"; }
+    bool addsRequests() const override { return true; }
+    bool measures(std::string_view expectation) const override {
+        return expectation == "autoscaling";
+    }
     bool lasts() const override { return true; }
     bool endsItself() const override { return true; }
     bool over(const Scene& scene) const override { return scene.seen.step.ended; }
@@ -103,6 +107,10 @@ class LoadStep final : public Fault {
             return "the added load was " + std::to_string(sent) + " requests in " +
                    std::to_string(seconds) + " s, of " + std::to_string(asked) + " asked for";
         }
+        return "";
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
         return "";
     }
 };

@@ -49,6 +49,10 @@ std::vector<topology::Pod> cutPods(const Scene& scene) {
 class NetworkPartition final : public Fault {
   public:
     const char* type() const override { return "NetworkPartition"; }
+    // A NetworkPolicy lets the kubelet through.
+    bool takesReadiness(const run::Status& status) const override {
+        return status.driver == kCable;
+    }
     bool lasts() const override { return true; }
     bool takesZone() const override { return true; }
     bool kills() const override { return false; }

@@ -64,6 +64,10 @@ class OperatorKill final : public Fault {
         return run::KillPod{scene.seen.site.operatorNamespace, target.name, target.uid,
                             scene.run.spec.fault.graceSeconds.value_or(1)};
     }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
+        return "";
+    }
 };
 
 }  // namespace

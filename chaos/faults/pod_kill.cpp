@@ -12,6 +12,7 @@ using std::to_string;
 class PodKill final : public Fault {
   public:
     const char* type() const override { return "PodKill"; }
+    Reach reach() const override { return Reach::TargetTier; }
 
     std::optional<Refusal> refuses(const api::ChaosExperimentSpec&,
                                    const run::Site&) const override {

@@ -38,6 +38,9 @@ std::optional<Refusal> unfitQueue(const topology::App& app, const api::ChaosBurs
 class QueueBurst final : public Fault {
   public:
     const char* type() const override { return "QueueBurst"; }
+    bool measures(std::string_view expectation) const override {
+        return expectation == "backlogClearedSeconds";
+    }
     bool lasts() const override { return true; }
     bool endsItself() const override { return true; }
     bool over(const Scene& scene) const override { return scene.seen.step.ended; }
@@ -100,6 +103,10 @@ class QueueBurst final : public Fault {
             return "the broker confirmed " + std::to_string(step.burst->published) + " of " +
                    std::to_string(asked) + " messages: " + step.burst->problem;
         }
+        return "";
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
         return "";
     }
 };

@@ -15,6 +15,7 @@ constexpr int64_t kAbrupt = 1;
 class ZoneOutage final : public Fault {
   public:
     const char* type() const override { return "ZoneOutage"; }
+    bool closesZone() const override { return true; }
     bool lasts() const override { return true; }
     bool takesZone() const override { return true; }
     run::Needs needs() const override {
@@ -92,6 +93,10 @@ class ZoneOutage final : public Fault {
         const auto& spec = scene.run.spec;
         return byPower(spec) ? std::vector<topology::Pod>()
                              : candidates(scene.seen.pods, spec.target.zone, "");
+    }
+
+    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
+        return "";
     }
 
   private:

@@ -4,7 +4,6 @@
 #include <cstdlib>
 #include <map>
 
-
 #include "chaos/model/effect_kinds.h"
 #include "chaos/model/sight.h"
 #include "chaos/model/tallies.h"

@@ -48,7 +48,6 @@ struct Run {
     std::optional<Maker> maker = {};                 // empty: a user created the run directly
     bool restored = false;                           // from a backup
 
-    bool hasTwin() const { return spec.fault.dependency && !withoutFault; }
     // Whether its own object waits for what its fault holds.
     bool held() const;
 };

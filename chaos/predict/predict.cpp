@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <tuple>
+#include <utility>
 
 #include "chaos/faults/plan.h"
 #include "chaos/verdict/expectations.h"
@@ -39,6 +39,20 @@ std::optional<Refusal> unsupported(const run::Run& run, const run::Site& site) {
     return fault->refuses(spec, site);
 }
 
+// The type of the fault that an expectation needs, unless that is the experiment's own.
+std::string missingFault(const api::ChaosExperimentSpec& spec, const char* expectation) {
+    std::string out;
+    for (const auto* fault : faults::all()) {
+        if (fault->measures(expectation)) {
+            if (spec.fault.type == fault->type()) {
+                return "";
+            }
+            out = fault->type();
+        }
+    }
+    return out;
+}
+
 // The autoscaler's stopwatch begins with the load of a LoadStep, and ends with it.
 std::optional<Refusal> untimed(const api::ChaosExperimentSpec& spec) {
     const auto& scaling = spec.expectations.autoscaling;
@@ -46,11 +60,10 @@ std::optional<Refusal> untimed(const api::ChaosExperimentSpec& spec) {
          {std::pair("reactWithinSeconds", scaling.reactWithinSeconds),
           std::pair("settleWithinSeconds", scaling.settleWithinSeconds)}) {
         auto name = std::string("spec.expectations.autoscaling.") + field;
-        if (limit && spec.fault.type != "LoadStep") {
-            return Refusal{"Contradiction", name +
-                                                " counts from the load that LoadStep adds, and "
-                                                "spec.fault.type is " +
-                                                spec.fault.type + ": leave it out"};
+        if (const auto type = missingFault(spec, "autoscaling"); limit && !type.empty()) {
+            return Refusal{"Contradiction", name + " counts from the load that " + type +
+                                                " adds, and spec.fault.type is " + spec.fault.type +
+                                                ": leave it out"};
         }
         if (limit && *limit > spec.fault.lasts()) {
             return Refusal{"Contradiction",
@@ -64,11 +77,10 @@ std::optional<Refusal> untimed(const api::ChaosExperimentSpec& spec) {
 
 std::optional<Refusal> withoutItsFault(const api::ChaosExperimentSpec& spec) {
     const auto& asked = spec.expectations;
-    for (const auto& [field, isSet, type] :
-         {std::tuple("minRequestsPerSecond", asked.minRequestsPerSecond.has_value(), "LoadRamp"),
-          std::tuple("backlogClearedSeconds", asked.backlogClearedSeconds.has_value(),
-                     "QueueBurst")}) {
-        if (isSet && spec.fault.type != type) {
+    for (const auto& [field, isSet] :
+         {std::pair("minRequestsPerSecond", asked.minRequestsPerSecond.has_value()),
+          std::pair("backlogClearedSeconds", asked.backlogClearedSeconds.has_value())}) {
+        if (const auto type = missingFault(spec, field); isSet && !type.empty()) {
             return Refusal{"Contradiction",
                            std::string("spec.expectations.") + field + " is measured by " + type +
                                ", and spec.fault.type is " + spec.fault.type + ": leave it out"};
@@ -115,15 +127,17 @@ std::optional<Refusal> unwritten(const api::ChaosExperimentSpec& spec) {
 // A ledger talks only to its server and its pooler, so killing another pod would prove nothing about it.
 // Faults of nodes and zones, and added load, can reach every tier.
 std::optional<Refusal> outOfReach(const api::ChaosExperimentSpec& spec) {
-    const auto& type = spec.fault.type;
+    const auto* fault = faults::named(spec.fault.type);
+    const auto reach = fault == nullptr ? faults::Reach::Anything : fault->reach();
     for (const auto& expectation : ledgerExpectations(spec)) {
-        if (expectation.isSet && spec.fault.dependency) {
+        if (expectation.isSet && reach == faults::Reach::Twin) {
             return Refusal{"Contradiction", std::string("spec.expectations.") + expectation.name +
-                                                " is judged by the run's own records, which a "
-                                                "Dependency fault does not disturb: leave it out"};
+                                                " is judged by the run's own records, which a " +
+                                                spec.fault.type +
+                                                " fault does not disturb: leave it out"};
         }
     }
-    if (type != "PodKill" && type != "ContainerKill" && type != "Freeze") {
+    if (reach != faults::Reach::TargetTier) {
         return std::nullopt;
     }
     for (const auto& [expectation, asks, tier, load, given] : ledgerExpectations(spec)) {

@@ -149,9 +149,9 @@ std::string errorSummary(const base::Json& document) {
 }
 
 std::string warningOf(const base::Json& run) {
-    const auto starved =
-        verdict::starvation(run::parseStatus(run.value("status", base::Json::object())));
-    const auto unused = unusedTierWarning(run);
+    const auto status = run::parseStatus(run.value("status", base::Json::object()));
+    const auto starved = verdict::starvation(status);
+    const auto unused = unreachedWarning(run, status);
     return withJourneyWarnings(starved + (starved.empty() || unused.empty() ? "" : "; ") + unused,
                                run);
 }

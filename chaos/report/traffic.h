@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/json_fwd.h"
+#include "chaos/model/status.h"
 
 namespace chaos::report {
 
@@ -13,7 +14,7 @@ namespace chaos::report {
 // `document`: of report::document.
 std::vector<std::pair<std::string, std::string>> trafficLines(const base::Json& document);
 
-// For a fault of a data tier that changed neither errors nor latency; otherwise empty.
-std::string unusedTierWarning(const base::Json& run);
+// The fault's warning if the load may never have met it; otherwise empty. `object`: the ChaosRun.
+std::string unreachedWarning(const base::Json& object, const run::Status& status);
 
 }  // namespace chaos::report

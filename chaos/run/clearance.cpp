@@ -1,6 +1,7 @@
 #include "chaos/run/clearance.h"
 
 #include "chaos/model/restore.h"
+#include "chaos/predict/predict.h"
 #include "chaos/run/machine.h"
 #include "chaos/schedule/decide.h"
 
@@ -75,8 +76,10 @@ bool isOnHold(const Run& run, const Seen& seen) {
 }
 
 std::chrono::seconds steadyStateLimit(const Run& run, const Seen& seen) {
-    const auto twinStart = run.hasTwin() && seen.app ? seen.app->startupSeconds : 0;
-    return std::chrono::seconds(run.spec.steadyState.holdSeconds + twinStart) + kProbeStart;
+    const auto* fault = predict::faultOf(run);
+    const auto preparation =
+        fault != nullptr && seen.app ? fault->preparation(*seen.app) : std::chrono::seconds(0);
+    return std::chrono::seconds(run.spec.steadyState.holdSeconds) + preparation + kProbeStart;
 }
 
 }  // namespace chaos::run

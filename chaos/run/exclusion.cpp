@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "base/json.h"
+#include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
 #include "runtime/finalizer.h"
 
@@ -48,13 +49,14 @@ Contender parseContender(const base::Json& run) {
     if (const auto* status = base::at(run, "/status")) {
         phase = parseStatus(*status).phase;
     }
+    const auto* fault = faults::named(base::textAt(run, "/spec/fault/type"));
     return {.name = base::stringAt(run, "/metadata/name").value_or(""),
             .app = base::stringAt(run, "/spec/app").value_or(""),
             .createdAt = base::stringAt(run, "/metadata/creationTimestamp").value_or(""),
             .phase = phase,
             .deleting = base::at(run, "/metadata/deletionTimestamp") != nullptr && !holds(run),
             .namespace_ = base::textAt(run, "/metadata/namespace"),
-            .closesZone = base::textAt(run, "/spec/fault/type") == "ZoneOutage" &&
+            .closesZone = fault != nullptr && fault->closesZone() &&
                           !base::boolAt(run, "/spec/safety/dryRun").value_or(false)};
 }
 

@@ -29,9 +29,7 @@ Needs needs(const Run& run) {
                  (phase == Phase::Verifying && run.status.observedUntil.has_value());
     bool during = phase == Phase::Injecting || phase == Phase::Observing;
     out.tail = during && run.spec.safety.abortErrorPercent.has_value();
-    out.stepTail = during && out.step &&
-                   (run.spec.fault.requestsPerSecond || run.spec.fault.ramp) &&
-                   !run.status.stepClockSeen;
+    out.stepTail = during && fault != nullptr && fault->addsRequests() && !run.status.stepClockSeen;
     out.stepTail = out.stepTail || (out.twin && phase == Phase::Injecting);
     if (phase == Phase::Done) {
         out.nodes = out.operators = out.policy = false;

@@ -170,14 +170,12 @@ std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& see
 }
 
 SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& status,
-                         const Seen& seen) {
+                         const Seen& seen, const std::optional<faults::Refusal>& unprepared) {
     if (auto problem = unwell(spec, seen); !problem.empty()) {
         return {false, kNotMet, problem};
     }
-    if (!seen.twin.uid.empty() && !(seen.twinPod && seen.twinPod->serving())) {
-        return {false, "TwinNotReady",
-                "the copy of a web pod is not ready" +
-                    (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
+    if (unprepared) {
+        return {false, unprepared->reason, unprepared->message};
     }
     if (auto problem = probeMissing(seen); !problem.empty()) {
         return {true, "ProbeNotRunning", problem};
@@ -195,9 +193,9 @@ SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& sta
 
 }  // namespace
 
-SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status,
-                       const Seen& seen) {
-    auto look = firstObstacle(spec, status, seen);
+SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
+                       const std::optional<faults::Refusal>& unprepared) {
+    auto look = firstObstacle(spec, status, seen, unprepared);
     if (!look.problem.empty()) {
         look.problem.insert(0, errorResponses(spec, seen));
     }

@@ -7,9 +7,10 @@
 // Thread safety: pure.
 #pragma once
 
+#include <optional>
 #include <string>
 
-#include "chaos/model/seen.h"
+#include "chaos/faults/fault.h"
 
 namespace chaos::run {
 
@@ -21,7 +22,8 @@ struct SteadyLook {
     std::string problem;
 };
 
-SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status,
-                       const Seen& seen);
+// `unprepared`: what the fault itself still waits for.
+SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
+                       const std::optional<faults::Refusal>& unprepared = {});
 
 }  // namespace chaos::run

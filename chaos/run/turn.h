@@ -28,7 +28,7 @@ class Turn {
     void startPods();
     probes::PodRequest probeRequest() const;
     probes::PodRequest ledgerRequest() const;
-    probes::PodRequest twinRequest() const;
+    bool hasTwin() const { return fault_->needs().twin; }
     std::optional<std::string> probeLost();
     bool keepsLedger() const { return !ledgersOf(spec_).empty(); }
     std::string rejectedProbe() const;

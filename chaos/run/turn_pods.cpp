@@ -38,7 +38,7 @@ std::optional<std::string> Turn::probeLost() {
     if (lost(status().probePodUid, seen_.probe)) {
         return whyLost(seen_.probe, status().probePodUid, seen_.series);
     }
-    if (run_.hasTwin() && lost(status().twinPodUid, seen_.twin)) {
+    if (hasTwin() && lost(status().twinPodUid, seen_.twin)) {
         return "the copy of a web pod ended: " + whyLost(seen_.twin, status().twinPodUid, {});
     }
     if (!keepsLedger() || !lost(status().ledgerPodUid, seen_.ledger)) {
@@ -48,11 +48,12 @@ std::optional<std::string> Turn::probeLost() {
 }
 
 void Turn::startPods() {
-    if (run_.hasTwin() && seen_.twin.uid.empty() && !seen_.webTemplate.is_null()) {
-        step_.actions.emplace_back(CreateProbe{twinRequest()});
+    if (hasTwin() && seen_.twin.uid.empty()) {
+        if (auto twin = fault_->twin(scene(), probeRequest())) {
+            step_.actions.emplace_back(CreateProbe{std::move(*twin)});
+        }
     }
-    // The probe needs the twin's address, and would count its start as errors.
-    if (run_.hasTwin() && !(seen_.twinPod && seen_.twinPod->serving())) {
+    if (fault_->unprepared(scene())) {
         return;
     }
     if (seen_.probe.uid.empty()) {
@@ -83,12 +84,7 @@ probes::PodRequest Turn::probeRequest() const {
         std::erase_if(pod.places, [](const auto& place) { return place.name.starts_with("web"); });
     }
     pod.overrides = spec_.load.overrides;
-    if (run_.hasTwin() && seen_.twinPod) {
-        pod.url = probes::urlOfPod(*seen_.twinPod, seen_.app->webPort, spec_.load.path);
-        // What web pods get from the Service.
-        pod.headers.try_emplace("Host", spec_.app + "." + run_.namespace_ + ".svc");
-        pod.places.clear();
-    }
+    fault_->aimProbe(scene(), pod);
     pod.placeRequestsPerSecond = probes::rateOf(pod.requestsPerSecond);
     // Longer than the run may last: its end is never what a run sees last.
     pod.lifetime = seconds(spec_.safety.abortAfterSeconds) + 2 * kProbeStart;
@@ -101,16 +97,6 @@ probes::PodRequest Turn::probeRequest() const {
     }
     // A probe in a failed domain has nothing to say about visitors elsewhere.
     pod.mustAvoid = fault_->lasts() && !fault_->targetsReturn();
-    return pod;
-}
-
-probes::PodRequest Turn::twinRequest() const {
-    auto pod = probeRequest();
-    pod.name = probes::twinName(run_.name);
-    pod.twin = probes::Twin{.podTemplate = seen_.webTemplate,
-                            .app = spec_.app,
-                            .servers = probes::serversOf(spec_.fault.dependency.value(), spec_.app,
-                                                         run_.namespace_, pod.platform.domain)};
     return pod;
 }
 

@@ -162,7 +162,7 @@ void Turn::steady() {
         }
         status().steadySince.reset();
     }
-    auto look = steadyState(spec_, status(), seen_);
+    auto look = steadyState(spec_, status(), seen_, fault_->unprepared(scene()));
     if (!look.well) {
         if (status().steadySince) {
             tell(kAnew + look.problem);

@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "chaos/faults/plan.h"
-#include "chaos/freeze/protocol.h"
 #include "chaos/model/measure.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/reported.h"
@@ -163,9 +162,7 @@ void Turn::watchCapacity() {
 
 void Turn::beginScaling() {
     auto asked = seen_.desired.find("web");
-    const bool addsRequests =
-        fault_->needs().step && (spec_.fault.requestsPerSecond || spec_.fault.ramp);
-    bool wanted = addsRequests || spec_.expectations.autoscaling.asks();
+    bool wanted = fault_->addsRequests() || spec_.expectations.autoscaling.asks();
     if (wanted && asked != seen_.desired.end()) {
         run::beginScaling(status(), asked->second);
     }
@@ -316,7 +313,7 @@ void Turn::measureAndJudge() {
     finishScaling(status(), series, step);
     fault_->conclude(scene(), status());
     status().series = columns(series);
-    status().comparison = compare(status());
+    status().comparison = compare(status(), fault_->takesReadiness(status()));
     if (auto warning = verdict::starvation(status()); !warning.empty()) {
         tell(std::move(warning));
     }
@@ -324,17 +321,12 @@ void Turn::measureAndJudge() {
         // What a person ended proves nothing; what had to be ended because visitors suffered does.
         bool suffered = status().aborted.find("abortErrorPercent") != std::string::npos;
         bool changed = status().aborted.starts_with(kAppChanged);
-        bool missed =
-            run_.abort.empty() && std::ranges::any_of(status().effects, [](const Effect& e) {
-                return e.kind == effects::kFreeze && !e.appliedAt;
-            });
-        bool refused = missed && status().aborted.find(freeze::kNoPtrace) != std::string::npos;
+        const auto ofFault = run_.abort.empty() ? fault_->reasonOfEarlyEnd(status()) : "";
         return finish(suffered ? Verdict::Failed : Verdict::Inconclusive,
-                      suffered  ? "TooManyErrors"
-                      : changed ? kAppChanged
-                      : refused ? "FaultNotSupported"
-                      : missed  ? "TargetMissed"
-                                : kAborted,
+                      suffered          ? "TooManyErrors"
+                      : changed         ? kAppChanged
+                      : ofFault.empty() ? kAborted
+                                        : ofFault,
                       {"the run was ended early: " + status().aborted});
     }
     Run judged = run_;

@@ -100,15 +100,11 @@ Comparison recovery(const Status& status) {
 
 }  // namespace
 
-std::vector<Comparison> compare(const Status& status) {
+std::vector<Comparison> compare(const Status& status, bool readinessTells) {
     if (!status.prediction || !status.measurements) {
         return {};
     }
     std::vector<Comparison> out;
-    // A NetworkPolicy lets the kubelet through: pods that are cut off may stay ready or not.
-    // The same holds for frozen pods, and for a fault that the run does not know.
-    const bool readinessTells = status.driver != "NetworkPolicy" && status.driver != "Freeze" &&
-                                status.driver != "External";
     if (!status.prediction->targets.empty()) {
         if (!status.evidence.empty()) {  // otherwise nobody is to die
             out.push_back(pods(status));

@@ -15,6 +15,7 @@ namespace chaos::run {
 // In place of a prediction: nothing can be as predicted then.
 inline constexpr const char* kNotKnown = "not known";
 
-std::vector<Comparison> compare(const Status& status);
+// `readinessTells`: the fault makes its targets unready.
+std::vector<Comparison> compare(const Status& status, bool readinessTells = true);
 
 }  // namespace chaos::run

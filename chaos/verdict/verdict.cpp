@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "chaos/faults/fault.h"
 #include "chaos/model/measure.h"
 #include "chaos/model/window.h"
 #include "chaos/verdict/expectations.h"
@@ -217,12 +218,9 @@ Judgement gradeAll(const api::ChaosExperimentSpec& spec, const run::Status& stat
             assertions.insert(assertions.end(), more.begin(), more.end());
         }
     }
-    // The probe visits the twin even then, but a Service would have had no pod left.
-    if (!status.twinPodUid.empty() && status.readyLowest < status.readyBefore) {
-        assertions.push_back({Grade::Broken, "ReadinessLost",
-                              "readiness is broken: the copy of a web pod failed its health check, "
-                              "so every web pod would have left the Service; give the client a "
-                              "timeout, and use a health path that needs no other server"});
+    const auto* fault = faults::named(spec.fault.type);
+    if (const auto broken = fault == nullptr ? std::nullopt : fault->broken(status)) {
+        assertions.push_back({Grade::Broken, broken->reason, broken->message});
     }
     auto whole = wholeAgain(status);
     if (whole.grade != Grade::Holds || !asksRedundancy(spec)) {

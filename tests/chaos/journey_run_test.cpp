@@ -97,7 +97,7 @@ TEST_F(JourneyRun, APlaceholderWithoutAValueIsRefused) {
 TEST(UnusedTier, IsAWarningOnlyIfNoRequestNoticedTheFault) {
     const auto warningWith = [](const char* patch) {
         auto object = base::parseJson(R"({
-            "spec": {"fault": {"type": "PodKill"}, "target": {"tier": "Database"}},
+            "spec": {"app": "shop", "fault": {"type": "PodKill"}, "target": {"tier": "Database"}},
             "status": {"verdict": "Resilient", "measurements": {"before": {"p99Microseconds": 2000},
                        "during": {"failed": 0, "p99Microseconds": 3000}}}})")
                           .value();

@@ -184,8 +184,9 @@ TEST(Sight, ThePredictionIsComparedOnlyWithWhatWasSeen) {
     status.readyLowest = 1;
     EXPECT_EQ(lineOf("fewest ready pods").holds, false);
     EXPECT_EQ(lineOf("the minimum of 2").holds, false);
-    status.driver = "NetworkPolicy";
-    EXPECT_EQ(lineOf("fewest ready pods").what, "") << "the kubelet is let through";
+    for (const auto& line : run::compare(status, false)) {
+        EXPECT_NE(line.what, "fewest ready pods") << "the fault leaves its targets ready";
+    }
 }
 
 TEST(Sight, AnAutoscalerThatNobodyWatchedIsNeitherPraisedNorBlamed) {
