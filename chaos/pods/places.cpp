@@ -73,7 +73,8 @@ std::vector<Place> placesOf(const topology::App& app, const std::vector<topology
 
 bool goesToWorker(const topology::App& app, const api::ChaosLoad& load) {
     const auto host = load.host.value_or(app.healthHost);
-    return std::ranges::any_of(app.workerRoutes, [&](const api::WorkerHttp& route) {
+    return std::ranges::any_of(app.workerRoutes, [&](const auto& named) {
+        const auto& route = named.second;
         return (route.host.empty() || route.host == host.substr(0, host.find(':'))) &&
                api::isUnderPath(load.path.substr(0, load.path.find('?')), route.path);
     });

@@ -107,6 +107,19 @@ base::Json disturbArgs(const PodRequest& request, const Disturb& disturb) {
                               "--duration-seconds=" + std::to_string(request.lifetime.count())});
 }
 
+void addTolerations(const std::vector<api::Toleration>& tolerations, base::Json& spec) {
+    for (const auto& one : tolerations) {
+        base::Json toleration{{"key", one.key},
+                              {"operator", one.operator_},
+                              {"value", one.value},
+                              {"effect", one.effect}};
+        if (one.tolerationSeconds) {
+            toleration["tolerationSeconds"] = *one.tolerationSeconds;
+        }
+        spec["tolerations"].push_back(std::move(toleration));
+    }
+}
+
 // The API refuses labels of ours, with which a pod could join a Service or reach a data tier.
 void applyOverrides(const api::Overrides& overrides, base::Json& metadata, base::Json& spec) {
     for (const auto& [name, value] : overrides.labels) {
@@ -118,16 +131,7 @@ void applyOverrides(const api::Overrides& overrides, base::Json& metadata, base:
     for (const auto& [name, value] : overrides.nodeSelector) {
         spec["nodeSelector"][name] = value;
     }
-    for (const auto& one : overrides.tolerations) {
-        base::Json toleration{{"key", one.key},
-                              {"operator", one.operator_},
-                              {"value", one.value},
-                              {"effect", one.effect}};
-        if (one.tolerationSeconds) {
-            toleration["tolerationSeconds"] = *one.tolerationSeconds;
-        }
-        spec["tolerations"].push_back(std::move(toleration));
-    }
+    addTolerations(overrides.tolerations, spec);
 }
 
 base::Json visitorArgs(const PodRequest& request) {
@@ -243,12 +247,10 @@ base::Json ownPodSpec(const PodRequest& request) {
     if (auto affinity = affinityOf(request); !affinity.empty()) {
         spec["affinity"]["nodeAffinity"] = std::move(affinity);
     }
-    if (!request.imagePullSecrets.empty()) {
-        spec["imagePullSecrets"] = request.imagePullSecrets;
+    for (const auto& name : request.imagePullSecrets) {
+        spec["imagePullSecrets"].push_back({{"name", name}});
     }
-    if (!request.tolerations.empty()) {
-        spec["tolerations"] = request.tolerations;
-    }
+    addTolerations(request.tolerations, spec);
     spec["containers"] = base::Json::array({container(request)});
     return spec;
 }

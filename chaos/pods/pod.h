@@ -90,8 +90,8 @@ struct PodRequest {
     std::set<std::string> avoidNodes{};
     std::set<std::string> avoidZones{};
     bool mustAvoid = false;  // rather not run at all than run there
-    std::vector<base::Json> imagePullSecrets{};
-    std::vector<base::Json> tolerations{};
+    std::vector<std::string> imagePullSecrets{};
+    std::vector<api::Toleration> tolerations{};
     api::Platform platform{};
     api::ChaosRequest http{};
     int64_t fallbackStatus = 0;  // as in topology::App

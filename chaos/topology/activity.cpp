@@ -1,15 +1,21 @@
 #include "chaos/topology/activity.h"
 
+#include "api/scalable_app.h"
 #include "base/json.h"
 
 namespace chaos::topology {
 
-Activity parseActivity(const base::Json& app, const api::Conditions& conditions) {
+bool isImporting(const api::ScalableApp& spec) {
+    return spec.database && spec.database->import &&
+           base::textAt(spec.lastStatus, "/database/import/step") != "Done";
+}
+
+Activity parseActivity(const base::Json& app, const api::ScalableApp& spec) {
     const auto holds = [&](const char* type) {
-        const auto* condition = api::findCondition(conditions, type);
+        const auto* condition = api::findCondition(spec.conditions, type);
         return condition != nullptr && condition->status == api::kTrue;
     };
-    if (base::boolAt(app, "/spec/maintenance/enabled").value_or(false) || holds("InMaintenance")) {
+    if (spec.maintenance.enabled || holds("InMaintenance")) {
         return {Busy::Exclusive,
                 "the application is in maintenance, so the load balancer answers in its place"};
     }
@@ -26,8 +32,7 @@ Activity parseActivity(const base::Json& app, const api::Conditions& conditions)
                                        base::textAt(operation, "/set") + " is running"};
         }
     }
-    if (base::at(app, "/spec/database/import") != nullptr &&
-        base::textAt(app, "/status/database/import/step") != "Done") {
+    if (isImporting(spec)) {
         return {Busy::Working, "the import of the database has not finished"};
     }
     if (holds("HighErrorRate")) {

@@ -4,8 +4,11 @@
 
 #include <string>
 
-#include "api/condition.h"
 #include "base/json_fwd.h"
+
+namespace api {
+struct ScalableApp;
+}
 
 namespace chaos::topology {
 
@@ -21,6 +24,8 @@ struct Activity {
     std::string why = {};  // has no changing figures, because a schedule writes it to its status
 };
 
-Activity parseActivity(const base::Json& app, const api::Conditions& conditions);
+// `spec`: what the parser has made of `app`.
+Activity parseActivity(const base::Json& app, const api::ScalableApp& spec);
+bool isImporting(const api::ScalableApp& spec);
 
 }  // namespace chaos::topology

@@ -4,19 +4,14 @@
 #include <cctype>
 #include <cstdlib>
 
-#include "api/condition.h"
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/pod.h"
-#include "api/scalable_app.h"
 #include "api/sharding.h"
 #include "base/json.h"
-#include "base/lower_case.h"
 
 namespace chaos::topology {
 namespace {
-
-constexpr const char* kSharding = "sharding";
 
 bool endedPod(const base::Json& pod) {
     auto phase = base::stringAt(pod, "/status/phase");
@@ -48,144 +43,12 @@ void readContainer(const base::Json& pod, Pod& out) {
     }
 }
 
-std::string healthHostOf(const base::Json& app) {
-    for (const auto& header : base::arrayAt(app, "/spec/web/health/headers")) {
-        if (base::lowerCase(base::textAt(header, "/name")) == "host") {
-            return base::textAt(header, "/value");
-        }
-    }
-    return "";
-}
-
 void readPodTimes(const base::Json& pod, Pod& out) {
     base::WallTime time;
     if (base::parseTime(base::textAt(pod, "/metadata/creationTimestamp"), time)) {
         out.createdAt = time;
     }
     out.readyChangedAt = api::readinessChangedAt(pod);
-}
-
-void readAppQueues(const base::Json& app, App& out) {
-    for (const auto& queue : base::arrayAt(app, "/spec/queue/queues")) {
-        const auto name = base::textAt(queue, "/name");
-        out.queues[name] = {
-            .nameInBroker = base::stringAt(queue, "/brokerName").value_or(name),
-            .maxLength = base::intAt(queue, "/maxLength").value_or(api::MessageQueue().maxLength)};
-    }
-    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
-        const auto queue = out.queues.find(base::textAt(worker, "/queue"));
-        if (queue != out.queues.end()) {
-            queue->second.hasWorkers = true;
-        }
-    }
-}
-
-api::Conditions withWarnings(api::Conditions reports, const base::Json& app) {
-    const auto add = [&](const char* type, const base::Json& item, const std::string& prefix) {
-        auto& report = reports.emplace_back();
-        report.type = type;
-        report.status.clear();
-        report.reason = base::textAt(item, "/reason");
-        report.message = prefix + base::textAt(item, "/message");
-    };
-    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
-        add("warning", warning, "");
-    }
-    if (const auto* cause = base::at(app, "/status/rootCause")) {
-        const auto pod = base::textAt(*cause, "/pod");
-        add("root cause", *cause, pod.empty() ? "" : pod + ": ");
-    }
-    return reports;
-}
-
-// Only a cache that may evict any key is known to hold nothing that the application needs.
-std::string cacheFlushObstacle(const base::Json& app) {
-    if (base::at(app, "/spec/cache") == nullptr) {
-        return "it has no spec.cache";
-    }
-    const auto purpose = base::textAt(app, "/spec/cache/purpose", "Cache");
-    if (purpose == "Session") {
-        return "its Redis holds sessions (spec.cache.purpose)";
-    }
-    if (const auto policy = base::textAt(app, "/spec/cache/evictionPolicy", "AllKeysLRU");
-        !policy.starts_with("AllKeys")) {
-        return "spec.cache.evictionPolicy " + policy + " protects keys, such as those of job lists";
-    }
-    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
-        if (purpose == "Cache" && !base::arrayAt(worker, "/redis/lists").empty()) {
-            return "its Redis holds the job lists of worker " + base::textAt(worker, "/name");
-        }
-    }
-    return "";
-}
-
-std::set<std::string> ownServersOf(const base::Json& app) {
-    const auto has = [&](const char* pointer) { return base::at(app, pointer) != nullptr; };
-    const auto purpose =
-        has("/spec/cache") ? base::textAt(app, "/spec/cache/purpose", "Cache") : "";
-    std::set<std::string> out;
-    for (const auto& [name, runs] :
-         {std::pair("Database", has("/spec/database") && !has("/spec/database/external")),
-          std::pair("Cache", purpose.starts_with("Cache")),
-          std::pair("Sessions", purpose.ends_with("Session")),
-          std::pair("Queue", has("/spec/queue")),
-          std::pair("Bucket", has("/spec/bucket") && !has("/spec/bucket/external"))}) {
-        if (runs) {
-            out.insert(name);
-        }
-    }
-    return out;
-}
-
-void readTiers(const base::Json& app, App& out) {
-    auto number = [&](const char* pointer, int64_t otherwise) {
-        return base::intAt(app, pointer).value_or(otherwise);
-    };
-    auto wanted = number("/spec/web/replicas", api::kDefaultWebReplicas);
-    out.wantedReplicas = number("/spec/web/autoscaling/minReplicas", wanted);
-    out.startupSeconds = number("/spec/web/health/startupSeconds", out.startupSeconds);
-    out.webPort = number("/spec/web/port", out.webPort);
-    out.healthHost = healthHostOf(app);
-    for (const auto& worker : base::arrayAt(app, "/spec/workers")) {
-        api::WorkerHttp route;
-        route.path = base::textAt(worker, "/http/path");
-        route.host = base::textAt(worker, "/http/host");
-        if (!route.path.empty() || !route.host.empty()) {
-            out.workerRoutes.push_back(std::move(route));
-        }
-    }
-    for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
-        if (base::intAt(zone, "/weight") != 0) {
-            out.zones.push_back(base::textAt(zone, "/name"));
-        }
-    }
-    out.balancers = number("/spec/loadBalancer/replicas", api::LoadBalancer().replicas);
-    out.edges = number("/spec/cdn/replicasPerZone", api::Cdn().replicasPerZone) *
-                std::max<int64_t>(1, std::ssize(out.zones));
-    out.poolers = number("/spec/database/pooler/replicas", api::Pooler().replicas);
-    // A run never writes into a database that runs elsewhere, nor into an unfinished copy of one.
-    out.hasDatabase = base::at(app, "/spec/database") != nullptr &&
-                      base::at(app, "/spec/database/external") == nullptr &&
-                      (base::at(app, "/spec/database/import") == nullptr ||
-                       base::textAt(app, "/status/database/import/step") == "Done");
-    out.hasQueue = base::at(app, "/spec/queue") != nullptr;
-    for (const auto& set : base::arrayAt(app, "/status/sets")) {
-        const auto tier = base::textAt(set, "/tier");
-        out.sets.push_back(
-            {.tier = tier == kSharding ? tier + "/" + base::textAt(set, "/id") : tier,
-             .size = base::intAt(set, "/size").value_or(0),
-             .primary = base::textAt(set, "/primary"),
-             .binding = base::textAt(set, "/binding")});
-    }
-    int64_t index = 0;
-    for (const auto& shard : base::arrayAt(app, "/status/sharding/shards")) {
-        const auto cluster = base::intAt(shard, "/cluster");
-        if (cluster && base::textAt(shard, "/name").starts_with("shard_") &&
-            !shard.contains("inApp")) {
-            out.shards[index] = *cluster;
-        }
-        ++index;
-    }
 }
 
 // Of the whole pod or of one container in it.
@@ -239,50 +102,6 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
         auto grace = base::intAt(pod, "/metadata/deletionGracePeriodSeconds").value_or(0);
         out.deletedAt = deletion - std::chrono::seconds(grace);
     }
-    return out;
-}
-
-App parseApp(const base::Json& app) {
-    App out;
-    out.name = base::stringAt(app, "/metadata/name").value_or("");
-    out.namespace_ = base::stringAt(app, "/metadata/namespace").value_or("");
-    out.uid = base::stringAt(app, "/metadata/uid").value_or("");
-    out.generation = base::intAt(app, "/metadata/generation").value_or(0);
-    out.optedIn = labelOf(app, kOptInLabel) == kOptInValue;
-    out.deleting = base::at(app, "/metadata/deletionTimestamp") != nullptr;
-    auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
-    if (const auto* ready = api::findCondition(conditions, "Ready")) {
-        out.ready = ready->status == api::kTrue;
-        out.readyMessage = ready->message;
-        base::WallTime since;
-        if (out.ready && base::parseTime(ready->lastTransitionTime, since)) {
-            out.readySince = since;
-        }
-    } else {
-        out.readyMessage = "it has no Ready condition yet";
-    }
-    const auto* reconciling = api::findCondition(conditions, "Reconciling");
-    out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
-    for (const char* list : {"/spec/imagePullSecrets", "/spec/web/overrides/imagePullSecrets"}) {
-        for (const auto& secret : base::arrayAt(app, list)) {
-            if (std::ranges::find(out.imagePullSecrets, secret) == out.imagePullSecrets.end()) {
-                out.imagePullSecrets.push_back(secret);
-            }
-        }
-    }
-    out.tolerations = base::arrayAt(app, "/spec/web/overrides/tolerations");
-    out.platform = api::platformOf(app);
-    readTiers(app, out);
-    readAppQueues(app, out);
-    out.activity = parseActivity(app, conditions);
-    out.reports = withWarnings(std::move(conditions), app);
-    if (const auto* fallback = base::at(app, "/spec/resilience/degradation/staticResponse")) {
-        const api::StaticResponse defaults;
-        out.fallbackStatus = base::intAt(*fallback, "/statusCode").value_or(defaults.statusCode);
-        out.fallbackBody = base::stringAt(*fallback, "/body").value_or(defaults.body);
-    }
-    out.whyNoCacheFlush = cacheFlushObstacle(app);
-    out.ownServers = ownServersOf(app);
     return out;
 }
 

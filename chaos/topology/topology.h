@@ -119,18 +119,17 @@ struct App {
     std::string uid;
     int64_t generation = 0;
     bool optedIn = false;
-    // What its web pods need to be scheduled and to pull their image, as lists of a pod's spec.
-    std::vector<base::Json> imagePullSecrets;
-    std::vector<base::Json> tolerations;
+    // What its web pods need to be scheduled and to pull their image.
+    std::vector<std::string> imagePullSecrets;
+    std::vector<api::Toleration> tolerations;
     api::Platform platform;
     bool deleting = false;
     bool ready = false;
-    bool reconciling = false;  // a change is being rolled out
-    std::string readyMessage;  // of the Ready condition, for people
-    int64_t wantedReplicas =
-        1;  // what the web tier may not fall below by itself: replicas or minReplicas
-    int64_t startupSeconds = 60;  // how long one of its pods may take to start
-    int64_t webPort = 8080;
+    bool reconciling = false;    // a change is being rolled out
+    std::string readyMessage;    // of the Ready condition, for people
+    int64_t wantedReplicas = 0;  // of the web tier: replicas or minReplicas
+    int64_t startupSeconds = 0;  // how long one of its pods may take to start
+    int64_t webPort = 0;
     std::string healthHost;          // the Host header of its health check; empty: it sets none
     std::vector<std::string> zones;  // by name, without drained ones; empty: it names none
     int64_t balancers = 0;           // pods of the load balancer that are asked for
@@ -149,9 +148,12 @@ struct App {
     int64_t fallbackStatus = 0;  // of resilience.degradation.staticResponse; 0: it has none
     std::string fallbackBody = {};
     std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
-    std::vector<api::WorkerHttp> workerRoutes = {};
-    std::set<std::string> ownServers = {};  // values of fault.dependency.name
+    std::map<std::string, api::WorkerHttp> workerRoutes = {};  // by the name of the worker
+    std::set<std::string> ownServers = {};                     // values of fault.dependency.name
 };
+
+// The tier label of the further clusters of a sharded database.
+inline constexpr const char* kSharding = "sharding";
 
 // The one among equals that takes the writes, in tiers that have one.
 inline constexpr const char* kPrimary = "Primary";

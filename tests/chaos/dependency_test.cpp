@@ -68,7 +68,8 @@ TEST(DependencyRoutes, CoverEachServerOfTheApplication) {
         prepare(cluster, one);
         cluster.server->edit(kScalableApps, {"ns", "shop"}, [](base::Json& app) {
             app["spec"]["cache"]["purpose"] = "CacheAndSession";
-            app["spec"]["queue"] = app["spec"]["bucket"] = base::Json::object();
+            app["spec"]["queue"]["queues"][0]["name"] = "orders";
+            app["spec"]["bucket"] = base::Json::object();
         });
         const auto twin = [&] { return cluster.server->find(kPods, {"ns", "try-1-twin"}); };
         cluster.driveUntil([&] { return twin().has_value(); });

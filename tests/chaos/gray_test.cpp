@@ -97,7 +97,8 @@ TEST(FreezeRun, SparesAPrimaryThatMayNotStepDownAgain) {
         const base::Json warning{{"tier", "database"},
                                  {"reason", "PrimarySteppedDown"},
                                  {"message", former + " stepped down as primary (CommitsStalled)"}};
-        seen.app = topology::parseApp({{"status", {{"warnings", base::Json::array({warning})}}}});
+        seen.app =
+            parsedApp(base::dumpJson({{"status", {{"warnings", base::Json::array({warning})}}}}));
         auto& pod = seen.pods.emplace_back();
         pod.name = pod.uid = "shop-pg-1";
         pod.tier = "database";
@@ -238,10 +239,11 @@ TEST(ExternalRun, OfAZoneIsJudgedOnlyIfItsPodsBecameUnready) {
 
 TEST(CacheFlushRun, NeverTouchesSessionsOrJobListsAndNeedsEvidence) {
     const std::string flush = R"({"fault": {"type": "CacheFlush"}})";
-    for (const char* app :
-         {"{}", R"({"spec": {"cache": {"purpose": "Session"}}})",
-          R"({"spec": {"cache": {"evictionPolicy": "NoEviction"}}})",
-          R"({"spec": {"cache": {}, "workers": [{"redis": {"lists": ["a"]}}]}})"}) {
+    for (
+        const char* app :
+        {"{}", R"({"spec": {"cache": {"purpose": "Session"}}})",
+         R"({"spec": {"cache": {"evictionPolicy": "NoEviction"}}})",
+         R"({"spec": {"cache": {}, "workers": [{"name": "w", "args": ["w"], "redis": {"lists": ["a"]}}]}})"}) {
         EXPECT_EQ(GrayRun(flush, app).outcome(), "Inconclusive NoTarget") << app;
     }
     const std::string both = R"({"spec": {"cache": {"purpose": "CacheAndSession"}}})";

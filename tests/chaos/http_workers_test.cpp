@@ -44,8 +44,10 @@ TEST(HttpWorkers, AreChosenByNameAndTheLastPodOfOneIsRefused) {
 }
 
 TEST(HttpWorkers, TheirLoadIsNotSentToWebPods) {
-    const auto app = topology::parseApp(*base::parseJson(R"({"spec":{"workers":[
-        {"http":{"path":"/chat"}}, {"http":{"host":"admin.example"}}, {"http":{"port":1}}]}})"));
+    const auto app = fake::parsedApp(R"({"spec":{"workers":[
+        {"name":"a","args":["a"],"http":{"port":9000,"path":"/chat"}},
+        {"name":"b","args":["b"],"http":{"port":9000,"host":"admin.example"}},
+        {"name":"c","args":["c"],"http":{"port":9000}}]}})");
     const auto reaches = [&](const char* path, const char* host) {
         api::ChaosLoad load;
         load.path = path;

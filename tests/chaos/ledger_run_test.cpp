@@ -320,10 +320,10 @@ TEST(QueueRun, IsJudgedByLostAndDuplicatedMessages) {
 }
 
 TEST(DatabaseRun, ItsPodsPullAndTolerateAsTheWebPodsDo) {
-    const auto parsed = topology::parseApp(*base::parseJson(R"({"spec": {
+    const auto parsed = fake::parsedApp(R"({"spec": {
         "imagePullSecrets": [{"name": "shared"}],
         "web": {"overrides": {"imagePullSecrets": [{"name": "shared"}, {"name": "own"}],
-                              "tolerations": [{"key": "team"}]}}}})"));
+                              "tolerations": [{"key": "team", "operator": "Exists"}]}}}})");
     DatabaseWorld world;
     world.app->imagePullSecrets = parsed.imagePullSecrets;
     world.app->tolerations = parsed.tolerations;

@@ -91,8 +91,8 @@ TEST(Places, GetATenthOfTheLoadAndNeverMoreThanIt) {
 
 TEST(Places, GetTheHostOfTheHealthCheckUnlessTheExperimentNamesOne) {
     using Headers = std::map<std::string, std::string>;
-    auto app = topology::parseApp(*base::parseJson(R"({"spec": {"web": {"health": {"headers": [
-        {"name": "X-Probe", "value": "1"}, {"name": "host", "value": "shop.example.com"}]}}}})"));
+    auto app = fake::parsedApp(R"({"spec": {"web": {"health": {"headers": [
+        {"name": "X-Probe", "value": "1"}, {"name": "host", "value": "shop.example.com"}]}}}})");
     EXPECT_EQ(probes::headersOf(app, {}), (Headers{{"Host", "shop.example.com"}}));
     EXPECT_EQ(probes::headersOf(topology::App{}, {}), Headers{});
     auto spec = api::parseChaosSpec(*base::parseJson(R"({"spec": {"app": "shop", "load": {

@@ -157,9 +157,9 @@ void setUpBurst(World& world, const probe::BurstProgress& progress) {
     world.run.spec.fault.type = "QueueBurst";
     world.run.spec.fault.burst = {.queue = "orders", .messages = 100, .body = "$(QUEUE_URL)"};
     world.run.spec.expectations.backlogClearedSeconds = 30;
-    world.app->queues = topology::parseApp(*base::parseJson(R"({"spec":{
+    world.app->queues = fake::parsedApp(R"({"spec":{
         "queue":{"queues":[{"name":"orders","brokerName":"Orders","maxLength":1000},{"name":"idle"}]},
-        "workers":[{"name":"w","queue":"orders"}]}})"))
+        "workers":[{"name":"w","args":["w"],"queue":"orders"}]}})")
                             .queues;
     world.stepLasts = 20s;
     world.stepLog = [=](base::WallTime, int64_t) {

@@ -6,6 +6,7 @@
 #include "chaos/controller/observe.h"
 #include "chaos/controller/run_reconciler.h"
 #include "chaos/pods/pod.h"
+#include "chaos/support/samples.h"
 
 namespace {
 
@@ -21,14 +22,13 @@ Json parse(const char* text) {
 
 TEST(Topology, ADatabaseElsewhereIsNoneToWriteInto) {
     auto hasDatabase = [](const std::string& database, const std::string& step) {
-        return topology::parseApp(*base::parseJson(R"({"spec":{"database":)" + database +
-                                                   R"(},"status":{"database":{"import":{"step":")" +
-                                                   step + "\"}}}}"))
+        return fake::parsedApp(R"({"spec":{"database":)" + database +
+                               R"(},"status":{"database":{"import":{"step":")" + step + "\"}}}}")
             .hasDatabase;
     };
-    EXPECT_FALSE(hasDatabase(R"({"external":{}})", ""));
-    EXPECT_FALSE(hasDatabase(R"({"import":{}})", "Following"));
-    EXPECT_TRUE(hasDatabase(R"({"import":{}})", "Done"));
+    EXPECT_FALSE(hasDatabase(R"({"external":{"secretName":"s"}})", ""));
+    EXPECT_FALSE(hasDatabase(R"({"import":{"secretName":"s"}})", "Following"));
+    EXPECT_TRUE(hasDatabase(R"({"import":{"secretName":"s"}})", "Done"));
 }
 
 TEST(Topology, FaultsAimAtTheTiersContainerAndNotAtAnInjectedOne) {
@@ -74,42 +74,51 @@ TEST(Topology, EndedIsEveryContainerTerminated) {
 }
 
 TEST(Topology, AnAppAsARunSeesIt) {
-    auto app = topology::parseApp(parse(R"({
+    auto app = fake::parsedApp(R"({
         "metadata": {"name": "shop", "uid": "u", "labels": {"scalableapp.dev/chaos": "allowed"}},
         "spec": {"web": {"autoscaling": {"minReplicas": 4, "maxReplicas": 9}}},
         "status": {"conditions": [{"type": "Ready", "status": "False", "reason": "X",
-                                   "message": "web: ImagePullBackOff"}]}})"));
+                                   "message": "web: ImagePullBackOff"}]}})");
     EXPECT_TRUE(app.optedIn);
     EXPECT_FALSE(app.ready);
     EXPECT_EQ(app.readyMessage, "web: ImagePullBackOff");
     EXPECT_EQ(app.wantedReplicas, 4);
-    auto other = topology::parseApp(parse(
-        R"({"metadata": {"labels": {"scalableapp.dev/chaos": "yes"}}, "spec": {"web": {}}})"));
+    auto other = fake::parsedApp(
+        R"({"metadata": {"labels": {"scalableapp.dev/chaos": "yes"}}, "spec": {"web": {}}})");
     EXPECT_FALSE(other.optedIn) << "only the exact word counts";
     EXPECT_FALSE(other.ready);
     EXPECT_EQ(other.wantedReplicas, 2);
 }
 
+TEST(Topology, AnAppWhoseSpecIsNotValidIsNeverSteady) {
+    const auto app = topology::parseApp(parse(R"({"metadata": {"name": "shop"}, "spec": {"web": {}},
+        "status": {"conditions": [{"type": "Ready", "status": "True"}]}})"));
+    EXPECT_FALSE(app.ready);
+    EXPECT_NE(app.readyMessage.find("spec.web.image"), std::string::npos) << app.readyMessage;
+    EXPECT_EQ(app.activity.busy, topology::Busy::Settling);
+}
+
 TEST(Topology, TheTiersInFrontAsARunSeesThem) {
-    auto app = topology::parseApp(parse(R"({"metadata": {"name": "shop"}, "spec": {
+    auto app = fake::parsedApp(R"({"metadata": {"name": "shop"}, "spec": {
         "zones": [{"name": "z1"}, {"name": "z2"}, {"name": "drained", "weight": 0}], "web": {"port": 9000},
-        "loadBalancer": {"replicas": 5}, "cdn": {"replicasPerZone": 2}}})"));
+        "loadBalancer": {"replicas": 5, "algorithm": "RoundRobin"},
+        "cdn": {"replicasPerZone": 2, "paths": [{"match": "/static/*", "ttlSeconds": 60}]}}})");
     EXPECT_EQ(app.webPort, 9000);
     EXPECT_EQ(app.zones, (std::vector<std::string>{"z1", "z2"}));
     EXPECT_EQ(topology::minimumOf(app, "loadBalancer", std::nullopt), 4);
     EXPECT_EQ(topology::minimumOf(app, "cdn", std::nullopt), 3);
     EXPECT_EQ(topology::minimumOf(app, "cdn", 1), 1) << "the disruption budget's word counts";
-    auto plain = topology::parseApp(parse(R"({"metadata": {}, "spec": {"web": {}, "cdn": {}}})"));
+    auto plain = fake::parsedApp(
+        R"({"metadata": {}, "spec": {"web": {}, "cdn": {"paths": [{"match": "/static/*", "ttlSeconds": 60}]}}})");
     EXPECT_EQ(plain.webPort, 8080);
     EXPECT_EQ(topology::minimumOf(plain, "loadBalancer", std::nullopt), 1);
     EXPECT_EQ(topology::minimumOf(plain, "cdn", std::nullopt), 1) << "the only one";
 }
 
 TEST(Topology, EachReplicatedSetOfTheStatusMayLoseOneMember) {
-    auto app =
-        topology::parseApp(parse(R"({"metadata": {}, "spec": {"web": {}}, "status": {"sets": [
+    auto app = fake::parsedApp(R"({"metadata": {}, "spec": {"web": {}}, "status": {"sets": [
         {"tier": "database", "size": 5}, {"tier": "cache", "size": 3, "primary": "shop-redis-1"},
-        {"tier": "cache", "size": 3}]}})"));
+        {"tier": "cache", "size": 3}]}})");
     EXPECT_EQ(topology::minimumOf(app, "database", std::nullopt), 4);
     EXPECT_EQ(topology::minimumOf(app, "cache", std::nullopt), 4);
     EXPECT_EQ(app.sets.at(1).primary, "shop-redis-1");

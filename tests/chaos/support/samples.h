@@ -3,10 +3,12 @@
 #pragma once
 
 #include <functional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
 #include "api/chaos.h"
+#include "api/scalable_app.h"
 #include "chaos/model/status.h"
 #include "chaos/probe/samples.h"
 #include "chaos/topology/topology.h"
@@ -34,7 +36,22 @@ inline topology::App usualApp(int64_t replicas = 3) {
     app.optedIn = true;
     app.ready = true;
     app.wantedReplicas = replicas;
+    app.startupSeconds = 60;
+    app.webPort = 8080;
     return app;
+}
+
+// `patch`: a merge patch of the smallest valid ScalableApp, as JSON.
+inline topology::App parsedApp(const std::string& patch) {
+    auto object =
+        base::parseJson(R"({"metadata": {"name": "shop"}, "spec": {"web": {"image": "shop:1"}}})")
+            .value();
+    object.merge_patch(base::parseJson(patch).value());
+    const auto valid = api::parseScalableApp(object);
+    if (!valid) {
+        throw std::invalid_argument(valid.error().message);
+    }
+    return topology::parseApp(object);
 }
 
 inline topology::Pod pod(int number, const std::string& zone = "z1") {
