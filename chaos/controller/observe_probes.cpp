@@ -4,6 +4,7 @@
 
 #include "api/labels.h"
 #include "api/object.h"
+#include "api/pod.h"
 #include "base/json.h"
 #include "chaos/controller/observe.h"
 #include "chaos/model/kinds.h"
@@ -39,6 +40,21 @@ std::string waitingText(const base::Json& pod) {
     return base::stringAt(pod, "/status/message").value_or("");
 }
 
+// A pod whose container crashes again and again has the phase Running, or Pending for an init container.
+std::string crashText(const base::Json& pod) {
+    for (const char* list : {"/spec/initContainers", "/spec/containers"}) {
+        for (const auto& container : base::arrayAt(pod, list)) {
+            const auto status = api::containerStatus(pod, base::textAt(container, "/name"));
+            const auto& last = status.exit ? status.exit : status.lastExit;
+            if (status.restarts > 0 && !status.ready && last) {
+                return "container " + status.name + " keeps exiting, last with code " +
+                       std::to_string(last->code) + " (" + last->reason + ")";
+            }
+        }
+    }
+    return "";
+}
+
 }  // namespace
 
 run::ProbeSeen parseProbe(const base::Json& pod) {
@@ -48,7 +64,8 @@ run::ProbeSeen parseProbe(const base::Json& pod) {
     seen.running = phase == "Running";
     seen.ended = phase == "Succeeded" || phase == "Failed";
     seen.deleting = base::at(pod, "/metadata/deletionTimestamp") != nullptr;
-    if (!seen.running) {
+    seen.problem = crashText(pod);
+    if (seen.problem.empty()) {
         seen.problem = waitingText(pod);
     }
     return seen;

@@ -1,9 +1,13 @@
 // Dependency: the run's requests go to a copy of a web pod (pods/twin.h), whose connections to one
 // server are delayed, silenced or reset. The application's own pods are not touched.
+#include <set>
+
+#include "api/pod.h"
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/pods/places.h"
 #include "chaos/pods/twin.h"
+#include "chaos/probe/relay.h"
 
 namespace chaos::faults {
 namespace {
@@ -20,6 +24,29 @@ std::string effectText(const api::ChaosDependency& dependency) {
                " ms";
     }
     return dependency.effect == "Reset" ? "reset" : "silenced";
+}
+
+// The relay starts first, so the application could not listen on a port that the relay has.
+std::string portConflict(const Scene& scene, const api::ChaosDependency& dependency) {
+    const auto& app = scene.seen.app.value();
+    std::set<int64_t> own{app.webPort};
+    for (const auto& port : base::arrayAt(api::mainContainer(scene.seen.webTemplate), "/ports")) {
+        if (base::textAt(port, "/protocol", "TCP") == "TCP") {
+            own.insert(base::intAt(port, "/containerPort").value_or(0));
+        }
+    }
+    const auto port = probes::serversOf(dependency, app.name, app.namespace_, "").front().port;
+    if (port == probe::kRelayControlPort || own.contains(probe::kRelayControlPort)) {
+        return "the relay needs port " + std::to_string(probe::kRelayControlPort) +
+               " for itself: give the application or its server another one";
+    }
+    if (!own.contains(port)) {
+        return "";
+    }
+    return "spec.fault.dependency: the relay for " + serverText(dependency) + " needs port " +
+           std::to_string(port) +
+           ", on which the web pods listen themselves: let the application reach that server on "
+           "another port, such as a second port of its Service";
 }
 
 std::string whyNoTwin(const Scene& scene, const api::ChaosDependency& dependency) {
@@ -39,7 +66,7 @@ std::string whyNoTwin(const Scene& scene, const api::ChaosDependency& dependency
     if (base::boolAt(scene.seen.webTemplate, "/spec/hostNetwork") == true) {
         return "web pods with hostNetwork cannot have a relay of their own";
     }
-    return "";
+    return portConflict(scene, dependency);
 }
 
 class Dependency final : public Fault {

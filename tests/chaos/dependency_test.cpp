@@ -127,6 +127,27 @@ TEST_F(DependencyFault, SaysWhenTheTwinDoesNotStart) {
     EXPECT_THAT(outcome(), HasSubstr("Inconclusive TwinNotReady"));
 }
 
+TEST_F(DependencyFault, SaysWhyTheTwinCrashes) {
+    cluster.twinIsReady = false;
+    cluster.eachTurn = [&] {
+        cluster.server->tryToEdit(kPods, {"ns", "try-1-twin"}, [](base::Json& twin) {
+            twin["status"]["containerStatuses"] =
+                base::parseJson(R"([{"name": "web", "restartCount": 2,
+                "state": {"running": {}}, "lastState": {"terminated": {"exitCode": 3, "reason": "Error"}}}])")
+                    .value();
+        });
+    };
+    start();
+    EXPECT_THAT(outcome(), HasSubstr("not ready: container web keeps exiting, last with code 3"));
+}
+
+TEST_F(DependencyFault, IsRefusedOnThePortOfTheApplication) {
+    start(R"({"fault": {"dependency": {"name": null, "host": "prices", "port": 8080}}})");
+    EXPECT_THAT(outcome(),
+                HasSubstr("NoTarget: spec.fault.dependency: the relay for prices needs port 8080"));
+    EXPECT_EQ(status("/twinPodUID"), "");
+}
+
 TEST_F(DependencyFault, ProvesNothingIfTheTwinIsLost) {
     start();
     cluster.server->drop(kPods, {"ns", "try-1-twin"});
