@@ -1280,6 +1280,10 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  experimentHash:
+                    description: Digest of the experiment that the baseline belongs to.
+                    type: string
+                    maxLength: 64
                   judged:
                     description: "Runs with a verdict other than `Inconclusive`."
                     type: integer

@@ -1239,11 +1239,37 @@ spec:
                 type: string
                 format: date-time
               appGeneration:
-                description: "Generation of the ScalableApp at `intentAt`. If it changes during the run, the run is inconclusive."
+                description: "Generation of the ScalableApp that the run judges. If it changes after `intentAt`, the run is inconclusive."
                 maximum: 9007199254740991
                 type: integer
                 format: int64
                 minimum: 0
+              release:
+                description: The release that the run judges.
+                type: object
+                properties:
+                  number:
+                    description: "Its number in the application's `status.web.releases`; 0 if it is not listed."
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  image:
+                    description: Its web image.
+                    type: string
+                    maxLength: 1024
+                  templateHash:
+                    description: "Digest of the web pods' templates. If it changes after `intentAt`, the run is inconclusive."
+                    type: string
+                    maxLength: 64
+              requestTiers:
+                description: "The tiers that the HTTP requests are known to be sent to. `Workers` stands for a targeted worker."
+                type: array
+                maxItems: 8
+                x-kubernetes-list-type: atomic
+                items:
+                  description: A tier.
+                  type: string
+                  maxLength: 63
               wholeAt:
                 description: When the tier recovered.
                 type: string
@@ -2175,6 +2201,11 @@ spec:
                     minimum: 0
                   uncheckedRedirects:
                     description: "Redirects that counted as successes without `expectLocation`, from the start of the fault."
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  delayedRequests:
+                    description: "Successful requests that took at least as long as the delay of a `Dependency` fault."
                     type: integer
                     format: int64
                     minimum: 0

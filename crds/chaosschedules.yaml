@@ -1447,6 +1447,15 @@ spec:
                     description: Time up to which runs belong to the baseline.
                     type: string
                     format: date-time
+                  experimentHash:
+                    description: Digest of the experiment that the baseline belongs to.
+                    type: string
+                    maxLength: 64
+                  generation:
+                    description: The last generation of the schedule that had this experiment.
+                    type: integer
+                    format: int64
+                    minimum: 0
                   judged:
                     description: "Runs with a verdict other than `Inconclusive`."
                     type: integer

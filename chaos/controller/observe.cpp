@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/labels.h"
+#include "base/digest.h"
 #include "base/json.h"
 #include "chaos/controller/owned_runs.h"
 #include "chaos/controller/pod_reader.h"
@@ -23,11 +24,10 @@ std::string appSelector(const std::string& app) {
     return std::string(api::kAppLabel) + "=" + app;
 }
 
-// Sums an integer over all objects of the application, by tier; nothing where none carries it.
-ApiResult<std::map<std::string, int64_t>> sums(kube::Client& client, const kube::ResourceType& type,
-                                               const run::Run& run, const char* pointer,
-                                               const std::stop_token& stop) {
-    std::map<std::string, int64_t> out;
+ApiResult<std::vector<base::Json>> objectsOfApp(kube::Client& client,
+                                                const kube::ResourceType& type, const run::Run& run,
+                                                const std::stop_token& stop) {
+    std::vector<base::Json> out;
     auto list = client.list(
         type, {.namespace_ = run.namespace_, .labelSelector = appSelector(run.spec.app)}, stop);
     if (!list && list.error().is(ErrorKind::Forbidden)) {
@@ -38,14 +38,32 @@ ApiResult<std::map<std::string, int64_t>> sums(kube::Client& client, const kube:
         return base::failWith(list.error());
     }
     for (const auto& item : list->items) {
-        const auto object = item->json();
+        out.push_back(item->json());
+    }
+    return out;
+}
+
+// Sums an integer by tier; nothing where no object carries it.
+void addByTier(const std::vector<base::Json>& objects, const char* pointer,
+               std::map<std::string, int64_t>& sums) {
+    for (const auto& object : objects) {
         auto tier = topology::tierLabelOf(object);
         auto value = base::intAt(object, pointer);
         if (value && !tier.empty()) {
-            out[tier] += *value;
+            sums[tier] += *value;
         }
     }
-    return out;
+}
+
+std::string hashOfWebTemplates(const std::vector<base::Json>& deployments) {
+    std::string all;
+    for (const auto& deployment : deployments) {
+        const auto* found = base::at(deployment, "/spec/template");
+        if (found != nullptr && topology::tierLabelOf(deployment) == "web") {
+            all += base::dumpJson(*found);
+        }
+    }
+    return all.empty() ? "" : base::shortDigest(all);
 }
 
 // Sentinel and RabbitMQ do not label their primaries, so the roles come from `status.sets`.
@@ -259,18 +277,19 @@ ApiResult<void> Observer::lookAtCpu(const run::Run& run, run::Seen& seen,
 
 ApiResult<void> Observer::lookAtCapacity(const run::Run& run, run::Seen& seen,
                                          const std::stop_token& stop) {
-    auto budgets = sums(client_, kDisruptionBudgets, run, "/status/desiredHealthy", stop);
+    auto budgets = objectsOfApp(client_, kDisruptionBudgets, run, stop);
     if (!budgets) {
         return base::failWith(budgets.error());
     }
-    seen.budgets = std::move(*budgets);
-    for (const auto& type : {kDeployments, kStatefulSets}) {
-        auto desired = sums(client_, type, run, "/spec/replicas", stop);
-        if (!desired) {
-            return base::failWith(desired.error());
+    addByTier(*budgets, "/status/desiredHealthy", seen.budgets);
+    for (const auto* type : {&kDeployments, &kStatefulSets}) {
+        auto workloads = objectsOfApp(client_, *type, run, stop);
+        if (!workloads) {
+            return base::failWith(workloads.error());
         }
-        for (const auto& [tier, replicas] : *desired) {
-            seen.desired[tier] += replicas;
+        addByTier(*workloads, "/spec/replicas", seen.desired);
+        if (type == &kDeployments) {
+            seen.webTemplateHash = hashOfWebTemplates(*workloads);
         }
     }
     const auto* fault = faults::named(run.spec.fault.type);

@@ -159,8 +159,9 @@ class Dependency final : public Fault {
                            (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
     }
 
+    // The pods of a rollout start first, and then the twin.
     std::chrono::seconds preparation(const topology::App& app) const override {
-        return std::chrono::seconds(app.startupSeconds);
+        return std::chrono::seconds(2 * app.startupSeconds);
     }
 
     void conclude(const Scene& scene, run::Status& status) const override {

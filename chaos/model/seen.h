@@ -191,6 +191,7 @@ struct Seen {
     ProbeSeen twin = {};                  // the copy of a web pod, of a Dependency fault
     std::optional<topology::Pod> twinPod = {};
     base::Json webTemplate = nullptr;  // of the web pods that serve; read before the fault
+    std::string webTemplateHash = {};  // of all web Deployments; empty: none was seen
 };
 
 // Views in a ledger's series: of what it writes into the database, and through the queue.

@@ -510,6 +510,13 @@ void fields(IO& io, TimelineEntry& x) {
 }
 
 template <class IO>
+void fields(IO& io, JudgedRelease& x) {
+    io.number("number", x.number);
+    io.text("image", x.image);
+    io.text("templateHash", x.templateHash);
+}
+
+template <class IO>
 void fields(IO& io, Status& x) {
     io.word("phase", x.phase, kPhases);
     io.time("startedAt", x.startedAt);
@@ -542,6 +549,7 @@ void fields(IO& io, Status& x) {
     io.text("driver", x.driver);
     io.number("intruders", x.intruders);
     io.number("appGeneration", x.appGeneration);
+    io.object("release", x.release);
     io.number("readyBefore", x.readyBefore);
     io.number("readyLowest", x.readyLowest);
     io.number("readyAtEnd", x.readyAtEnd);

@@ -370,6 +370,14 @@ struct TimelineEntry {
 };
 inline constexpr size_t kMaxTimeline = 100;
 
+// The release of the application that a run judges.
+struct JudgedRelease {
+    int64_t number = 0;  // 0: not known
+    std::string image;
+    std::string templateHash;  // of the web pods: a ConfigMap or a Secret changes no generation
+    bool operator==(const JudgedRelease&) const = default;
+};
+
 struct Status {
     Phase phase = Phase::Pending;
     std::optional<base::WallTime> startedAt;  // left Pending
@@ -398,7 +406,7 @@ struct Status {
     std::string aborted;         // why it was ended early
     std::string driver;          // how: "Composite", "Power"; empty: the API alone
     int64_t intruders = 0;       // pods that came into a failed zone meanwhile and were killed too
-    int64_t appGeneration = 0;   // of the application when the intent became durable
+    int64_t appGeneration = 0;   // of the application that is judged
     int64_t readyBefore = 0;
     int64_t readyLowest = 0;
     int64_t readyAtEnd = 0;
@@ -423,6 +431,7 @@ struct Status {
     std::vector<std::string> conditionsBefore = {};  // of the application (run/reported.h)
     std::optional<base::WallTime> reportedAt = {};
     std::string twinPodUid = {};
+    std::optional<JudgedRelease> release = {};
 
     bool operator==(const Status&) const = default;
     void tell(base::WallTime now, std::string what);  // onto the timeline

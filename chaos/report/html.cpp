@@ -91,12 +91,14 @@ std::string header(const base::Json& document) {
     auto verdict = base::textAt(document, "/verdict");
     auto zone = base::textAt(document, "/spec/target/zone");
     auto driver = base::textAt(document, "/driver");
+    auto release = releaseText(document);
     return "<header><span class=\"badge " + escaped(verdict) + "\">" + escaped(verdict) +
            "</span><div><h1>" + escaped(base::textAt(document, "/fault")) + " of " +
            escaped(base::textAt(document, "/app")) + (zone.empty() ? "" : " in " + escaped(zone)) +
            "</h1><p class=\"sub\">run " + escaped(base::textAt(document, "/namespace")) + "/" +
            escaped(base::textAt(document, "/name")) + ", " +
            escaped(base::textAt(document, "/startedAt").substr(0, 19)) + " UTC" +
+           (release.empty() ? "" : ", release " + escaped(release)) +
            (driver.empty() ? "" : ", by " + escaped(driver)) + ", " +
            escaped(base::textAt(document, "/reason")) + "</p></div></header>\n";
 }

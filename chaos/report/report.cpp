@@ -19,7 +19,8 @@ constexpr std::array kParts{
     "primary",      "newPrimary",   "observedUntil", "revertedAt", "completedAt", "seed",
     "driver",       "aborted",      "probeProblem",  "intruders",  "prediction",  "comparison",
     "targets",      "evidence",     "effects",       "scaling",    "readiness",   "gaps",
-    "clockProblem", "measurements", "series",        "timeline",   "ramp",        "burst"};
+    "clockProblem", "measurements", "series",        "timeline",   "ramp",        "burst",
+    "release",      "appGeneration"};
 
 std::string xmlCase(const std::string& suite, const std::string& reason, bool broken) {
     auto end = std::min(reason.find(" holds"), reason.find(" is broken"));
@@ -72,6 +73,9 @@ std::string viewLines(const base::Json& document) {
 // Of the application's throughput and data, as people ask for it: how long, and how many.
 std::vector<std::pair<std::string, std::string>> figureLines(const base::Json& document) {
     auto out = throughputLines(document);
+    if (auto release = releaseText(document); !release.empty()) {
+        out.emplace(out.begin(), "release", std::move(release));
+    }
     const auto traffic = trafficLines(document);
     out.insert(out.end(), traffic.begin(), traffic.end());
     auto tell = [&](const char* pointer, const char* gap, const char* lost) {
@@ -146,6 +150,16 @@ std::string errorSummary(const base::Json& document) {
                                    .peakFailed = number("/peakFailed")};
     return verdict::errorDuration(errors) +
            (errors.peakFailed == 0 ? "" : "; " + verdict::errorPeak(errors));
+}
+
+std::string releaseText(const base::Json& document) {
+    const auto image = base::textAt(document, "/release/image");
+    if (image.empty()) {
+        return "";
+    }
+    const auto number = base::intAt(document, "/release/number").value_or(0);
+    return (number == 0 ? image : std::to_string(number) + " (" + image + ")") + ", generation " +
+           std::to_string(base::intAt(document, "/appGeneration").value_or(0));
 }
 
 std::string warningOf(const base::Json& run) {

@@ -37,6 +37,9 @@ std::string escaped(const std::string& text);
 // How long errors lasted and their worst five seconds; empty for a run without these measures.
 std::string errorSummary(const base::Json& document);
 
+// "3 (shop:2), generation 5", from a document or a run's status; empty if the run noted no release.
+std::string releaseText(const base::Json& document);
+
 // An item of `measurements.writes.shards`: "0 of 80 lost, 3 failed, longest gap 4.5 s".
 std::string shardOutcome(const base::Json& shard);
 

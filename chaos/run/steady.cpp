@@ -32,21 +32,6 @@ std::string withoutPrimary(const api::ChaosExperimentSpec& spec, const Seen& see
     return "no pod of tier " + spec.target.tier + " is its primary";
 }
 
-std::string unwell(const api::ChaosExperimentSpec& spec, const Seen& seen) {
-    if (!seen.app->ready) {
-        return "ScalableApp " + spec.app + " is not Ready: " + seen.app->readyMessage;
-    }
-    if (seen.app->reconciling || seen.app->activity.busy == topology::Busy::Settling) {
-        return "a change of ScalableApp " + spec.app + " is being rolled out";
-    }
-    auto ready = topology::readyCount(topology::ofTier(seen.pods, "web"));
-    if (spec.steadyState.minimumReady && ready < seen.app->wantedReplicas) {
-        return "web has " + to_string(ready) + " ready pods, its minimum is " +
-               to_string(seen.app->wantedReplicas);
-    }
-    return withoutPrimary(spec, seen);
-}
-
 std::string probeMissing(const Seen& seen) {
     if (seen.probe.running && seen.series && seen.series->header && !seen.series->seconds.empty()) {
         return "";
@@ -171,7 +156,7 @@ std::string errorResponses(const api::ChaosExperimentSpec& spec, const Seen& see
 
 SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& status,
                          const Seen& seen, const std::optional<faults::Refusal>& unprepared) {
-    if (auto problem = unwell(spec, seen); !problem.empty()) {
+    if (auto problem = whyUnwell(spec, seen); !problem.empty()) {
         return {false, kNotMet, problem};
     }
     if (unprepared) {
@@ -192,6 +177,21 @@ SteadyLook firstObstacle(const api::ChaosExperimentSpec& spec, const Status& sta
 }
 
 }  // namespace
+
+std::string whyUnwell(const api::ChaosExperimentSpec& spec, const Seen& seen) {
+    if (!seen.app->ready) {
+        return "ScalableApp " + spec.app + " is not Ready: " + seen.app->readyMessage;
+    }
+    if (seen.app->reconciling || seen.app->activity.busy == topology::Busy::Settling) {
+        return "a change of ScalableApp " + spec.app + " is being rolled out";
+    }
+    auto ready = topology::readyCount(topology::ofTier(seen.pods, "web"));
+    if (spec.steadyState.minimumReady && ready < seen.app->wantedReplicas) {
+        return "web has " + to_string(ready) + " ready pods, its minimum is " +
+               to_string(seen.app->wantedReplicas);
+    }
+    return withoutPrimary(spec, seen);
+}
 
 SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
                        const std::optional<faults::Refusal>& unprepared) {

@@ -22,6 +22,9 @@ struct SteadyLook {
     std::string problem;
 };
 
+// Of the application itself, whatever its traffic shows. Empty: it is well.
+std::string whyUnwell(const api::ChaosExperimentSpec& spec, const Seen& seen);
+
 // `unprepared`: what the fault itself still waits for.
 SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
                        const std::optional<faults::Refusal>& unprepared = {});

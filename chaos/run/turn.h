@@ -22,6 +22,9 @@ class Turn {
     void predicting();
     void steady();
     bool appIsBusy();
+    std::string changeOfApp() const;
+    bool twinIsOutdated();
+    void noteRelease();
     void intend();
     bool asksWhoIsThere(const std::vector<Effect>& effects);
     // turn_pods.cpp: the run's own pods

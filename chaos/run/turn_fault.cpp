@@ -65,11 +65,10 @@ std::string Turn::endedBy() const {
     if (!run_.abort.empty()) {
         return run_.abort;
     }
-    auto before = step_.status.appGeneration;
-    if (seen_.app && seen_.app->generation != before) {
+    if (const auto change = changeOfApp(); !change.empty()) {
         return std::string(kAppChanged) + ": ScalableApp " + spec_.app +
-               " was changed during the run (generation " + to_string(before) + " to " +
-               to_string(seen_.app->generation) + "): what is seen is not of the fault alone";
+               " was changed during the run (" + change +
+               "): what is seen is not of the fault alone";
     }
     return "";
 }

@@ -48,7 +48,8 @@ std::optional<std::string> Turn::probeLost() {
 }
 
 void Turn::startPods() {
-    if (hasTwin() && seen_.twin.uid.empty()) {
+    // While a change is rolled out, the Deployment may still have the previous release.
+    if (hasTwin() && seen_.twin.uid.empty() && whyUnwell(spec_, seen_).empty()) {
         if (auto twin = fault_->twin(scene(), probeRequest())) {
             step_.actions.emplace_back(CreateProbe{std::move(*twin)});
         }

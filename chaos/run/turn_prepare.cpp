@@ -131,6 +131,42 @@ bool Turn::appIsBusy() {
     return false;
 }
 
+// What has changed since the release was noted; empty: nothing.
+std::string Turn::changeOfApp() const {
+    const auto& noted = step_.status;
+    if (seen_.app && seen_.app->generation != noted.appGeneration) {
+        return "generation " + std::to_string(noted.appGeneration) + " to " +
+               std::to_string(seen_.app->generation);
+    }
+    const bool known =
+        noted.release && !noted.release->templateHash.empty() && !seen_.webTemplateHash.empty();
+    return known && noted.release->templateHash != seen_.webTemplateHash
+               ? "the template of its web pods"
+               : "";
+}
+
+// True if that has ended the run.
+bool Turn::twinIsOutdated() {
+    const auto change = status().release && !seen_.twin.uid.empty() ? changeOfApp() : "";
+    if (!change.empty()) {
+        refuse({kAppChanged, "no fault was injected: ScalableApp " + spec_.app + " was changed (" +
+                                 change +
+                                 ") after a web pod was copied; run the experiment again"});
+    }
+    return !change.empty();
+}
+
+// The steady state and the fault have to be of the same release.
+void Turn::noteRelease() {
+    if (status().steadySince && status().release && !changeOfApp().empty()) {
+        tell(kAnew + std::string("the application was changed"));
+        status().steadySince.reset();
+    }
+    const auto& app = seen_.app.value();
+    status().appGeneration = app.generation;
+    status().release = JudgedRelease{app.releaseNumber, app.image, seen_.webTemplateHash};
+}
+
 void Turn::steady() {
     if (!run_.abort.empty()) {
         return finish(Verdict::Inconclusive, kAborted,
@@ -151,9 +187,10 @@ void Turn::steady() {
         return finish(Verdict::Inconclusive, "ProbeFailed",
                       {"the probe ended before the fault: " + *why});
     }
-    if (appIsBusy()) {
+    if (appIsBusy() || twinIsOutdated()) {
         return;
     }
+    noteRelease();
     startPods();
     // It may have been unwell while nobody watched.
     if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
@@ -206,7 +243,6 @@ void Turn::intend() {
     status().driver = plan.driver;
     status().intentAt = now();
     status().probeStartedAt = seen_.series->header->startedAt;
-    status().appGeneration = seen_.app->generation;
     if (fault_->lasts()) {
         status().deadline =
             now() + seconds(spec_.fault.lasts()) + (fault_->endsItself() ? kSlack : 0s);

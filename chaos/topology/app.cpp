@@ -114,6 +114,17 @@ void readServers(const api::ScalableApp& spec, App& out) {
     out.ownServers = ownServersOf(spec);
 }
 
+void readServingRelease(const api::ScalableApp& spec, App& out) {
+    const auto& record = spec.remembered.release;
+    out.image = record.image.empty() ? spec.web.image : record.image;
+    for (const auto& entry : record.history) {
+        if (base::viewAt(entry, "/outcome") == "Released" &&
+            base::viewAt(entry, "/image") == out.image) {
+            out.releaseNumber = base::intAt(entry, "/number").value_or(0);
+        }
+    }
+}
+
 void readSetsAndShards(const base::Json& app, App& out) {
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
         const auto tier = base::textAt(set, "/tier");
@@ -171,6 +182,7 @@ App parseApp(const base::Json& app) {
     }
     readRequestPath(*spec, out);
     readServers(*spec, out);
+    readServingRelease(*spec, out);
     out.activity = parseActivity(app, *spec);
     return out;
 }

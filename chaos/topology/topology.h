@@ -150,6 +150,9 @@ struct App {
     std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
     std::map<std::string, api::WorkerHttp> workerRoutes = {};  // by the name of the worker
     std::set<std::string> ownServers = {};                     // values of fault.dependency.name
+    // What serves, which is not the spec's release after a failed migration or canary.
+    int64_t releaseNumber = 0;  // 0: the status lists none
+    std::string image = {};
 };
 
 // The tier label of the further clusters of a sharded database.

@@ -78,7 +78,14 @@ spec:
                 phaseSince: {<<: *time, description: "When the current phase started."}
                 steadySince: {<<: *time, description: "Start of the application's steady state before the fault."}
                 intentAt: {<<: *time, description: "When the targets were recorded, before the fault was injected."}
-                appGeneration: {<<: *count, description: "Generation of the ScalableApp at `intentAt`. If it changes during the run, the run is inconclusive.", maximum: 9007199254740991}
+                appGeneration: {<<: *count, description: "Generation of the ScalableApp that the run judges. If it changes after `intentAt`, the run is inconclusive.", maximum: 9007199254740991}
+                release:
+                  description: "The release that the run judges."
+                  type: object
+                  properties:
+                    number: {<<: *count, description: "Its number in the application's `status.web.releases`; 0 if it is not listed."}
+                    image: {description: "Its web image.", type: string, maxLength: 1024}
+                    templateHash: {description: "Digest of the web pods' templates. If it changes after `intentAt`, the run is inconclusive.", type: string, maxLength: 64}
                 wholeAt: {<<: *time, description: "When the tier recovered."}
                 deadline: {<<: *time, description: "Time by which the fault is reverted, by the run or by another component."}
                 detectedAt: {<<: *time, description: "When no target was reported as serving any longer."}

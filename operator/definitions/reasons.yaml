@@ -458,7 +458,7 @@ sections:
       NothingMeasured: "The run has no measurements."
       ReadRefused: ["The API server refused to show something that the run needs.", "check the controller's permissions"]
       TargetMissed: "The run observed no effect of the fault."
-      AppChanged: "The application was modified during the run."
+      AppChanged: ["The application, or the template of its web pods, was modified during the run.", "run the experiment again"]
       Aborted: "The run was aborted."
       ClockSkew: "The clocks of the controller and the nodes differ by more than two seconds."
       NotWatched: ["The deciding moment fell into an [observation gap](chaos-reference.md#observation-gaps).", "repeat the run"]

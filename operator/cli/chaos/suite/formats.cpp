@@ -78,7 +78,8 @@ std::string joinedWith(const std::vector<std::string>& parts, const char* separa
 // "kill one web pod; run shop-suite-web-pod-1; targets: shop-web-x2x7k"
 std::string whatWasDone(const Row& row) {
     return row.action + (row.run.empty() ? "" : "; run " + row.run) +
-           (row.targets.empty() ? "" : "; targets: " + joinedWith(row.targets, ", "));
+           (row.targets.empty() ? "" : "; targets: " + joinedWith(row.targets, ", ")) +
+           (row.release.empty() ? "" : "; release " + row.release);
 }
 
 std::string scorecardText(const Scorecard& card) {
@@ -136,6 +137,9 @@ base::Json rowDocument(const Row& row) {
     if (!row.run.empty()) {
         out["run"] = row.run;
         out["targets"] = row.targets;
+    }
+    if (!row.release.empty()) {
+        out["release"] = row.release;
     }
     putMilliseconds("outageMilliseconds", row.outageMilliseconds, out);
     putMilliseconds("writeGapMilliseconds", row.writeGapMilliseconds, out);

@@ -112,7 +112,8 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
         .lostWrites = lossOf(run, "writes", "writesPerSecond"),
         .lostMessages = lossOf(run, "messages", "messagesPerSecond"),
         .warning = chaos::report::warningOf(run),
-        .failedSeconds = failedSecondsOf(run)};
+        .failedSeconds = failedSecondsOf(run),
+        .release = chaos::report::releaseText(run.value("status", base::Json::object()))};
     for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
         if (reason.is_string()) {
             row.details.push_back(reason.get<std::string>());

@@ -43,6 +43,7 @@ struct Row {
     std::optional<double> failedSeconds = {};  // the failed requests, in seconds of the steady load
     std::optional<double> errorBudgetPercent = {};
     base::Json loadStep = nullptr;  // as in the run's measurements
+    std::string release = {};       // that the run judged; empty if it noted none
 };
 
 struct Scorecard {
