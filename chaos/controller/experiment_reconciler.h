@@ -6,8 +6,8 @@
 // make the same, and whoever tries to start it a second time, after a crash or as a second process,
 // finds it there.
 //
-// Its spec is a copy that nobody changes, so an edited experiment starts a new run and leaves a
-// running one alone. Who wants it again as it is changes spec.runToken, which means nothing else.
+// Its spec is a copy that nobody changes, so an edited experiment starts a new run. The earlier one
+// goes on only if its fault has begun. Who wants it again as it is changes spec.runToken, which means nothing else.
 // Deleting the run aborts it, and it is not started again (the status remembers the generation).
 // Deleting the experiment takes its runs along through their owner reference.
 //

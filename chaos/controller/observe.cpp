@@ -178,7 +178,7 @@ ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
         bool own = contender.name == run.name && contender.namespace_ == run.namespace_;
         (own ? self : others.emplace_back()) = std::move(contender);
     }
-    seen.otherRun = run::goesFirst(self, others);
+    run::noteContenders(self, others, clock_.wall(), seen);
     return {};
 }
 
@@ -196,10 +196,11 @@ ApiResult<void> Observer::lookAtMaker(const run::Run& run, run::Seen& seen,
     }
     const auto object = (*got)->json();
     const char* dryRun = isSchedule ? "/spec/experiment/safety/dryRun" : "/spec/safety/dryRun";
-    auto& maker =
-        seen.maker.emplace(run::MakerSeen{.uid = (*got)->meta().uid,
-                                          .paused = isPaused(object),
-                                          .dryRun = base::boolAt(object, dryRun) == true});
+    auto& maker = seen.maker.emplace(
+        run::MakerSeen{.uid = (*got)->meta().uid,
+                       .paused = isPaused(object),
+                       .dryRun = base::boolAt(object, dryRun) == true,
+                       .generation = base::intAt(object, "/metadata/generation").value_or(0)});
     if (!isSchedule) {
         return {};
     }

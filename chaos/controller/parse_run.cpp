@@ -23,7 +23,8 @@ std::optional<run::Maker> makerOf(const base::Json& object) {
     run::Maker out{
         .isSchedule = !scheduleName.empty(),
         .name = scheduleName.empty() ? base::textAt(object, "/spec/experiment") : scheduleName,
-        .ownerUid = ""};
+        .ownerUid = "",
+        .generation = base::intAt(object, "/spec/generation").value_or(0)};
     if (out.name.empty()) {
         return std::nullopt;
     }

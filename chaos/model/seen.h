@@ -28,7 +28,8 @@ namespace chaos::run {
 struct Maker {
     bool isSchedule = false;
     std::string name;
-    std::string ownerUid;  // empty: no controller reference of the run names it
+    std::string ownerUid;    // empty: no controller reference of the run names it
+    int64_t generation = 0;  // of the experiment that the run was copied from
 };
 
 struct Run {
@@ -82,6 +83,7 @@ struct MakerSeen {
     std::string uid;
     bool paused = false;
     bool dryRun = false;
+    int64_t generation = 0;
     std::optional<schedule::Timetable> timetable = {};  // of a schedule, unless it is invalid
     schedule::Seen state = {};
 };
@@ -192,6 +194,8 @@ struct Seen {
     std::optional<topology::Pod> twinPod = {};
     base::Json webTemplate = nullptr;  // of the web pods that serve; read before the fault
     std::string webTemplateHash = {};  // of all web Deployments; empty: none was seen
+    bool otherRunIsStuck = false;      // long after its time limit
+    std::string waitingRun = {};       // one that waits for this run
 };
 
 // Views in a ledger's series: of what it writes into the database, and through the queue.

@@ -68,7 +68,13 @@ std::optional<Refusal> whyNotCleared(const Run& run, const Seen& seen) {
     if (seen.maker->dryRun && !run.spec.safety.dryRun) {
         return Refusal{"DryRun", named + " has been changed to a dry run"};
     }
-    return run.maker->isSchedule ? whyScheduleForbids(run, seen, *seen.maker, named) : std::nullopt;
+    if (run.maker->isSchedule) {
+        return whyScheduleForbids(run, seen, *seen.maker, named);
+    }
+    if (seen.maker->generation > run.maker->generation) {
+        return Refusal{"ExperimentChanged", named + " has been changed or started again"};
+    }
+    return std::nullopt;
 }
 
 bool isOnHold(const Run& run, const Seen& seen) {

@@ -13,7 +13,7 @@
 
 namespace chaos::run {
 
-// What its origin forbids: a restore, a missing owner, and the rules of its schedule.
+// What its origin forbids: a restore, a missing owner, an edit of its experiment, and the rules of its schedule.
 std::optional<faults::Refusal> whyNotCleared(const Run& run, const Seen& seen);
 
 // The run, or the experiment that it belongs to, has the pause annotation.

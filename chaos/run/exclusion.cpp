@@ -2,9 +2,11 @@
 
 #include <tuple>
 
+#include "api/object.h"
 #include "base/json.h"
 #include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/paused.h"
 #include "runtime/finalizer.h"
 
 namespace chaos::run {
@@ -42,38 +44,71 @@ bool disturbEachOther(const Contender& a, const Contender& b) {
     return (a.app == b.app && a.namespace_ == b.namespace_) || (a.closesZone && b.closesZone);
 }
 
+bool standsInTheWay(const Contender& other, const Contender& self) {
+    return disturbEachOther(self, other) && !other.deleting && !other.paused &&
+           other.phase != Phase::Done && order(other) < order(self);
+}
+
+const Contender* firstInTheWay(const Contender& self, const std::vector<Contender>& others) {
+    const Contender* first = nullptr;
+    for (const auto& other : others) {
+        if (standsInTheWay(other, self) && (first == nullptr || order(other) < order(*first))) {
+            first = &other;
+        }
+    }
+    return first;
+}
+
+std::string nameAsSeenBy(const Contender& self, const Contender& other) {
+    return other.namespace_ == self.namespace_ ? other.name : other.namespace_ + "/" + other.name;
+}
+
+// The pause of its experiment shows only in its condition.
+bool saysItIsPaused(const base::Json& run) {
+    const auto* complete = api::conditionOf(run, "Complete");
+    return isPaused(run) ||
+           (complete != nullptr && base::viewAt(*complete, "/message") == kPausedMessage);
+}
+
 }  // namespace
 
 Contender parseContender(const base::Json& run) {
-    auto phase = Phase::Pending;
-    if (const auto* status = base::at(run, "/status")) {
-        phase = parseStatus(*status).phase;
+    Status status;
+    if (base::viewAt(run, "/status/phase") == name(Phase::Done)) {
+        status.phase = Phase::Done;  // most runs are, and their status is large
+    } else if (const auto* written = base::at(run, "/status")) {
+        status = parseStatus(*written);
     }
     const auto* fault = faults::named(base::textAt(run, "/spec/fault/type"));
     return {.name = base::stringAt(run, "/metadata/name").value_or(""),
             .app = base::stringAt(run, "/spec/app").value_or(""),
             .createdAt = base::stringAt(run, "/metadata/creationTimestamp").value_or(""),
-            .phase = phase,
+            .phase = status.phase,
             .deleting = base::at(run, "/metadata/deletionTimestamp") != nullptr && !holds(run),
             .namespace_ = base::textAt(run, "/metadata/namespace"),
             .closesZone = fault != nullptr && fault->closesZone() &&
-                          !base::boolAt(run, "/spec/safety/dryRun").value_or(false)};
+                          !base::boolAt(run, "/spec/safety/dryRun").value_or(false),
+            .paused = status.phase == Phase::Pending && saysItIsPaused(run),
+            .abortAt = status.abortAt};
 }
 
 std::string goesFirst(const Contender& self, const std::vector<Contender>& others) {
-    const Contender* first = nullptr;
+    const auto* first = firstInTheWay(self, others);
+    return first == nullptr ? "" : nameAsSeenBy(self, *first);
+}
+
+void noteContenders(const Contender& self, const std::vector<Contender>& others, base::WallTime now,
+                    Seen& seen) {
+    seen.otherRun = goesFirst(self, others);
     for (const auto& other : others) {
-        bool inTheWay = disturbEachOther(self, other) && !other.deleting &&
-                        other.phase != Phase::Done && order(other) < order(self);
-        if (inTheWay && (first == nullptr || order(other) < order(*first))) {
-            first = &other;
+        if (other.abortAt && now > *other.abortAt + kStuckAfter && standsInTheWay(other, self)) {
+            seen.otherRunIsStuck = true;
+        }
+        if (other.phase == Phase::Pending && !other.paused && !other.deleting &&
+            standsInTheWay(self, other)) {
+            seen.waitingRun = nameAsSeenBy(self, other);
         }
     }
-    if (first == nullptr) {
-        return "";
-    }
-    return first->namespace_ == self.namespace_ ? first->name
-                                                : first->namespace_ + "/" + first->name;
 }
 
 }  // namespace chaos::run

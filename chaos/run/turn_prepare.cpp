@@ -4,6 +4,7 @@
 #include "chaos/model/kinds.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/clearance.h"
+#include "chaos/run/exclusion.h"
 #include "chaos/run/reported.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
@@ -50,8 +51,14 @@ void Turn::pending() {
         return;
     }
     const bool paused = isOnHold(run_, seen_);
+    if (seen_.otherRunIsStuck && !paused) {
+        return refuse(
+            {"AnotherRunActive", "no fault was injected: ChaosRun " + seen_.otherRun +
+                                     " has not ended long after its time limit; see why with "
+                                     "kubectl describe, and run the experiment again"});
+    }
     if (!seen_.otherRun.empty() || paused) {
-        waiting_ = paused ? "paused" : "waiting for ChaosRun " + seen_.otherRun;
+        waiting_ = paused ? kPausedMessage : "waiting for ChaosRun " + seen_.otherRun;
         if (status().timeline.empty()) {
             tell(waiting_);
         }
@@ -209,7 +216,12 @@ void Turn::steady() {
         status().steadySince = now();
     }
     const bool paused = isOnHold(run_, seen_);
-    waiting_ = paused ? "paused" : look.problem;
+    if (paused && !seen_.waitingRun.empty()) {
+        return refuse(
+            {"Paused", "no fault was injected: the run was paused, and gave way to ChaosRun " +
+                           seen_.waitingRun});
+    }
+    waiting_ = paused ? kPausedMessage : look.problem;
     if (look.problem.empty() && !paused) {
         return intend();
     }

@@ -447,7 +447,8 @@ sections:
       TooManyWrites: ["The run could write too many rows.", "lower the rate or `safety.abortAfterSeconds`"]
       TooManyMessages: ["The run would publish too many messages.", "correct the field that the message names"]
       DryRun: "`safety.dryRun` is set."
-      Paused: "The run stayed paused."
+      Paused: "The run stayed paused, or gave way to another run."
+      ExperimentChanged: "The run's experiment was changed or started again before the fault. A new run takes its place."
       SteadyStateNotMet: ["The application was not stable before the fault.", "if every request got a 4xx status, check `load.path` and the [headers](chaos-reference.md#requests-and-responses)"]
       NotOwned: "The run names a schedule or an experiment that does not own it, as after a restore."
       Rescheduled: "The timing of the run's schedule was changed before the fault."

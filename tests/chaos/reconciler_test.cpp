@@ -121,7 +121,7 @@ TEST(ChaosController, AnEditStartsTheNextRunAfterTheFirst) {
     Cluster cluster;
     cluster.addApp("shop", 3, true);
     cluster.experiment("kill", usual());
-    cluster.drive(8);
+    cluster.driveUntil([&] { return cluster.podDeletes() > 0; });
     cluster.server->edit(chaos::kChaosExperiments, {"ns", "kill"}, [](Json& one) {
         one["spec"]["expectations"]["redundancyRestoredSeconds"] = 30;
         one["metadata"]["generation"] = 2;

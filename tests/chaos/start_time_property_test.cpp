@@ -113,11 +113,9 @@ class ScheduleHistory {
             cluster_.server->drop(kChaosRuns, {"ns", "blocker"});
             return;
         }
-        const base::Json paused{{kPauseAnnotation, "true"}};
-        cluster_.server->put(
-            kChaosRuns,
-            {{"metadata", {{"namespace", "ns"}, {"name", "blocker"}, {"annotations", paused}}},
-             {"spec", faultCase("PodKill").spec}});
+        cluster_.unattended = {"blocker"};
+        cluster_.server->put(kChaosRuns, {{"metadata", {{"namespace", "ns"}, {"name", "blocker"}}},
+                                          {"spec", faultCase("PodKill").spec}});
     }
 
     // As Velero does: new objects without status and owners.

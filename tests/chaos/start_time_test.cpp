@@ -74,11 +74,9 @@ TEST(StartTime, TheShortestDeadlineLeavesTimeForTheSteadyState) {
 
 TEST(StartTime, ARunThatWaitsForAnotherMissesItsDeadline) {
     Hourly test;
-    test.cluster.server->put(
-        kChaosRuns,
-        {{"metadata",
-          {{"namespace", "ns"}, {"name", "a"}, {"annotations", {{kPauseAnnotation, "true"}}}}},
-         {"spec", faultCase("PodKill").spec}});
+    test.cluster.unattended = {"a"};
+    test.cluster.server->put(kChaosRuns, {{"metadata", {{"namespace", "ns"}, {"name", "a"}}},
+                                          {"spec", faultCase("PodKill").spec}});
     test.jumpTo(1h);
     test.driveToPhase("Pending");
     test.jumpTo(1h + 11min);
@@ -168,6 +166,66 @@ TEST(StartTime, TheRunOfAPausedExperimentWaits) {
     test.patch(kChaosExperiments, "kill", R"({"metadata": {"annotations": null}})");
     test.cluster.drive();
     EXPECT_EQ(test.cluster.podDeletes(), 1U);
+}
+
+constexpr const char* kPauseIt =
+    R"({"metadata": {"annotations": {"scalableapp.dev/pause": "true"}}})";
+
+std::string ofRunNamed(const Hourly& test, const char* name, const std::string& field) {
+    const auto found = test.cluster.server->find(kChaosRuns, {"ns", name});
+    return base::textAt(found.value_or(base::Json::object()), "/status/" + field);
+}
+
+TEST(StartTime, APausedRunThatWaitsBlocksNobody) {
+    for (const auto& [type, name] :
+         {std::pair(kChaosExperiments, "b"), std::pair(kChaosRuns, "b-1")}) {
+        Hourly test(R"({"suspend": true})");
+        for (const char* experiment : {"a", "b", "c"}) {
+            test.cluster.experiment(experiment, faultCase("PodKill").spec);
+        }
+        test.cluster.drive(2);
+        test.patch(type, name, kPauseIt);
+        test.cluster.drive(150);
+        EXPECT_EQ(ofRunNamed(test, "b-1", "phase"), "Pending") << name;
+        EXPECT_EQ(ofRunNamed(test, "c-1", "verdict"), "Resilient") << name;
+    }
+}
+
+TEST(StartTime, ARunThatIsPausedInItsSteadyStateGivesWay) {
+    Hourly test(R"({"suspend": true})");
+    test.cluster.experiment("a", faultCase("PodKill").spec);
+    test.driveToPhase("SteadyState");
+    test.patch(kChaosExperiments, "a", kPauseIt);
+    test.cluster.experiment("b", faultCase("PodKill").spec);
+    test.cluster.drive(80);
+    EXPECT_EQ(ofRunNamed(test, "a-1", "reason"), "Paused");
+    EXPECT_EQ(ofRunNamed(test, "b-1", "verdict"), "Resilient");
+    EXPECT_EQ(test.cluster.podDeletes(), 1U);
+}
+
+TEST(StartTime, ARunDoesNotOutwaitOneThatIsStuck) {
+    Hourly test(R"({"suspend": true})");
+    test.cluster.experiment("a", faultCase("PodKill").spec);
+    test.driveToPhase("SteadyState");
+    test.cluster.unattended = {"a-1"};
+    test.cluster.experiment("b", faultCase("PodKill").spec);
+    test.jumpTo(14min);
+    test.cluster.drive(2);
+    EXPECT_EQ(ofRunNamed(test, "b-1", "phase"), "Pending");
+    test.jumpTo(16min);
+    test.cluster.drive(2);
+    EXPECT_EQ(ofRunNamed(test, "b-1", "reason"), "AnotherRunActive");
+}
+
+TEST(StartTime, ACorrectedExperimentStrikesOnlyAsCorrected) {
+    Hourly test(R"({"suspend": true})");
+    test.cluster.addApp("staging", 3, true);
+    test.cluster.experiment("kill", faultCase("PodKill").spec);
+    test.driveToPhase("SteadyState");
+    test.patch(kChaosExperiments, "kill", R"({"spec": {"app": "staging"}})");
+    test.cluster.drive();
+    EXPECT_EQ(ofRunNamed(test, "kill-1", "reason"), "ExperimentChanged");
+    EXPECT_THAT(test.cluster.deleted, testing::ElementsAre(StartsWith("staging-")));
 }
 
 TEST(StartTime, OnlyARunThatAUserCreatedNeedsNoOwner) {

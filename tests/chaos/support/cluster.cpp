@@ -459,7 +459,9 @@ void Cluster::reconcileAll(Process& process, std::chrono::milliseconds& pause) {
         process.experiments.reconcile({"ns", *stringAt(one, "/metadata/name")}, context);
     }
     for (const auto& one : runs()) {
-        wait(process.runs.reconcile({"ns", *stringAt(one, "/metadata/name")}, context));
+        if (const auto name = base::textAt(one, "/metadata/name"); !unattended.contains(name)) {
+            wait(process.runs.reconcile({"ns", name}, context));
+        }
     }
 }
 

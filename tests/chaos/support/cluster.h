@@ -101,6 +101,7 @@ class Cluster {
     int64_t relayedConnections = 3;  // that the relay of a twin reports
     bool twinIsReady = true;
     bool hasWebhook = false;
+    std::set<std::string> unattended;             // runs that the process does not reconcile
     int refuseEvictions = 0;                      // as a disruption budget does
     std::function<void(probe::Second&)> traffic;  // may spoil a second of the probe
     std::chrono::seconds stepClock{0};            // how far that of a step's pod is ahead
