@@ -14,6 +14,7 @@
 #include "chaos/model/paused.h"
 #include "chaos/model/restore.h"
 #include "chaos/model/status.h"
+#include "chaos/report/baseline.h"
 #include "chaos/report/statistics.h"
 #include "runtime/owner.h"
 
@@ -86,7 +87,8 @@ size_t startedOf(const base::Json& experiment, const std::vector<base::Json>& ru
 }
 
 // What people have accepted stays; every other set is compared with it.
-void judgeChange(const base::Json& experiment, int64_t generation, base::Json& status) {
+void judgeChange(const base::Json& experiment, const std::vector<base::Json>& runs,
+                 int64_t generation, base::Json& status) {
     auto accepted = base::at(experiment, "/status/accepted") == nullptr
                         ? base::Json()
                         : *base::at(experiment, "/status/accepted");
@@ -105,13 +107,22 @@ void judgeChange(const base::Json& experiment, int64_t generation, base::Json& s
     if (!accepted.is_object()) {
         return;
     }
-    status["accepted"] = accepted;
-    if (base::intAt(accepted, "/generation") == generation) {
-        return;
+    const auto present = report::experimentHash(experiment.value("spec", base::Json::object()));
+    const auto acceptedGeneration = base::intAt(accepted, "/generation");
+    // Empty if nothing says what was accepted. The runs know it even after a new default of a field.
+    auto hash = acceptedGeneration == generation ? present : textAt(accepted, "/experimentHash");
+    for (const auto& run : runs) {
+        if (generationOf(run) == acceptedGeneration) {
+            hash = report::experimentHash(run.at("spec"));
+        }
     }
-    auto change = report::compare(report::parseStatistics(accepted),
-                                  report::parseStatistics(status["statistics"]));
-    status["regression"] = {{"verdict", change.verdict}, {"message", change.message}};
+    accepted["experimentHash"] = hash;
+    status["accepted"] = accepted;
+    if (acceptedGeneration != generation) {
+        auto regression =
+            report::regressionOf(accepted, status["statistics"], hash.empty() || hash == present);
+        status["regression"] = std::move(regression);
+    }
 }
 
 // `last`: the last of those of this generation that were started; empty where people deleted it.
@@ -231,7 +242,7 @@ base::Json experimentStatus(const base::Json& experiment, const std::vector<base
     base::Json status{{"observedGeneration", generation},
                       {"startedRuns", static_cast<int64_t>(started)},
                       {"statistics", report::toJson(report::statistics(current))}};
-    judgeChange(experiment, generation, status);
+    judgeChange(experiment, runs, generation, status);
     restoreOfExperiment(experiment).writeTo(status);
     if (last != nullptr) {
         status["lastRun"] = textAt(*last, "/metadata/name");

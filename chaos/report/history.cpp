@@ -4,6 +4,7 @@
 
 #include "api/chaos_schedule.h"
 #include "base/clock.h"
+#include "chaos/report/baseline.h"
 #include "chaos/report/schedule_history.h"
 #include "chaos/report/statistics.h"
 
@@ -46,6 +47,34 @@ std::vector<base::Json> filtered(std::vector<base::Json> runs, const Keep& keep)
     return runs;
 }
 
+// For a baseline that 0.6 has stored without a digest: the retained runs are the only evidence.
+bool wasCurrentExperimentAt(base::WallTime at, const base::Json& schedule,
+                            const std::vector<base::Json>& runs) {
+    const auto isCurrent = [&](const base::Json& run) {
+        return isOfCurrentExperiment(run, schedule);
+    };
+    const auto accepted =
+        filtered(runs, [&](const base::Json& run) { return isOver(run) && endOf(run) <= at; });
+    return accepted.empty() ? std::ranges::all_of(runs, isCurrent)
+                            : isCurrent(*std::ranges::max_element(accepted, {}, endOf));
+}
+
+// Records the schedule's present experiment in a baseline that belongs to it. The generation counts
+// too, because a new default of the definition changes the digest without an edit.
+bool confirmBaseline(const base::Json& schedule, bool isKnownToBelong, base::Json& accepted) {
+    const auto* experiment = base::at(schedule, "/spec/experiment");
+    const auto hash = experimentHash(experiment == nullptr ? base::Json() : *experiment);
+    const auto generation = base::intAt(schedule, "/metadata/generation").value_or(1);
+    if (isKnownToBelong || base::textAt(accepted, "/experimentHash") == hash ||
+        base::intAt(accepted, "/generation") == generation) {
+        accepted["experimentHash"] = hash;
+        accepted["generation"] = generation;
+        return true;
+    }
+    accepted["experimentHash"] = base::textAt(accepted, "/experimentHash", "earlier");
+    return false;
+}
+
 }  // namespace
 
 std::vector<base::Json> complete(const std::vector<base::Json>& runs, int64_t resilient,
@@ -70,7 +99,8 @@ void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
     auto accepted = known == nullptr ? base::Json() : *known;
     auto asked = base::textAt(schedule, "/metadata/annotations/scalableapp.dev~1accept");
     base::WallTime at;
-    if (asked != base::textAt(accepted, "/at") && base::parseTime(asked, at)) {
+    const bool isNew = asked != base::textAt(accepted, "/at") && base::parseTime(asked, at);
+    if (isNew) {
         accepted = toJson(
             statistics(filtered(all, [&](const base::Json& run) { return endOf(run) <= at; })));
         accepted["at"] = asked;
@@ -78,10 +108,12 @@ void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
     if (!accepted.is_object() || !base::parseTime(base::textAt(accepted, "/at"), at)) {
         return;
     }
+    const bool belongs = isNew || (!accepted.contains("experimentHash") &&
+                                   wasCurrentExperimentAt(at, schedule, runs));
+    const bool isComparable = confirmBaseline(schedule, belongs, accepted);
     status["accepted"] = accepted;
     auto later = filtered(all, [&](const base::Json& run) { return endOf(run) > at; });
-    auto change = compare(parseStatistics(accepted), statistics(later));
-    status["regression"] = {{"verdict", change.verdict}, {"message", change.message}};
+    status["regression"] = regressionOf(accepted, toJson(statistics(later)), isComparable);
 }
 
 }  // namespace chaos::report

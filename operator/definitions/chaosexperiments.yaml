@@ -86,6 +86,7 @@ spec:
                   type: object
                   properties:
                     generation: {<<: *count, description: "Generation of the spec that the baseline runs belong to."}
+                    experimentHash: {description: "Digest of the experiment that the baseline belongs to.", type: string, maxLength: 64}
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
                     resilient: {<<: *count, description: "Runs that met every expectation."}
                     inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}

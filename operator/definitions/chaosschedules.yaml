@@ -114,6 +114,8 @@ spec:
                   type: object
                   properties:
                     at: {<<: *time, description: "Time up to which runs belong to the baseline."}
+                    experimentHash: {description: "Digest of the experiment that the baseline belongs to.", type: string, maxLength: 64}
+                    generation: {<<: *count, description: "The last generation of the schedule that had this experiment."}
                     judged: {<<: *count, description: "Runs with a verdict other than `Inconclusive`."}
                     resilient: {<<: *count, description: "Runs that met every expectation."}
                     inconclusive: {<<: *count, description: "Runs with the verdict `Inconclusive`."}

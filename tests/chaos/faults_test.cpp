@@ -339,6 +339,15 @@ TEST(Accepted, LaterGenerationsAreHeldAgainstIt) {
     });
     EXPECT_EQ(base::intAt(later, "/status/accepted/generation"), 1) << base::dumpJsonPretty(later);
     EXPECT_EQ(stringAt(later, "/status/regression/verdict"), "Unknown") << "one run says nothing";
+    const auto isOutdated = [](const Json& experiment) {
+        return base::textAt(experiment, "/status/regression/message").find("before an edit") !=
+               std::string::npos;
+    };
+    EXPECT_FALSE(isOutdated(later));
+    EXPECT_TRUE(isOutdated(edit([](Json& one) {
+        one["spec"]["runs"] = 1;
+        one["spec"]["load"]["path"] = "/cart";
+    })));
 }
 
 TEST(Zones, EachHasItsOwnRecovery) {

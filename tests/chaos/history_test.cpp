@@ -66,6 +66,41 @@ TEST(History, LaterRunsAreHeldAgainstThoseThatWereAccepted) {
     EXPECT_EQ(status["regression"]["verdict"], "Worse");
 }
 
+TEST(History, ABaselineHoldsOnlyForItsExperiment) {
+    for (const bool storedBy06 : {false, true}) {
+        const Json web{{"app", "shop"}, {"target", {{"tier", "Web"}}}};
+        const Json database{{"app", "shop"}, {"target", {{"tier", "Database"}}}};
+        Json schedule{
+            {"metadata", {{"annotations", {{kAcceptAnnotation, "2026-01-06T12:00:00Z"}}}}},
+            {"spec", {{"successfulRunsHistoryLimit", 50}}}};
+        std::vector<Json> runs;
+        int64_t generation = 0;
+        const auto runSix = [&](const Json& experiment, int firstDay, int64_t took) {
+            schedule["spec"]["experiment"] = experiment;
+            schedule["metadata"]["generation"] = ++generation;
+            for (int day = firstDay; day < firstDay + 6; ++day) {
+                runs.push_back(ended(day, "Resilient", took));
+                runs.back()["spec"] = experiment;
+            }
+            Json status = Json::object();
+            report::addHistory(schedule, runs, status);
+            schedule["status"] = status;
+            return base::textAt(status, "/regression/verdict");
+        };
+        runSix(web, 1, 3000);
+        if (storedBy06) {
+            schedule["status"]["accepted"].erase("experimentHash");
+            schedule["status"]["accepted"].erase("generation");
+        } else {
+            runs.clear();
+        }
+        EXPECT_EQ(runSix(database, 7, 20000), "Unknown") << storedBy06;
+        if (!storedBy06) {
+            EXPECT_EQ(runSix(web, 13, 20000), "Worse") << "the edit was taken back";
+        }
+    }
+}
+
 TEST(History, WhatIsNoTimeAcceptsNothing) {
     Json schedule{{"metadata", {{"annotations", {{kAcceptAnnotation, "yes"}}}}}};
     Json status = Json::object();
