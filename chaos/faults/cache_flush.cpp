@@ -54,7 +54,7 @@ class CacheFlush final : public Fault {
 
     std::string unreached(const api::ChaosExperimentSpec&,
                           const run::Status& status) const override {
-        return unusedTierWarning("Cache", status);
+        return unusedWarning({"Cache"}, status);
     }
 };
 

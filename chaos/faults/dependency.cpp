@@ -5,6 +5,8 @@
 #include "api/pod.h"
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
+#include "chaos/model/measure.h"
 #include "chaos/pods/places.h"
 #include "chaos/pods/twin.h"
 #include "chaos/probe/relay.h"
@@ -16,12 +18,22 @@ std::string serverText(const api::ChaosDependency& dependency) {
     return dependency.name.empty() ? dependency.host : dependency.name;
 }
 
+std::chrono::milliseconds delayOf(const api::ChaosDependency& dependency) {
+    return std::chrono::milliseconds(
+        dependency.delayMilliseconds.value_or(api::kDefaultDelayMilliseconds));
+}
+
+int64_t countAtLeast(const probe::Histogram& latency, std::chrono::milliseconds least) {
+    int64_t out = 0;
+    for (const auto& [bucket, count] : latency.buckets()) {
+        out += probe::Histogram::upperEdge(bucket) >= least ? count : 0;
+    }
+    return out;
+}
+
 std::string effectText(const api::ChaosDependency& dependency) {
     if (dependency.effect == "Delay") {
-        return "delayed by " +
-               std::to_string(
-                   dependency.delayMilliseconds.value_or(api::kDefaultDelayMilliseconds)) +
-               " ms";
+        return "delayed by " + std::to_string(delayOf(dependency).count()) + " ms";
     }
     return dependency.effect == "Reset" ? "reset" : "silenced";
 }
@@ -169,6 +181,15 @@ class Dependency final : public Fault {
         if (status.measurements && seen.stepSeries) {
             status.measurements->relayedConnections = seen.stepSeries->relayed;
         }
+        const auto& dependency = scene.run.spec.fault.dependency.value();
+        if (dependency.effect == "Delay" && status.measurements && seen.series &&
+            status.probeProblem.empty()) {
+            const auto window =
+                probes::over(*seen.series, status.intentAt.value() - run::kClocksApart,
+                             status.observedUntil.value());
+            status.measurements->delayedRequests =
+                countAtLeast(window.latency, delayOf(dependency));
+        }
         if (seen.twinPod && seen.twinPod->container.startedAt > status.intentAt) {
             status.tell(seen.now,
                         "the application's container was restarted during the run, so "
@@ -186,6 +207,14 @@ class Dependency final : public Fault {
                    " passed the relay during the fault: choose a path or a journey that uses it. A "
                    "client that uses an IP address, Sentinel or a proxy bypasses the relay";
         }
+        // Background work has connections too. With the other effects, a quick fallback looks the same.
+        const auto& all = run.status.measurements;
+        if (all && all->delayedRequests == 0 && !requestsNoticed(*all) && !broken(run.status)) {
+            const auto& dependency = run.spec.fault.dependency.value();
+            return "no request failed or took as long as the delay of " +
+                   std::to_string(delayOf(dependency).count()) + " ms, so none has waited for " +
+                   serverText(dependency) + ": choose a path or a journey that uses it";
+        }
         return "";
     }
 
@@ -201,8 +230,15 @@ class Dependency final : public Fault {
             "health path that needs no other server"};
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    std::string unreached(const api::ChaosExperimentSpec& spec,
+                          const run::Status& status) const override {
+        const auto& all = status.measurements.value();
+        const auto dependency = spec.fault.dependency.value_or(api::ChaosDependency());
+        // A short delay disappears in the noise that the general rule allows for.
+        const bool metTheDelay =
+            100 * all.delayedRequests.value_or(0) > all.during.requests &&
+            std::chrono::microseconds(all.before.p99Microseconds) < delayOf(dependency);
+        return metTheDelay || broken(status) ? "" : unusedWarning({serverText(dependency)}, status);
     }
 };
 

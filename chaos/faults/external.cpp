@@ -4,6 +4,7 @@
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 
 namespace chaos::faults {
 namespace {
@@ -115,8 +116,10 @@ class External final : public Fault {
                "primary: cause the fault while the run is in the phase Observing";
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    std::string unreached(const api::ChaosExperimentSpec& spec,
+                          const run::Status& status) const override {
+        return unusedWarning(
+            spec.target.zone.empty() ? std::vector{spec.target.tier} : tiersHit(status), status);
     }
 };
 

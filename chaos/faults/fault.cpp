@@ -50,7 +50,7 @@ std::string Fault::unproved(const run::Run& run, const probe::Series&) const {
 
 std::string Fault::unreached(const api::ChaosExperimentSpec& spec,
                              const run::Status& status) const {
-    return unusedTierWarning(spec.target.tier, status);
+    return unusedWarning({spec.target.tier}, status);
 }
 
 }  // namespace chaos::faults

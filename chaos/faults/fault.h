@@ -99,6 +99,8 @@ class Fault {
                       const std::vector<topology::Pod>& pods) const;
     // Whether a target that was hit serves again itself, instead of being replaced.
     virtual bool targetsReturn() const { return false; }
+    // What a recovery needs beside enough ready pods.
+    virtual bool restored(const Scene&) const { return true; }
     // Pods that have to go although they are no targets, because the fault keeps a place empty.
     virtual std::vector<topology::Pod> intruders(const Scene&) const { return {}; }
     // For a fault with results of its own: `watch` at every look from the injection until the

@@ -3,6 +3,7 @@
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
 #include "chaos/faults/strain.h"
+#include "chaos/faults/unreached.h"
 #include "chaos/pods/pod.h"
 #include "chaos/probe/ramp.h"
 
@@ -102,8 +103,9 @@ class LoadRamp final : public Fault {
                    : "the pod that adds the load did not report a complete step";
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    std::string unreached(const api::ChaosExperimentSpec&,
+                          const run::Status& status) const override {
+        return cachedLoadWarning(status);
     }
 };
 

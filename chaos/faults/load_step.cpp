@@ -5,6 +5,7 @@
 
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 #include "chaos/model/window.h"
 #include "chaos/pods/pod.h"
 
@@ -110,8 +111,9 @@ class LoadStep final : public Fault {
         return "";
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    std::string unreached(const api::ChaosExperimentSpec&,
+                          const run::Status& status) const override {
+        return cachedLoadWarning(status);
     }
 };
 

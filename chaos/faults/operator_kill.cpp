@@ -65,6 +65,25 @@ class OperatorKill final : public Fault {
                             scene.run.spec.fault.graceSeconds.value_or(1)};
     }
 
+    bool restored(const Scene& scene) const override {
+        const auto& targets = scene.run.status.targets;
+        if (targets.empty() || targets.front().role != kLeader) {
+            return true;
+        }
+        return std::ranges::any_of(scene.seen.operators, [&](const topology::Pod& pod) {
+            return pod.role == kLeader && pod.serving() && pod.uid != targets.front().uid;
+        });
+    }
+
+    std::optional<Refusal> broken(const run::Status& status) const override {
+        if (status.wholeAt || status.targets.empty() || status.readyAtEnd < status.readyBefore) {
+            return std::nullopt;
+        }
+        return Refusal{"NotRestored",
+                       "the election is broken: no operator pod had taken the Lease by the end"};
+    }
+
+    // No request passes the operator, and that is what this fault is to show.
     std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
         return "";
     }

@@ -5,6 +5,7 @@
 #include "chaos/effects/neighbours.h"
 #include "chaos/effects/node_mark.h"
 #include "chaos/faults/selection.h"
+#include "chaos/faults/unreached.h"
 
 namespace chaos::faults {
 namespace {
@@ -127,9 +128,11 @@ std::string unfelt(const run::Run& run, const std::string& what) {
     bool felt = status.readyLowest < status.readyBefore;
     if (const auto& met = status.measurements) {
         // A balancer hides from visitors what is met behind it.
-        felt |= met->during.failed > 0 ||
-                std::any_of(met->views.begin(), met->views.end(),
-                            [](const run::ViewMeasure& view) { return view.failed > 0; });
+        felt |=
+            isMoreFrequent(met->before.failed, met->during.failed, *met) ||
+            std::any_of(met->views.begin(), met->views.end(), [&](const run::ViewMeasure& view) {
+                return isMoreFrequent(view.failedBefore, view.failed, *met);
+            });
     }
     return felt ? "" : what + ", and neither clients nor readiness probes noticed";
 }

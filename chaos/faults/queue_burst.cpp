@@ -106,8 +106,16 @@ class QueueBurst final : public Fault {
         return "";
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    // A worker rejects a message much faster than it processes one.
+    std::string unreached(const api::ChaosExperimentSpec&,
+                          const run::Status& status) const override {
+        const auto queue = status.burst ? status.burst->queue : std::nullopt;
+        if (!queue || 2 * queue->deadLettered.value_or(0) <= queue->published) {
+            return "";
+        }
+        return "the workers rejected most of the burst's messages, so its time says little about "
+               "real ones: "
+               "set fault.burst.body to a message that they process";
     }
 };
 

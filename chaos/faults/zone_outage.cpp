@@ -6,6 +6,7 @@
 // alone. Power: the driver cuts the nodes' power; the cluster has to notice by itself.
 #include "chaos/faults/faults.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 
 namespace chaos::faults {
 namespace {
@@ -95,8 +96,9 @@ class ZoneOutage final : public Fault {
                              : candidates(scene.seen.pods, spec.target.zone, "");
     }
 
-    std::string unreached(const api::ChaosExperimentSpec&, const run::Status&) const override {
-        return "";
+    std::string unreached(const api::ChaosExperimentSpec&,
+                          const run::Status& status) const override {
+        return unusedWarning(tiersHit(status), status);
     }
 
   private:

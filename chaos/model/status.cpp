@@ -398,6 +398,7 @@ void fields(IO& io, Measurements& x) {
     io.list("journeys", x.journeys);
     io.number("relayedConnections", x.relayedConnections);
     io.number("uncheckedRedirects", x.uncheckedRedirects);
+    io.number("delayedRequests", x.delayedRequests);
     io.object("undecided", x.undecided);
     io.list("bounds", x.bounds);
     io.list("zones", x.zones);
@@ -550,6 +551,7 @@ void fields(IO& io, Status& x) {
     io.number("intruders", x.intruders);
     io.number("appGeneration", x.appGeneration);
     io.object("release", x.release);
+    io.texts("requestTiers", x.requestTiers);
     io.number("readyBefore", x.readyBefore);
     io.number("readyLowest", x.readyLowest);
     io.number("readyAtEnd", x.readyAtEnd);

@@ -264,6 +264,7 @@ struct Measurements {
     std::optional<LoadStepMeasure> loadStep = {};
     std::vector<JourneyMeasure> journeys = {};
     std::optional<int64_t> relayedConnections = {};  // of a Dependency fault
+    std::optional<int64_t> delayedRequests = {};     // that took at least as long as its delay
     std::optional<int64_t> uncheckedRedirects = {};  // that counted as successes
     // The lower bound of a measure that is `most`; the same where it was seen.
     int64_t atLeast(const std::string& measure, int64_t most) const;
@@ -432,6 +433,7 @@ struct Status {
     std::optional<base::WallTime> reportedAt = {};
     std::string twinPodUid = {};
     std::optional<JudgedRelease> release = {};
+    std::vector<std::string> requestTiers = {};  // that the HTTP requests are known to be sent to
 
     bool operator==(const Status&) const = default;
     void tell(base::WallTime now, std::string what);  // onto the timeline

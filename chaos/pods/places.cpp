@@ -71,13 +71,21 @@ std::vector<Place> placesOf(const topology::App& app, const std::vector<topology
     return out;
 }
 
-bool goesToWorker(const topology::App& app, const api::ChaosLoad& load) {
+std::set<std::string> workersFor(const topology::App& app, const api::ChaosLoad& load,
+                                 const std::string& path) {
     const auto host = load.host.value_or(app.healthHost);
-    return std::ranges::any_of(app.workerRoutes, [&](const auto& named) {
-        const auto& route = named.second;
-        return (route.host.empty() || route.host == host.substr(0, host.find(':'))) &&
-               api::isUnderPath(load.path.substr(0, load.path.find('?')), route.path);
-    });
+    std::set<std::string> out;
+    for (const auto& [name, route] : app.workerRoutes) {
+        if ((route.host.empty() || route.host == host.substr(0, host.find(':'))) &&
+            api::isUnderPath(path.substr(0, path.find('?')), route.path)) {
+            out.insert(name);
+        }
+    }
+    return out;
+}
+
+bool goesToWorker(const topology::App& app, const api::ChaosLoad& load) {
+    return !workersFor(app, load, load.path).empty();
 }
 
 std::map<std::string, std::string> headersOf(const topology::App& app, const api::ChaosLoad& load) {

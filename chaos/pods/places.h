@@ -14,6 +14,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,10 @@ std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& 
 // zone, so one web pod there is asked itself where no other place leads there.
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff = "");
+
+// The workers whose route matches a request of this load for `path`.
+std::set<std::string> workersFor(const topology::App& app, const api::ChaosLoad& load,
+                                 const std::string& path);
 
 // Whether the load balancer routes the load to a worker, so that web pods could not answer it.
 bool goesToWorker(const topology::App& app, const api::ChaosLoad& load);

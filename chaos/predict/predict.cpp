@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "chaos/faults/plan.h"
+#include "chaos/pods/places.h"
 #include "chaos/verdict/expectations.h"
 #include "chaos/verdict/verdict.h"
 
@@ -239,6 +240,24 @@ std::optional<Refusal> contradiction(const api::ChaosExperimentSpec& spec) {
     return untimed(spec);
 }
 
+// A journey may follow a redirect to a web pod, so only a fixed request is known to miss them.
+std::optional<Refusal> missesWebPods(const run::Run& run, const topology::App& app) {
+    const auto& spec = run.spec;
+    const auto* fault = faultOf(run);
+    if (fault == nullptr || !spec.load.journeys.empty() || !probes::goesToWorker(app, spec.load)) {
+        return std::nullopt;
+    }
+    const bool hitsOnlyWeb =
+        fault->reach() == faults::Reach::TargetTier && spec.target.tier == "Web";
+    if (!hitsOnlyWeb && !(fault->addsRequests() && spec.expectations.autoscaling.asks())) {
+        return std::nullopt;
+    }
+    return Refusal{"TargetMissed",
+                   "spec.load.path " + quoted(spec.load.path) +
+                       " is routed to a worker, so no request would reach a web pod: "
+                       "choose another path or host"};
+}
+
 std::optional<Refusal> tooThin(const api::ChaosExperimentSpec& spec) {
     auto before = spec.load.requestsPerSecond * spec.steadyState.holdSeconds;
     if (before >= verdict::kMinimumRequests) {
@@ -280,6 +299,9 @@ std::optional<Refusal> permission(const run::Run& run, const run::Seen& seen) {
 }
 
 std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen) {
+    if (auto refusal = seen.app ? missesWebPods(run, *seen.app) : std::nullopt) {
+        return refusal;
+    }
     if (run.spec.load.writesPerSecond && !seen.app->hasDatabase) {
         return Refusal{
             "NoDatabase",

@@ -170,6 +170,11 @@ std::string warningOf(const base::Json& run) {
                                run);
 }
 
+bool mayHaveMissedItsFault(const base::Json& run) {
+    return !unreachedWarning(run, run::parseStatus(run.value("status", base::Json::object())))
+                .empty();
+}
+
 base::Json document(const base::Json& run) {
     auto status = run.value("status", base::Json::object());
     auto spec = run.value("spec", base::Json::object());

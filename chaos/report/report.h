@@ -21,6 +21,9 @@ base::Json document(const base::Json& run);
 // The document's `warning`, which every format shows before the verdict; empty if it has none.
 std::string warningOf(const base::Json& run);
 
+// Whether that warning says that the load may never have met the fault.
+bool mayHaveMissedItsFault(const base::Json& run);
+
 std::string html(const base::Json& document);
 std::string junit(const std::vector<base::Json>& documents);
 std::string text(const base::Json& document);

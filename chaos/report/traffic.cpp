@@ -26,6 +26,9 @@ std::vector<std::pair<std::string, std::string>> trafficLines(const base::Json& 
     if (const auto relayed = base::intAt(document, "/measurements/relayedConnections")) {
         out.emplace_back("connections disturbed", std::to_string(*relayed));
     }
+    if (const auto delayed = base::intAt(document, "/measurements/delayedRequests")) {
+        out.emplace_back("requests as slow as the delay", std::to_string(*delayed));
+    }
     return out;
 }
 

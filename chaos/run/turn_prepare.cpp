@@ -1,6 +1,7 @@
 // The phases before anything is touched: Pending, Predicting and SteadyState.
 #include "chaos/effects/neighbours.h"
 #include "chaos/faults/plan.h"
+#include "chaos/faults/unreached.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/clearance.h"
@@ -253,6 +254,8 @@ void Turn::intend() {
     status().targets = plan.targets;
     status().effects = plan.effects;
     status().driver = plan.driver;
+    status().requestTiers =
+        hasTwin() ? std::vector<std::string>{"Web"} : faults::requestTiers(scene(), plan.targets);
     status().intentAt = now();
     status().probeStartedAt = seen_.series->header->startedAt;
     if (fault_->lasts()) {

@@ -150,7 +150,7 @@ void Turn::watchCapacity() {
         status().wholeAt.reset();
         tell(std::string("the tier has lost its redundancy") + (onlyLoad ? ": " : " again: ") +
              ready);
-    } else if (serving >= wanted && !status().wholeAt) {
+    } else if (serving >= wanted && !status().wholeAt && fault_->restored(scene())) {
         status().wholeAt = now();
         if (!onlyLoad) {
             tell("the tier has recovered: " + ready + " without the targets");

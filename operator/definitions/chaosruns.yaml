@@ -86,6 +86,7 @@ spec:
                     number: {<<: *count, description: "Its number in the application's `status.web.releases`; 0 if it is not listed."}
                     image: {description: "Its web image.", type: string, maxLength: 1024}
                     templateHash: {description: "Digest of the web pods' templates. If it changes after `intentAt`, the run is inconclusive.", type: string, maxLength: 64}
+                requestTiers: {description: "The tiers that the HTTP requests are known to be sent to. `Workers` stands for a targeted worker.", type: array, maxItems: 8, x-kubernetes-list-type: atomic, items: {description: "A tier.", type: string, maxLength: 63}}
                 wholeAt: {<<: *time, description: "When the tier recovered."}
                 deadline: {<<: *time, description: "Time by which the fault is reverted, by the run or by another component."}
                 detectedAt: {<<: *time, description: "When no target was reported as serving any longer."}
@@ -338,6 +339,7 @@ spec:
                         peakFailed: {<<: *count, description: "Number of those requests that failed."}
                     relayedConnections: {<<: *count, description: "Connections of the application that a `Dependency` fault affected."}
                     uncheckedRedirects: {<<: *count, description: "Redirects that counted as successes without `expectLocation`, from the start of the fault."}
+                    delayedRequests: {<<: *count, description: "Successful requests that took at least as long as the delay of a `Dependency` fault."}
                     journeys:
                       description: "Results of `load.journeys`, from the start of the fault to the end of the run."
                       type: array

@@ -458,7 +458,7 @@ sections:
       ProbeBlind: ["The probe missed seconds that affect the verdict.", "raise `load.cpuMillicores`, or `safety.abortAfterSeconds` if the message says so"]
       NothingMeasured: "The run has no measurements."
       ReadRefused: ["The API server refused to show something that the run needs.", "check the controller's permissions"]
-      TargetMissed: "The run observed no effect of the fault."
+      TargetMissed: ["The run observed no effect of the fault, or its requests do not reach the target.", "choose a `load.path` or journeys that use the target"]
       AppChanged: ["The application, or the template of its web pods, was modified during the run.", "run the experiment again"]
       Aborted: "The run was aborted."
       ClockSkew: "The clocks of the controller and the nodes differ by more than two seconds."

@@ -342,6 +342,7 @@ TEST(SuiteLoad, JourneysGoIntoEveryExperiment) {
                     base::textAt(experiment.spec, "/load/journeys/0/name") == "cart");
     }
     expectAllAccepted(app, {.fields = fields.value()});
+    EXPECT_THAT(derived(app, "database-slow").ifUnreached, HasSubstr("--path"));
     EXPECT_EQ(base::intAt(derived(app, "database-slow").spec, "/load/requestsPerSecond"), 16);
     for (const auto& [text, remedy] : std::vector<std::pair<std::string, std::string>>{
              {"journey: []", "unknown field"},

@@ -230,20 +230,27 @@ void Cluster::addApp(const std::string& name, int replicas, bool optedIn) {
     server->put(kScalableApps, {{"metadata", metadata},
                                 {"spec", {{"web", {{"image", "shop:1"}, {"replicas", replicas}}}}},
                                 {"status", {{"conditions", Json::array({ready})}}}});
-    wanted_[name] = replicas;
+    wanted_[{name, "web"}] = replicas;
     for (int i = 0; i < replicas; ++i) {
-        addPod(name);
+        addPod(name, "web", freeNode());
     }
 }
 
-void Cluster::addPod(const std::string& app) {
-    auto name = app + "-web-" + std::to_string(podNumber_);
+void Cluster::addTier(const std::string& app, const std::string& tier,
+                      const std::vector<std::string>& nodes) {
+    for (const auto& node : nodes) {
+        ++wanted_[{app, tier}];
+        addPod(app, tier, node);
+    }
+}
+
+void Cluster::addPod(const std::string& app, const std::string& tier, const std::string& node) {
+    auto name = app + "-" + tier + "-" + std::to_string(podNumber_);
     Json ready{{"type", "Ready"}, {"status", "True"}};
     Json running{{"name", "web"},
                  {"containerID", "containerd://" + name},
                  {"state", {{"running", {{"startedAt", base::formatTime(clock.wall())}}}}}};
-    auto node = freeNode();
-    Json labels{{api::kAppLabel, app}, {api::kTierLabel, "web"}};
+    Json labels{{api::kAppLabel, app}, {api::kTierLabel, tier}};
     if (namesZones) {
         labels[api::kZoneLabel] = *stringAt(*server->find(kNodes, {"", node}),
                                             "/metadata/labels/topology.kubernetes.io~1zone");
@@ -300,6 +307,9 @@ std::string Cluster::logOf(const std::string& target) {
     }
     if (stringAt(*pod, "/spec/containers/0/args/0") == "disturb") {
         return relayLog(*pod);
+    }
+    if (base::textAt(*pod, "/spec/containers/0/args/0").starts_with("--burst-queue=")) {
+        return probe::writeBurst(burst) + "\n";
     }
     int64_t rate = 50;
     int64_t most = 100'000;
@@ -392,19 +402,19 @@ void Cluster::replace() {
                      {"status", {{"phase", "Running"}, {"conditions", Json::array({ready})}}}});
         there.push_back(name);
     }
-    if (!there.empty()) {
+    if (!there.empty() && operatorsElect) {
         server->put(kLeases, {{"metadata", {{"namespace", "system"}, {"name", kOperatorLease}}},
                               {"spec", {{"holderIdentity", there[0] + "_0123"}}}});
     }
 }
 
 void Cluster::move() {
-    std::map<std::string, int> there;
+    std::map<AppAndTier, int> there;
     std::set<std::string> now;
     for (const auto& pod : server->all(kPods)) {
         auto name = *stringAt(pod, "/metadata/name");
         if (applicationPod(pod)) {
-            ++there[*stringAt(pod, "/metadata/labels/scalableapp.dev~1app")];
+            ++there[{topology::labelOf(pod, api::kAppLabel), topology::tierLabelOf(pod)}];
         }
         if (ownPod(pod)) {
             moveOwnPod(pod);
@@ -426,7 +436,7 @@ void Cluster::move() {
             shortSince_.erase(app);
         } else if (clock.wall() - shortSince_.try_emplace(app, clock.wall()).first->second >=
                    std::chrono::seconds(3)) {
-            addPod(app);
+            addPod(app.first, app.second, freeNode());
         }
     }
     replace();

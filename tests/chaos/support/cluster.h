@@ -67,6 +67,9 @@ class Cluster {
     // Marks, cordons, power, policies and pods of runs that are still there.
     std::vector<std::string> leftovers() const;
     void addApp(const std::string& name, int replicas, bool optedIn);
+    // A pod of that tier on each of the nodes. One that is deleted is replaced.
+    void addTier(const std::string& app, const std::string& tier,
+                 const std::vector<std::string>& nodes);
     // For a Dependency fault: a database, and the Deployment that a twin is copied from.
     void addDatabaseAndWebTemplate(const std::string& app);
     void experiment(const std::string& name, const base::Json& spec);
@@ -100,6 +103,8 @@ class Cluster {
     std::string flushResult = "keys deleted: 7";
     int64_t relayedConnections = 3;  // that the relay of a twin reports
     bool twinIsReady = true;
+    bool operatorsElect = true;  // otherwise the Lease keeps its holder
+    probe::BurstProgress burst{.published = 100, .clearedMilliseconds = 3000};
     bool hasWebhook = false;
     std::set<std::string> unattended;             // runs that the process does not reconcile
     int refuseEvictions = 0;                      // as a disruption budget does
@@ -151,7 +156,7 @@ class Cluster {
     void moveTwin(const std::string& name);
     std::string relayLog(const base::Json& pod) const;
     void replace();
-    void addPod(const std::string& app);
+    void addPod(const std::string& app, const std::string& tier, const std::string& node);
     std::string logOf(const std::string& target);
     std::string freeNode() const;
     bool idle() const;
@@ -166,8 +171,9 @@ class Cluster {
     std::atomic<bool> dead_ = false;
     int told_ = 0;  // writes that eachWrite knows
     int podNumber_ = 0;
-    std::map<std::string, int> wanted_;
-    std::map<std::string, base::WallTime> shortSince_;
+    using AppAndTier = std::pair<std::string, std::string>;
+    std::map<AppAndTier, int> wanted_;
+    std::map<AppAndTier, base::WallTime> shortSince_;
     std::map<std::string, base::WallTime> started_;  // probes and steps, by pod name
     int wantedOperators_ = 0;
     std::set<std::string> known_;

@@ -356,7 +356,11 @@ Experiment dependencyExperiment(const Subject& subject, Load load, const char* n
                     {"dependency", dependency},
                     {"durationSeconds", kSustainedSeconds}},
                    kSustainedSeconds + std::min(web.health.startupSeconds, kMaxRecoverySeconds));
-    return {.name = name, .action = action, .spec = std::move(spec)};
+    return {.name = name,
+            .action = action,
+            .spec = std::move(spec),
+            .ifUnreached =
+                "to test it, give the suite a --path or a --load whose requests use that server"};
 }
 
 // Errors have to end while the fault lasts. The session store has nothing to fall back on.

@@ -48,7 +48,8 @@ struct Experiment {
     std::string action;  // "kill one web pod"
     base::Json spec;     // of a ChaosExperiment; null if it is skipped
     std::optional<Skip> skip = {};
-    size_t position = 0;  // in the whole suite, also after a selection
+    size_t position = 0;           // in the whole suite, also after a selection
+    std::string ifUnreached = {};  // advice for a run whose requests may not have met the fault
 };
 
 // Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes, the

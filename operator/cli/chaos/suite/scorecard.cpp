@@ -119,6 +119,10 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
             row.details.push_back(reason.get<std::string>());
         }
     }
+    if (!experiment.ifUnreached.empty() &&
+        (row.reason == "TargetMissed" || chaos::report::mayHaveMissedItsFault(run))) {
+        row.details.push_back(experiment.ifUnreached);
+    }
     for (const auto& target : base::arrayAt(run, "/status/targets")) {
         row.targets.push_back(base::textAt(target, "/name"));
     }
