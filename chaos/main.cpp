@@ -62,6 +62,7 @@ int main(int argc, char** argv) {
          .reportingController = "scalableapp.dev/chaos",
          .worked = "ChaosRuns driven"},
         [&](CLI::App& app) {
+            app.get_option("--workers")->default_val(chaos::kDefaultRunWorkers);
             app.add_flag("--node-faults", own.site.nodes,
                          "allow faults that cordon and taint nodes: NodeDrain, NodeStop, "
                          "ZoneOutage, NetworkPartition by a command");

@@ -12,6 +12,11 @@ constexpr auto kSweepEvery = 5s;
 // A switch that the sweep has in hand, ours after it, and what has to be written down then.
 constexpr auto kRunDeadline = 2 * DriverCommands::kTimeout + 60s;
 
+// With those of the runs, fewer than the requests that the client has in flight.
+constexpr int kExperimentWorkers = 16;
+constexpr int kScheduleWorkers = 16;
+constexpr int kWebhookWorkers = 8;
+
 SweepOptions sweepOf(const run::Site& site, const std::string& image) {
     SweepOptions out;
     out.thawImage = site.freeze ? image : "";
@@ -42,7 +47,7 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
       webhook_(manager.client(), options.webhookSecret,
                [&manager](runtime::Event event) { manager.events().record(std::move(event)); }),
       experimentController_(manager.controller(
-          "chaosexperiment", {},
+          "chaosexperiment", {.workers = kExperimentWorkers},
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
               return experiments_.reconcile(key, context);
           })),
@@ -52,12 +57,12 @@ Controller::Controller(runtime::Manager& manager, const ControllerOptions& optio
               return runs_.reconcile(key, context);
           })),
       scheduleController_(manager.controller(
-          "chaosschedule", {.workers = 1},
+          "chaosschedule", {.workers = kScheduleWorkers},
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
               return schedules_.reconcile(key, context);
           })),
       webhookController_(manager.controller(
-          "chaoswebhook", {.workers = 1},
+          "chaoswebhook", {.workers = kWebhookWorkers},
           [this](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
               return webhook_.reconcile(key, context);
           })),

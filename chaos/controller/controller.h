@@ -50,10 +50,14 @@
 
 namespace chaos {
 
+// Nearly all of them wait for the API server or a driver. The queue keeps an eighth of a loop's
+// workers for namespaces that have none, so a loop with fewer than eight can be blocked by one.
+inline constexpr int kDefaultRunWorkers = 32;
+
 struct ControllerOptions {
     std::vector<std::string> namespaces;  // empty: all
     std::string probeImage;
-    int workers = 4;
+    int workers = kDefaultRunWorkers;
     run::Site site;
     std::string powerCommand;    // empty: no driver
     std::string networkCommand;  // empty: no driver

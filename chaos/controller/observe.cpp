@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "chaos/controller/owned_runs.h"
 #include "chaos/controller/pod_reader.h"
+#include "chaos/effects/node_mark.h"
 #include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
@@ -177,6 +178,15 @@ ApiResult<void> Observer::lookAtOtherRuns(const run::Run& run, run::Seen& seen,
         auto contender = run::parseContender(item->json());
         bool own = contender.name == run.name && contender.namespace_ == run.namespace_;
         (own ? self : others.emplace_back()) = std::move(contender);
+    }
+    // The sweep may have opened the zone of a run that cannot write its own status any more.
+    for (auto& other : others) {
+        if (other.closesZone && other.holdsSomething && !other.switchesNodes &&
+            run::isOverdueElsewhere(self, other, clock_.wall())) {
+            const auto marked = client_.list(
+                kNodes, {.labelSelector = std::string(effects::kMarkLabel) + "=true"}, stop);
+            other.holdsSomething = !marked || !marked->items.empty();
+        }
     }
     run::noteContenders(self, others, clock_.wall(), seen);
     return {};

@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/log.h"
 #include "chaos/effects/freeze.h"
+#include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
 #include "runtime/finalizer.h"
 
@@ -21,6 +22,10 @@ using run::ActionResult;
 // A run takes about ten turns in a row at most; more is a defect, and the pause keeps it harmless.
 constexpr int kTurnsAtOnce = 20;
 constexpr auto kOutagePause = 2s;
+constexpr auto kClaimAgain = 100ms;
+constexpr auto kLongestAppClaim = 10min;
+// Other namespaces wait for this claim, so it is short. A run asks again just before its fault.
+constexpr auto kLongestZoneClaim = 2s;
 // Each is a process; what is left over is asked for again when these are written down.
 constexpr size_t kSwitchesAtOnce = 16;
 
@@ -89,7 +94,8 @@ RunReconciler::RunReconciler(kube::Client& client, RunOptions options, EventSink
       options_(std::move(options)),
       events_(std::move(events)),
       metrics_(metrics),
-      observer_(client, clock, options_.site) {
+      observer_(client, clock, options_.site),
+      starting_(clock) {
     using enum runtime::Metrics::Kind;
     metrics_.define(kRuns, Counter, "Chaos runs ended, by application and verdict");
     metrics_.define("scalableapp_chaos_faults_total", Counter,
@@ -125,9 +131,18 @@ runtime::Outcome RunReconciler::reconcile(const kube::ObjectKey& key,
 
 std::optional<runtime::Outcome> RunReconciler::turn(run::Run& run, std::string& version, Left& left,
                                                     const runtime::ReconcileContext& context) {
-    std::unique_lock starting(starting_, std::defer_lock);
+    std::shared_ptr<void> appClaim;
+    std::shared_ptr<void> zoneClaim;
     if (run.status.phase == run::Phase::Pending) {
-        starting.lock();
+        const auto* fault = faults::named(run.spec.fault.type);
+        const bool closesZone = fault != nullptr && fault->closesZone();
+        appClaim = starting_.take(run.namespace_ + "/" + run.spec.app, kLongestAppClaim);
+        if (appClaim && closesZone) {
+            zoneClaim = starting_.take("zones", kLongestZoneClaim);
+        }
+        if (!appClaim || (closesZone && !zoneClaim)) {
+            return runtime::Outcome::after(kClaimAgain);
+        }
     }
     auto seen = look(run, std::move(left.tenantsOf), context);
     if (!seen) {

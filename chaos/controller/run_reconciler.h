@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "chaos/controller/claims.h"
 #include "chaos/controller/event_sink.h"
 #include "chaos/controller/hindrance.h"
 #include "chaos/controller/observe.h"
@@ -80,7 +81,7 @@ class RunReconciler {
     runtime::Metrics& metrics_;
     Observer observer_;
     // From "nobody else disturbs this application" to the write that says we do.
-    std::mutex starting_;
+    Claims starting_;
     // Of runs that go on: the last look whose outcome is written down.
     struct Look {
         std::string uid;

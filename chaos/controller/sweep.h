@@ -8,10 +8,11 @@
 //
 // `all` takes back everything, whatever its deadline: `kubectl scalableapp chaos abort --all`.
 // `overdueBy` leaves to the chaos process what is not long overdue: the operator's own sweep.
-// Thread safety: once from one thread at a time. Blocking: until answered or stopped.
+// Thread safety: from any thread. Blocking: until answered or stopped.
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -41,11 +42,20 @@ struct Swept {
     std::vector<std::string> problems;  // what could not be taken back, and why
 };
 
+// What is to be done about one object. It sends requests to no other namespace than this one.
+struct SweepStep {
+    std::string namespace_;
+    std::function<void(Swept&, const std::stop_token&)> take;
+};
+
 class Sweep {
   public:
     // Without a driver, nodes that need one are left to somebody who has it.
     Sweep(kube::Client& client, const base::Clock& clock, Drivers drivers);
     Swept once(const SweepOptions& options, const std::stop_token& stop);
+    // Only lists, for a caller that takes the steps side by side. They refer to this object.
+    std::vector<SweepStep> find(const SweepOptions& options, Swept& out,
+                                const std::stop_token& stop);
 
   private:
     // Why it may be taken back now; empty: its run still needs it.
@@ -55,10 +65,14 @@ class Sweep {
     // What keeps the switches of a node from being thrown back; empty: they are.
     std::string switchOn(const std::string& node, const effects::Mark& mark,
                          const std::stop_token& stop);
-    void sweepNodes(const SweepOptions& options, Swept& out, const std::stop_token& stop);
-    void sweepPolicies(const SweepOptions& options, Swept& out, const std::stop_token& stop);
-    void sweepFrozenPods(const SweepOptions& options, Swept& out, const std::stop_token& stop);
-    void letGoOfRuns(const SweepOptions& options, Swept& out, const std::stop_token& stop);
+    void sweepNode(const SweepOptions& options, const kube::Object& item, Swept& out,
+                   const std::stop_token& stop);
+    void sweepPolicy(const SweepOptions& options, const kube::Object& item, Swept& out,
+                     const std::stop_token& stop);
+    void sweepFrozenPod(const SweepOptions& options, const kube::Object& item, Swept& out,
+                        const std::stop_token& stop);
+    void letGoOfRun(const SweepOptions& options, const kube::Object& item, Swept& out,
+                    const std::stop_token& stop);
 
     kube::Client& client_;
     const base::Clock& clock_;

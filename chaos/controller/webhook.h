@@ -1,7 +1,7 @@
 // Sends the pending notifications of each ChaosSchedule to the cluster's webhook.
 //
 //   chaos::WebhookReconciler webhook(client, "/etc/webhook", sink);
-//   manager.controller("chaoswebhook", {.workers = 1}, ...);
+//   manager.controller("chaoswebhook", {}, ...);
 //
 // It is a controller of its own, so a slow receiver delays nothing else. A message leaves the status
 // once the receiver has accepted it: a crash at that moment sends it twice, and none is lost.

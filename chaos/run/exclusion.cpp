@@ -1,9 +1,11 @@
 #include "chaos/run/exclusion.h"
 
+#include <algorithm>
 #include <tuple>
 
 #include "api/object.h"
 #include "base/json.h"
+#include "chaos/effects/neighbours.h"
 #include "chaos/faults/fault.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
@@ -89,7 +91,9 @@ Contender parseContender(const base::Json& run) {
             .closesZone = fault != nullptr && fault->closesZone() &&
                           !base::boolAt(run, "/spec/safety/dryRun").value_or(false),
             .paused = status.phase == Phase::Pending && saysItIsPaused(run),
-            .abortAt = status.abortAt};
+            .abortAt = status.abortAt,
+            .holdsSomething = holds(run),
+            .switchesNodes = std::ranges::any_of(status.effects, effects::takesNode)};
 }
 
 std::string goesFirst(const Contender& self, const std::vector<Contender>& others) {
@@ -97,13 +101,26 @@ std::string goesFirst(const Contender& self, const std::vector<Contender>& other
     return first == nullptr ? "" : nameAsSeenBy(self, *first);
 }
 
+bool isOverdueElsewhere(const Contender& self, const Contender& other, base::WallTime now) {
+    return other.namespace_ != self.namespace_ && other.abortAt && now >= *other.abortAt;
+}
+
+bool countsFor(const Contender& self, const Contender& other, base::WallTime now) {
+    if (isOverdueElsewhere(self, other, now)) {
+        return other.holdsSomething;
+    }
+    return other.namespace_ == self.namespace_ || other.phase != Phase::Pending;
+}
+
 void noteContenders(const Contender& self, const std::vector<Contender>& others, base::WallTime now,
                     Seen& seen) {
-    seen.otherRun = goesFirst(self, others);
+    auto rivals = others;
+    std::erase_if(rivals, [&](const Contender& other) { return !countsFor(self, other, now); });
+    seen.otherRun = goesFirst(self, rivals);
+    seen.otherRunIsStuck = std::ranges::any_of(rivals, [&](const Contender& other) {
+        return other.abortAt && now > *other.abortAt + kStuckAfter && standsInTheWay(other, self);
+    });
     for (const auto& other : others) {
-        if (other.abortAt && now > *other.abortAt + kStuckAfter && standsInTheWay(other, self)) {
-            seen.otherRunIsStuck = true;
-        }
         if (other.phase == Phase::Pending && !other.paused && !other.deleting &&
             standsInTheWay(self, other)) {
             seen.waitingRun = nameAsSeenBy(self, other);

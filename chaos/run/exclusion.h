@@ -30,6 +30,8 @@ struct Contender {
     bool closesZone = false;  // and so stands in the way of each other one that does
     bool paused = false;      // and Pending
     std::optional<base::WallTime> abortAt{};
+    bool holdsSomething = false;  // that has to be given back
+    bool switchesNodes = false;
 };
 
 // The message of the condition Complete of a paused run, by which other runs know of its pause.
@@ -42,6 +44,11 @@ Contender parseContender(const base::Json& run);
 // The name of a run that goes before `self`, as "namespace/name" where it is in another one; empty: it
 // is our turn.
 std::string goesFirst(const Contender& self, const std::vector<Contender>& others);
+
+// A run of another namespace counts only from its start until its time limit, and afterwards while
+// its zone may still be closed. So it cannot block others by being stuck.
+bool isOverdueElsewhere(const Contender& self, const Contender& other, base::WallTime now);
+bool countsFor(const Contender& self, const Contender& other, base::WallTime now);
 
 // Sets `otherRun`, `otherRunIsStuck` and `waitingRun`.
 void noteContenders(const Contender& self, const std::vector<Contender>& others, base::WallTime now,

@@ -23,7 +23,7 @@ sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deleti
         report_test.cpp history_test.cpp hindrance_test.cpp chaos_cli_test.cpp support/cluster.cpp support/power.cpp support/cases.cpp
         gray_test.cpp load_step_test.cpp pod_reader_test.cpp support/injectors.cpp support/twin.cpp
         start_time_test.cpp start_time_property_test.cpp standing_test.cpp dependency_test.cpp journey_run_test.cpp
-        one_release_test.cpp controls_test.cpp
+        one_release_test.cpp controls_test.cpp namespaces_test.cpp
         LINK sa_cli sa_test_apiserver http_stub PROPERTIES TIMEOUT 600)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")
