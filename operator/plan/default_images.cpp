@@ -52,6 +52,10 @@ std::string fullNameOf(const Server& server) {
 
 // The name that Docker and containerd pull.
 std::string pulledName(std::string image) {
+    constexpr std::string_view kLegacyPrefix = "index.";
+    if (image.starts_with(std::string(kLegacyPrefix) + api::kDefaultImageDomain)) {
+        image.erase(0, kLegacyPrefix.size());
+    }
     if (image.starts_with(api::kDefaultImageDomain)) {
         image.erase(0, std::string_view(api::kDefaultImageDomain).size());
     } else if (hasRegistry(image)) {
@@ -74,10 +78,16 @@ bool isRefusedByRuntime(const std::vector<base::Json>& children, const std::stri
     });
 }
 
+// Whether `running` is the mirror's copy of an image that names no registry.
+bool isInMirror(const std::string& running, const std::string& image, const std::string& registry) {
+    const auto prefix = registry + "/";
+    return !registry.empty() && !hasRegistry(image) && running.starts_with(prefix) &&
+           pulledName(running.substr(prefix.size())) == pulledName(image);
+}
+
 // Empty: no workload of the tier has that image.
 std::string runningSpelling(const std::string& image, std::string_view tier,
                             const std::vector<base::Json>& children, const std::string& registry) {
-    const auto mirrored = registry.empty() || hasRegistry(image) ? image : registry + "/" + image;
     std::string out;
     for (const auto& child : children) {
         if (tierOf(child) != tier || base::viewAt(child, "/kind") == "ReplicaSet") {
@@ -88,8 +98,8 @@ std::string runningSpelling(const std::string& image, std::string_view tier,
             if (running == image) {
                 return running;
             }
-            if (running == mirrored || (pulledName(running) == pulledName(image) &&
-                                        !isRefusedByRuntime(children, running))) {
+            if (isInMirror(running, image, registry) || (pulledName(running) == pulledName(image) &&
+                                                         !isRefusedByRuntime(children, running))) {
                 out = std::move(running);
             }
         }

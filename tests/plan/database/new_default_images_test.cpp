@@ -132,8 +132,9 @@ TEST_F(NewDefaultImages, APinOfTheRunningImageChangesNothing) {
         EXPECT_EQ(templates(), before) << "in the chart";
         EXPECT_THAT(status(), Not(HasSubstr("RestartPending")));
         const auto spellings =
-            registry.empty() ? std::vector{name, "library/" + name, api::kDefaultImageDomain + name}
-                             : std::vector{name, imageOf("shop-pg")};
+            registry.empty() ? std::vector{name, "library/" + name, api::kDefaultImageDomain + name,
+                                           std::string("index.") + api::kDefaultImageDomain + name}
+                             : std::vector{name, "library/" + name, imageOf("shop-pg")};
         for (const auto& spelling : spellings) {
             object_["spec"]["database"]["image"] = spelling;
             settle({.registry = registry, .byTier = {{"database", "postgres:17.99"}}});
