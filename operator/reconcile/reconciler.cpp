@@ -328,7 +328,15 @@ bool Reconciler::hasOtherKey(const base::Json& before, plan::Plan& plan,
         return false;
     }
     const auto id = passwords_->keyId(stop);
-    return recordKey(plan.status, before, id ? *id : "", !plan.secrets.empty());
+    // A new tier or login gets a Secret too, while the servers that exist keep their passwords.
+    const auto& sets = base::arrayAt(before, "/status/sets");
+    const bool generatesPasswords = std::ranges::any_of(plan.secrets, [&](const auto& secret) {
+        return sets.empty() || std::ranges::any_of(sets, [&](const base::Json& set) {
+                   return base::viewAt(set, "/name") ==
+                          base::viewAt(secret.object, "/metadata/name");
+               });
+    });
+    return recordKey(plan.status, before, id ? *id : "", generatesPasswords);
 }
 
 runtime::Outcome Reconciler::refuse(const kube::ObjectPtr& app, const std::string& message,

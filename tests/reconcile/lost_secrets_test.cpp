@@ -194,6 +194,18 @@ TEST_F(LostSecrets, AnotherKeyIsBlamedOnlyForARefusedLogin) {
     EXPECT_EQ(reason(), "") << "with the recorded key, a refusal has another cause";
 }
 
+TEST_F(LostSecrets, AnotherKeyIsStillBlamedAfterATierWasAdded) {
+    Installation second(*this, "second");
+    auto app = *world_.find("ScalableApp", "shop");
+    app["spec"]["cache"] = Json::object();
+    world_.put(app);
+    reconcileAs(second);
+    ASSERT_TRUE(world_.find("StatefulSet", "shop-redis"));
+    member_.statusOfCommands = 401;
+    reconcileAs(second);
+    EXPECT_THAT(status(), HasSubstr("OperatorKeyChanged"));
+}
+
 TEST(OtherKey, ReplacesTheRefusalOfATier) {
     auto status = Json::parse(R"({"conditions": [{"type": "QueueReady", "reason": "LoginRefused"}],
                                   "causes": [{"tier": "queue", "reason": "LoginRefused"}]})");
