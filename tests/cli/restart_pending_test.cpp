@@ -75,6 +75,21 @@ class PendingFleet : public testing::Test {
         }
     }
 
+    // Blue has nothing pending any more, and has not been Ready since `since`.
+    Json blueAfterARequest(const char* since) {
+        auto blue = appIn("blue", {});
+        blue["status"]["conditions"].push_back(
+            {{"type", "Ready"}, {"status", "False"}, {"lastTransitionTime", since}});
+        cluster_.answer(std::string(kGroup) + "/scalableapps",
+                        {listOf({appIn("red", {"Ready", "RestartPending"}), blue})});
+        auto members = workloadIn("blue", "database", false, 2);
+        members["metadata"]["annotations"]["scalableapp.dev/restart-requested"] =
+            "2026-01-31T12:00:00Z";
+        cluster_.answer("/apis/apps/v1/namespaces/blue/statefulsets", {listOf({members})});
+        serveApp("blue", {blue});
+        return blue;
+    }
+
     std::vector<std::string> patched() const {
         std::vector<std::string> out;
         for (const auto& request : cluster_.requests()) {
@@ -90,7 +105,7 @@ class PendingFleet : public testing::Test {
 };
 
 TEST_F(PendingFleet, RestartsOneAfterTheOtherAndTheDatabaseBeforeItsPooler) {
-    serve("blue", "deployments", "pooler", 3, 2);
+    serve("blue", "deployments", "pooler", 4, 2);
     const auto result = cluster_.run({"restart", "--pending", "-A"});
     EXPECT_EQ(result.exitCode, 0) << result.err;
     EXPECT_THAT(patched(), ElementsAre("blue/statefulsets/database", "blue/deployments/pooler",
@@ -98,6 +113,44 @@ TEST_F(PendingFleet, RestartsOneAfterTheOtherAndTheDatabaseBeforeItsPooler) {
     EXPECT_THAT(result.out, HasSubstr("[2/2] red/shop: Ready after the restart of database"));
     EXPECT_EQ(cluster_.run({"restart", "--pending", "-A"}).exitCode, 0);
     EXPECT_EQ(patched().size(), 3U) << "a second run restarts nothing";
+}
+
+TEST_F(PendingFleet, RestartsAPoolerThatBecomesPendingWithItsDatabase) {
+    const std::string path = "/apis/apps/v1/namespaces/blue/deployments";
+    const auto current = listOf({workloadIn("blue", "pooler", false, 2)});
+    const auto pending = listOf({workloadIn("blue", "pooler", true, 2)});
+    cluster_.answer(path, {current, pending, pending, pending, current});
+    cluster_.answer(path + "/pooler", {{200, workloadIn("blue", "pooler", true, 2)}});
+    const auto result = cluster_.run({"restart", "--pending", "-A"});
+    EXPECT_EQ(result.exitCode, 0) << result.err;
+    EXPECT_THAT(patched(), ElementsAre("blue/statefulsets/database", "blue/deployments/pooler",
+                                       "red/statefulsets/database"));
+    EXPECT_THAT(result.out, HasSubstr("blue/shop: Ready after the restart of database, pooler"));
+}
+
+TEST_F(PendingFleet, StopsAgainAtTheApplicationThatItsRestartHasLeftNotReady) {
+    blueAfterARequest("2026-01-31T12:00:01Z");
+    EXPECT_THAT(cluster_.run({"restart", "--pending", "-A", "--dry-run"}).out,
+                HasSubstr("[1/2] blue/shop: would finish the restart of database"));
+    const auto result = cluster_.run({"restart", "--pending", "-A", "--timeout", "1"});
+    EXPECT_EQ(result.exitCode, 1);
+    EXPECT_THAT(result.err, HasSubstr("stopped at blue/shop, and left 1 more"));
+    EXPECT_THAT(patched(), IsEmpty());
+}
+
+TEST_F(PendingFleet, GoesOnWhenAnEarlierRestartHasFinished) {
+    const auto blue = blueAfterARequest("2026-01-31T12:00:01Z");
+    serveApp("blue", {blue, appIn("blue", {"Ready"})});
+    const auto result = cluster_.run({"restart", "--pending", "-A"});
+    EXPECT_EQ(result.exitCode, 0) << result.err;
+    EXPECT_THAT(result.out, HasSubstr("blue/shop: waiting for the earlier restart of database"));
+    EXPECT_THAT(patched(), ElementsAre("red/statefulsets/database"));
+}
+
+TEST_F(PendingFleet, BlamesNoRestartForAMuchLaterFailure) {
+    blueAfterARequest("2026-02-01T12:00:00Z");
+    EXPECT_EQ(cluster_.run({"restart", "--pending", "-A"}).exitCode, 0);
+    EXPECT_THAT(patched(), ElementsAre("red/statefulsets/database"));
 }
 
 TEST_F(PendingFleet, TrustsNoReadyWhilePodsAreOldAndStopsThere) {

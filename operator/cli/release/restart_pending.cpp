@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <iostream>
 #include <string>
 #include <thread>
@@ -10,8 +11,10 @@
 
 #include "api/labels.h"
 #include "api/object.h"
+#include "base/clock.h"
 #include "base/json.h"
 #include "cli/common/tier_lists.h"
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/stateful/kept_template.h"
 #include "reconcile/resources.h"
@@ -69,6 +72,43 @@ std::string whyNotReadyNow(const Json& app) {
     return "it is not Ready" + (ready == nullptr ? "" : ": " + base::textAt(*ready, "/message"));
 }
 
+// The tier whose restart has left the application not Ready. Empty: none. A request ends
+// RestartPending at once, so the next run would otherwise go on and break one more application.
+std::string unfinishedTierOf(const Json& app, const std::vector<Json>& workloads) {
+    // Requests stay on their workloads, and must not be blamed for a much later failure.
+    constexpr double kMostSecondsApart = 3600;
+    const auto* ready = api::conditionOf(app, "Ready");
+    base::WallTime since;
+    if (ready == nullptr || api::hasCondition(app, "Ready") ||
+        !base::parseTime(base::textAt(*ready, "/lastTransitionTime"), since)) {
+        return "";
+    }
+    std::string out;
+    auto latest = base::WallTime::min();
+    for (const auto& workload : workloads) {
+        base::WallTime asked;
+        if (!plan::restartPending(workload) &&
+            base::parseTime(plan::annotationOf(workload, plan::kRestartRequested), asked) &&
+            asked > latest && std::abs(base::secondsBetween(asked, since)) <= kMostSecondsApart) {
+            latest = asked;
+            out = plan::tierOf(workload);
+        }
+    }
+    return out;
+}
+
+bool isPausedNow(const Json& app) {
+    return base::viewAt(app, "/spec/management") == "Observe";
+}
+
+std::string namesOfTiers(const std::vector<std::string>& tiers) {
+    std::string out;
+    for (const auto& tier : tiers) {
+        out += (out.empty() ? "" : ", ") + tier;
+    }
+    return out;
+}
+
 class PendingRestarts {
   public:
     PendingRestarts(kube::Client& client, const RestartFlags& flags, std::ostream& progress)
@@ -93,43 +133,69 @@ class PendingRestarts {
         if (!workloads) {
             return end("Failed", workloads.error().message);
         }
-        const auto tiers = pendingTiersOf(*workloads);
+        auto tiers = pendingTiersOf(*workloads);
         out["tiers"] = tiers;
         const Json before = (*app)->json();
-        if (base::viewAt(before, "/spec/management") == "Observe") {
+        if (isPausedNow(before)) {
             return end("Skipped", "skipped, because it is paused");
         }
-        if (const auto why = whyNotReadyNow(before); !why.empty()) {
+        const auto unfinished = unfinishedTierOf(before, *workloads);
+        if (const auto why = whyNotReadyNow(before); !why.empty() && unfinished.empty()) {
             return end("Skipped", "skipped, because " + why);
+        }
+        if (!unfinished.empty()) {
+            std::erase(tiers, unfinished);
+            tiers.insert(tiers.begin(), unfinished);
+            out["tiers"] = tiers;
         }
         if (tiers.empty()) {
             return end("Current", "no restart is pending any more");
         }
-        std::string names;
-        for (const auto& tier : tiers) {
-            names += (names.empty() ? "" : ", ") + tier;
-        }
         if (flags_.dryRun) {
-            return end("Pending", "would restart " + names);
+            return end("Pending",
+                       (unfinished.empty() ? "would restart " : "would finish the restart of ") +
+                           namesOfTiers(tiers));
         }
-        for (const auto& tier : tiers) {
-            progress_ << place << " " << key.str() << ": restarting " << tier << '\n' << std::flush;
-            if (const auto why = restartTier(key, tier); !why.empty()) {
+        std::vector<std::string> done;
+        while (!tiers.empty()) {
+            const auto tier = tiers.front();
+            const bool isUnderWay = tier == unfinished;
+            progress_ << place << " " << key.str()
+                      << (isUnderWay ? ": waiting for the earlier restart of " : ": restarting ")
+                      << tier << '\n'
+                      << std::flush;
+            if (const auto why = isUnderWay ? awaitTier(key, tier) : restartTier(key, tier);
+                !why.empty()) {
                 return end("Failed", std::string("the restart of ")
                                          .append(tier)
                                          .append(" has not finished: ")
                                          .append(why));
             }
+            done.push_back(tier);
+            // A pooler follows the members' bundle, so it is pending only after their restart.
+            const auto now = workloadsToRestart(client_, key);
+            if (!now) {
+                return end("Failed", now.error().message);
+            }
+            tiers = pendingTiersOf(*now);
+            std::erase_if(tiers,
+                          [&](const auto& one) { return std::ranges::count(done, one) > 0; });
+            out["tiers"] = done;
+            for (const auto& next : tiers) {
+                out["tiers"].push_back(next);
+            }
         }
-        return end("Restarted", "Ready after the restart of " + names);
+        return end("Restarted", "Ready after the restart of " + namesOfTiers(done));
     }
 
   private:
-    // Empty: the tier has only new pods, and the application is Ready. Otherwise, why not.
     std::string restartTier(const kube::ObjectKey& key, const std::string& tier) {
-        if (const auto asked = restartWorkloads(client_, key, tier); !asked) {
-            return asked.error().message;
-        }
+        const auto asked = restartWorkloads(client_, key, tier);
+        return asked ? awaitTier(key, tier) : asked.error().message;
+    }
+
+    // Empty: the tier has only new pods, and the application is Ready. Otherwise, why not.
+    std::string awaitTier(const kube::ObjectKey& key, const std::string& tier) {
         const auto until =
             std::chrono::steady_clock::now() + std::chrono::seconds(flags_.timeoutSeconds);
         while (true) {
@@ -157,6 +223,7 @@ class PendingRestarts {
     std::ostream& progress_;
 };
 
+// Those with an unfinished restart come first.
 base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session& session,
                                                                   const RestartFlags& flags) {
     kube::ListOptions options;
@@ -165,13 +232,27 @@ base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session&
     if (!apps) {
         return base::fail(apps.error().str());
     }
+    std::vector<kube::ObjectKey> unfinished;
     std::vector<kube::ObjectKey> out;
     bool isKnown = flags.name.empty();
     for (const auto& app : apps->items) {
         const auto& key = app->meta().key;
-        isKnown = isKnown || key.name == flags.name;
-        if ((flags.name.empty() || key.name == flags.name) &&
-            api::hasCondition(app->json(), "RestartPending")) {
+        if (!flags.name.empty() && key.name != flags.name) {
+            continue;
+        }
+        isKnown = true;
+        const Json object = app->json();
+        if (!api::hasCondition(object, "Ready") && !isPausedNow(object)) {
+            const auto workloads = workloadsToRestart(*session.client, key);
+            if (!workloads) {
+                return base::fail(workloads.error().message);
+            }
+            if (!unfinishedTierOf(object, *workloads).empty()) {
+                unfinished.push_back(key);
+                continue;
+            }
+        }
+        if (api::hasCondition(object, "RestartPending")) {
             out.push_back(key);
         }
     }
@@ -179,7 +260,9 @@ base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session&
         return base::fail("there is no ScalableApp \"" + flags.name +
                           "\": see `kubectl get scalableapps -A`");
     }
+    std::sort(unfinished.begin(), unfinished.end());
     std::sort(out.begin(), out.end());
+    out.insert(out.begin(), unfinished.begin(), unfinished.end());
     return out;
 }
 
