@@ -6,7 +6,7 @@
 
 #include "chaos/model/effect_kinds.h"
 #include "chaos/model/sight.h"
-#include "chaos/model/tallies.h"
+#include "chaos/probe/tallies.h"
 
 namespace chaos::run {
 namespace {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "chaos/probe/redirects.h"
-#include "chaos/model/tallies.h"
+#include "chaos/probe/tallies.h"
 
 namespace chaos::probe {
 namespace {

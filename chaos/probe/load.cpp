@@ -20,7 +20,7 @@
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/redirects.h"
 #include "chaos/probe/response.h"
-#include "chaos/model/tallies.h"
+#include "chaos/probe/tallies.h"
 #include "chaos/probe/turns.h"
 
 namespace chaos::probe {
