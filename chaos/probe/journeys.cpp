@@ -27,8 +27,27 @@ struct Journeys::Visit {
     size_t step = 0;
     std::shared_ptr<Session> session;
     Values values;
-    size_t sentAt = 0;  // its entry in Track::unanswered
+    std::multimap<size_t, Micros>::iterator inUnanswered;
+    Micros sentAt{0};
+    Micros slowestStep{0};
 };
+
+Journeys::Micros Journeys::Track::workOf(size_t count) const {
+    return loginCost.value_or(Micros(0)) * static_cast<int64_t>(count);
+}
+
+// As many requests would be unanswered now if none had waited.
+size_t Journeys::Track::sessionsNeeded(Micros now) const {
+    if (unanswered.empty()) {
+        return 0;
+    }
+    const auto& [dueBefore, behindLoginsUntil] = *unanswered.begin();
+    return now < behindLoginsUntil ? 0 : requestsDue - dueBefore + 1;
+}
+
+bool Journeys::Track::mayAddLogin() const {
+    return logins < loginLimit && workOf(logins + 1) <= kMaxLoginWork;
+}
 
 Journeys::Journeys(const std::vector<Script>& scripts, Headers common, std::string uniquePrefix,
                    Recorder& recorder)
@@ -72,16 +91,14 @@ std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     const auto leastUsed = std::ranges::min_element(
         sessions, {}, [](const std::shared_ptr<Session>& one) { return one->visits; });
     const bool isFree = !sessions.empty() && (*leastUsed)->visits == 0;
-    // As many requests would be unanswered now if none had waited.
-    const size_t needed =
-        track.unanswered.empty() ? 0 : track.requestsDue - *track.unanswered.begin() + 1;
+    const size_t needed = track.sessionsNeeded(now);
     const bool overdue =
         now >= track.waiting.front() + std::chrono::seconds(journey.timeoutSeconds);
     const bool tooFew = !sessions.empty() && (overdue || sessions.size() + track.logins < needed);
 
     auto visit = std::make_shared<Visit>();
     visit->track = index;
-    if (!isFree && (track.logins == 0 || (tooFew && track.logins < track.loginLimit))) {
+    if (!isFree && (track.logins == 0 || (tooFew && track.mayAddLogin()))) {
         visit->session = std::make_shared<Session>(Session{{}, track.script.secrets, 0});
         track.logins += journey.login.empty() ? 0 : 1;
     } else if (isFree || tooFew) {
@@ -123,9 +140,10 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
         const auto intended = track.waiting.front();
         track.waiting.pop_front();
         const auto& journey = track.script.journey;
+        visit->sentAt = now;
         if (visit->step >= journey.login.size()) {
-            visit->sentAt = track.requestsDue;
-            track.unanswered.insert(visit->sentAt);
+            visit->inUnanswered =
+                track.unanswered.emplace(track.requestsDue, now + track.workOf(track.logins));
         }
         return Call{.intended = intended,
                     .timeout = now - intended + std::chrono::seconds(journey.timeoutSeconds),
@@ -155,16 +173,17 @@ Outcome Journeys::judge(const Call& call, const Reply& reply) {
     return Outcome::Ok;
 }
 
-Outcome Journeys::finished(const Call& call, const Reply& reply, base::WallTime now) {
+Outcome Journeys::finished(const Call& call, const Reply& reply, Micros now, base::WallTime wall) {
     auto& visit = *call.visit;
     auto& track = tracks_[visit.track];
     const auto& journey = track.script.journey;
     if (visit.step >= journey.login.size()) {
-        track.unanswered.erase(track.unanswered.find(visit.sentAt));
+        track.unanswered.erase(visit.inUnanswered);
     }
+    visit.slowestStep = std::max(visit.slowestStep, now - visit.sentAt);
     for (const auto& [name, value] : reply.headers) {
         if (name == "set-cookie") {
-            visit.session->cookies.set(value, now);
+            visit.session->cookies.set(value, wall);
         }
     }
     const auto outcome = reply.outcome == Outcome::Ok ? judge(call, reply) : reply.outcome;
@@ -178,6 +197,7 @@ Outcome Journeys::finished(const Call& call, const Reply& reply, base::WallTime 
         visit.session->values = visit.values;
         track.sessions.push_back(visit.session);
         --track.logins;
+        track.loginCost = std::min(track.loginCost.value_or(Micros::max()), visit.slowestStep);
         track.loginLimit = std::min(track.loginLimit + 1, kMaxLogins);
     }
     betweenSteps_.push_back(call.visit);

@@ -3,14 +3,15 @@
 //
 //   journeys.due(intended);                      // at the load's fixed rate
 //   while (auto call = journeys.next(now)) { send it }
-//   recorder.finished(call.intended, journeys.finished(call, reply, wall), latency);
+//   recorder.finished(call.intended, journeys.finished(call, reply, now, wall), latency);
 //
 // A request that is due continues a journey whose last step has succeeded, or else begins one, by
 // weight. The rate therefore stays that of requests, however many steps a journey has.
 //
 // A session serves one journey at a time, and is then reused. If all are busy, a further visitor logs
 // in. A login is costly on purpose, so several run at once only while the requests that the site has
-// not answered yet need more sessions than there are. Other requests wait for a session, and their
+// not answered yet need more sessions than there are. A request that may only be queued behind those
+// logins does not count, or each login would cause more. Other requests wait for a session, and their
 // timeout starts when they get one. Only if no further login is allowed do journeys share a session,
 // and are counted: sending less would hide the site's errors. Without any session, one login runs,
 // and requests that wait for it longer than their timeout fail.
@@ -19,9 +20,9 @@
 
 #include <chrono>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,9 @@ namespace chaos::probe {
 // Of one journey, in progress at once. Each login that fails lowers the limit, so that password
 // hashes do not keep a site overloaded.
 inline constexpr size_t kMaxLogins = 32;
+// What those logins may cost the site together. With more, their password hashes would turn a short
+// stall into timeouts, and the fault would get the blame.
+inline constexpr std::chrono::seconds kMaxLoginWork{6};
 
 struct Script {
     api::ChaosJourney journey;
@@ -59,7 +63,7 @@ class Journeys {
     // Also finishes, in the recorder, the requests that have waited for longer than their timeout.
     std::optional<Call> next(Micros now);
     // Returns the request's outcome, which also depends on the values that it had to capture.
-    Outcome finished(const Call& call, const Reply& reply, base::WallTime now);
+    Outcome finished(const Call& call, const Reply& reply, Micros now, base::WallTime wall);
 
   private:
     struct Session {
@@ -75,7 +79,13 @@ class Journeys {
         size_t logins = 0;                                    // in progress
         size_t loginLimit = kMaxLogins;
         size_t requestsDue = 0;
-        std::multiset<size_t> unanswered = {};  // `requestsDue` when each was sent; not of logins
+        // Of the steps in flight, by `requestsDue` when each was sent: until when logins may delay it.
+        std::multimap<size_t, Micros> unanswered = {};
+        std::optional<Micros> loginCost = {};  // the slowest step of the quickest login
+
+        size_t sessionsNeeded(Micros now) const;
+        bool mayAddLogin() const;
+        Micros workOf(size_t count) const;
     };
 
     size_t nextByWeight();

@@ -338,7 +338,7 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         }
         if (call && load.journeys) {
             reply.outcome = outcome;
-            outcome = load.journeys->finished(*call, reply, load.clock.wall());
+            outcome = load.journeys->finished(*call, reply, load.since(now), load.clock.wall());
         } else if (outcome == Outcome::Ok && isRedirect(reply.status)) {
             load.recorder.tally(intended, kUncheckedRedirects, false);
         }

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <deque>
+
 #include "base/json.h"
 #include "chaos/probe/entities.h"
 #include "chaos/probe/redirects.h"
@@ -48,7 +50,7 @@ class JourneyLoad : public testing::Test {
     }
     std::optional<Journeys::Call> next() { return journeys_->next(now_); }
     Outcome answer(const Journeys::Call& call, const Reply& reply = {}) {
-        const auto outcome = journeys_->finished(call, reply, base::WallTime(500'000h));
+        const auto outcome = journeys_->finished(call, reply, now_, base::WallTime(500'000h));
         recorder_.finished(call.intended, outcome, 1ms);
         return outcome;
     }
@@ -148,6 +150,56 @@ TEST_F(JourneyLoad, RequestsThatWaitedForTheFirstLoginCauseNoBurstOfLogins) {
     EXPECT_EQ(next().value().request.path, "/me");
     EXPECT_EQ(next().value().request.path, "/login");
     EXPECT_FALSE(next());
+}
+
+// The site has two CPUs, and a password hash takes one of them for a second, as Django's can.
+TEST_F(JourneyLoad, LoginsDoNotTurnAShortStallIntoTimeouts) {
+    use({R"({"name": "account", "timeoutSeconds": 5, "steps": [{"name": "show", "path": "/me"}],
+             "login": [{"name": "login", "method": "POST", "path": "/login"}]})"});
+    std::deque<Journeys::Call> queued;
+    std::multimap<int, Journeys::Call> hashedAt;
+    int logins = 0;
+    const auto answerAt = [&](int step, const Journeys::Call& call) {
+        const bool late = (step + 1) * 100ms > call.intended + call.timeout;
+        answer(call, {.outcome = late ? Outcome::Timeout : Outcome::Ok});
+    };
+    for (int step = 0; step < 400; ++step) {
+        for (auto call = tick(); call; call = next()) {
+            queued.push_back(*call);
+        }
+        const bool stalls = step >= 100 && step < 120;  // as in a failover
+        for (; !hashedAt.empty() && hashedAt.begin()->first <= step;
+             hashedAt.erase(hashedAt.begin())) {
+            answerAt(step, hashedAt.begin()->second);
+        }
+        for (; !stalls && !queued.empty() && hashedAt.size() < 2; queued.pop_front()) {
+            if (queued.front().request.path == "/login") {
+                hashedAt.emplace(step + 10, queued.front());
+                ++logins;
+            } else {
+                answerAt(step, queued.front());
+            }
+        }
+    }
+    EXPECT_THAT(tallyOf("account"), testing::StartsWith("0/"));
+    EXPECT_LT(logins, 16);
+}
+
+TEST_F(JourneyLoad, ARequestBehindALoginCausesNoFurtherLogin) {
+    use({kAccount});
+    const auto first = tick().value();
+    for (int i = 0; i < 10; ++i) {
+        EXPECT_FALSE(tick());
+    }
+    answer(first);
+    const auto before = next().value();
+    EXPECT_EQ(next().value().request.path, "/login");
+    answer(before);
+    EXPECT_EQ(next().value().request.path, "/me");
+    for (int i = 0; i < 9; ++i) {
+        EXPECT_FALSE(tick()) << "the login of one second explains the delay";
+    }
+    EXPECT_EQ(tick().value().request.path, "/login");
 }
 
 TEST_F(JourneyLoad, AHungSiteGetsEveryRequestButLimitedLoginsAndSharingIsCounted) {
