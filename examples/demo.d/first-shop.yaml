@@ -16,4 +16,4 @@ spec:
     image: shop:1
     resources: {requests: {cpu: 100m, memory: 16Mi}, limits: {memory: 128Mi}}
     autoscaling: {minReplicas: 3, maxReplicas: 8}
-  database: {}
+  database: {parameters: [{name: max_connections, value: "130"}]}   # room for eight web pods

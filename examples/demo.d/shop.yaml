@@ -22,7 +22,7 @@ spec:
     replicasPerZone: 2
     cacheSizeMiB: 64
     paths: [{match: "/static/*", ttlSeconds: 3600}]
-  database: {}
+  database: {parameters: [{name: max_connections, value: "130"}]}   # room for eight web pods
   cache: {memoryMiB: 64}
   queue:
     queues: [{name: orders}]

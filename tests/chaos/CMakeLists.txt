@@ -47,6 +47,14 @@ foreach(case Journeys Responses Relay)
   set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()
 
+# The demonstration prints the shop's status, which would show such a warning.
+foreach(manifest first-shop shop)
+  add_test(NAME unit.Demo.PlansWithoutAWarning.${manifest}
+           COMMAND $<TARGET_FILE:kubectl-scalableapp> plan -f ${PROJECT_SOURCE_DIR}/examples/demo.d/${manifest}.yaml)
+  set_tests_properties(unit.Demo.PlansWithoutAWarning.${manifest} PROPERTIES LABELS unit TIMEOUT 60
+                       FAIL_REGULAR_EXPRESSION "warning: shop: ")
+endforeach()
+
 # What the report's own test has written, against the schema that is promised.
 add_test(NAME unit.ChaosReport.IsAsItsSchemaSays
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/report_schema ${PROJECT_SOURCE_DIR}/chaos/report/schema.json
