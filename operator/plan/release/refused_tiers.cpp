@@ -1,6 +1,8 @@
 #include "plan/release/refused_tiers.h"
 
 #include <algorithm>
+#include <string>
+#include <vector>
 
 #include "plan/common/children.h"
 #include "plan/tier.h"
@@ -8,25 +10,42 @@
 namespace plan {
 namespace {
 
-bool lacksBoundService(const Binding& binding, const Observed& observed) {
-    return std::ranges::any_of(binding.addresses, [&](const std::string& address) {
-        const auto service = address.substr(0, address.find_first_of(".:"));
-        return findChild(observed, "Service", service) == nullptr;
-    });
+std::vector<std::string> missingBoundServices(const Tier& tier, const api::ScalableApp& app,
+                                              const Observed& observed) {
+    std::vector<std::string> out;
+    for (const auto& binding : tier.bindings(app)) {
+        for (const auto& address : binding.addresses) {
+            const auto service = address.substr(0, address.find_first_of(".:"));
+            if (findChild(observed, "Service", service) == nullptr) {
+                out.push_back(service);
+            }
+        }
+    }
+    return out;
+}
+
+bool isRefusedTier(const Tier& tier, const api::ScalableApp& app, const Observed& observed) {
+    if (!tier.wanted(app)) {
+        return false;
+    }
+    const auto intents = tier.intents(app, observed);
+    return intents.problem || intents.problemOfPart;
 }
 
 }  // namespace
 
 bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed) {
-    return !observed.assumeServing && std::ranges::any_of(tiers(), [&](const Tier& tier) {
-        if (tier.bindings == nullptr || !tier.wanted(app) ||
-            std::ranges::none_of(tier.bindings(app), [&](const Binding& binding) {
-                return lacksBoundService(binding, observed);
-            })) {
+    return !observed.assumeServing && std::ranges::any_of(tiers(), [&](const Tier& bound) {
+        if (bound.bindings == nullptr || !bound.wanted(app)) {
             return false;
         }
-        const auto intents = tier.intents(app, observed);
-        return intents.problem || intents.problemOfPart;
+        const auto missing = missingBoundServices(bound, app, observed);
+        // The database's binding can lead to the pooler, which is a tier of its own.
+        return !missing.empty() && std::ranges::any_of(tiers(), [&](const Tier& tier) {
+            const bool makesOne =
+                &tier == &bound || std::ranges::count(missing, app.name + "-" + tier.name) > 0;
+            return makesOne && isRefusedTier(tier, app, observed);
+        });
     });
 }
 

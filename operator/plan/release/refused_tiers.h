@@ -10,7 +10,7 @@
 
 namespace plan {
 
-// A data tier's settings are refused, and one of the Services in its bindings does not exist.
+// A Service in the bindings does not exist, and the settings of the tier that makes it are refused.
 bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

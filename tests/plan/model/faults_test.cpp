@@ -90,6 +90,15 @@ TEST(FaultsOfWalks, AReleaseWaitsForATierThatIsRefused) {
     EXPECT_EQ(cluster.status()["web"]["ready"], 5) << "the release that serves is still managed";
 }
 
+TEST(FaultsOfWalks, NoPodIsBoundToThePoolerOfANewDatabaseWhileItIsRefused) {
+    for (const auto& first : {stepOf("{}", 0), stepOf("{}")}) {
+        expectEveryPromiseKept(
+            {first, stepOf(R"({"database": {"replicas": 0, "pooler": {"poolSize": 10000}}})"),
+             stepOf(R"({"database": {"pooler": {"poolSize": 5}}})")},
+            1);
+    }
+}
+
 TEST(FaultsOfWalks, BackupsThatAreAddedLaterAwaitNoRestart) {
     expectEveryPromiseKept({stepOf(R"({"database": {"replicas": 0, "resources":
                                        {"requests": {"cpu": "2"}, "limits": {"memory": "2Gi"}}}})"),
