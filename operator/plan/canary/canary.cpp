@@ -11,6 +11,7 @@
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/id_mark.h"
+#include "plan/release/refused_tiers.h"
 
 namespace plan {
 namespace {
@@ -97,6 +98,13 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
         return out;
     }
     if (record.replicas == 0 && !record.isParked()) {
+        return out;
+    }
+    // Adding a data tier keeps the id, so a promotion goes on, and its pods still have visitors.
+    if (record.replicas > 0 && needsRefusedServer(app, observed)) {
+        if (seen.deployment != nullptr) {
+            out.staying.push_back(seen.deployment);
+        }
         return out;
     }
     auto pod = canaryTemplate(app);

@@ -107,7 +107,9 @@ std::string releaseOutcome(const ScalableApp& app, const Observed& observed, boo
                    ? "Withdrawn"
                    : "RollingOut";
     }
-    return rolledOut && allWorkersExist(app, observed) && workersAreRolledOut(observed)
+    // A release that only adds a data tier has the id of the one that serves.
+    const bool isHeld = app.hold.serving != nullptr;
+    return rolledOut && !isHeld && allWorkersExist(app, observed) && workersAreRolledOut(observed)
                ? "Released"
                : "RollingOut";
 }

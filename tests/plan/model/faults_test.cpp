@@ -99,6 +99,39 @@ TEST(FaultsOfWalks, NoPodIsBoundToThePoolerOfANewDatabaseWhileItIsRefused) {
     }
 }
 
+TEST(FaultsOfWalks, AReleaseThatOnlyAddsARefusedTierIsNotCalledReleased) {
+    ModelCluster cluster(R"({"web": {"image": "shop:2", "canary": {}}})");
+    cluster.settle();
+    cluster.edit(kRefusedDatabase);
+    cluster.settle();
+    EXPECT_EQ(textAt(cluster.status(), "/web/releases/1/outcome"), "RollingOut");
+    cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
+    cluster.settle();
+    EXPECT_EQ(textAt(cluster.status(), "/web/releases/1/outcome"), "Released");
+}
+
+TEST(FaultsOfWalks, ACanaryThatIsPromotedIsNotBoundToARefusedTier) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1", "canary": {}}})");
+    cluster.settle();
+    cluster.edit(kSecondImage);
+    for (int i = 0; i < 100 && textAt(cluster.status(), "/canary/step") != "Promoting"; ++i) {
+        cluster.stepEverything();
+    }
+    ASSERT_EQ(textAt(cluster.status(), "/canary/step"), "Promoting");
+    const auto tested = cluster.find("Deployment", "shop-canary")->revision;
+    cluster.afterEachPlan = [&] {
+        if (const auto* canary = cluster.find("Deployment", "shop-canary")) {
+            EXPECT_EQ(canary->revision, tested);
+        }
+    };
+    cluster.edit(kRefusedDatabase);
+    cluster.settle();
+    cluster.afterEachPlan = [] {};
+    cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
+    cluster.settle();
+    EXPECT_TRUE(cluster.isReady()) << cluster.status();
+}
+
 TEST(FaultsOfWalks, BackupsThatAreAddedLaterAwaitNoRestart) {
     expectEveryPromiseKept({stepOf(R"({"database": {"replicas": 0, "resources":
                                        {"requests": {"cpu": "2"}, "limits": {"memory": "2Gi"}}}})"),
