@@ -61,6 +61,19 @@ Json firstDigestContent(const api::ScalableApp& app) {
             {"sharedEnvFrom", environmentSourcesOf(app.envFrom)}};
 }
 
+std::string plainReleaseDigest(const api::ScalableApp& app) {
+    auto content = firstDigestContent(app);
+    for (const auto& field : sharedReleaseFields()) {
+        if (field.inDigest != InDigest::IfSet) {
+            continue;
+        }
+        if (auto value = field.inSpec(app); !value.is_null()) {
+            content[field.name] = std::move(value);
+        }
+    }
+    return intentHash(content).substr(0, kReleaseIdDigits);
+}
+
 }  // namespace
 
 bool canary_step::isAccepted(std::string_view step) {
@@ -72,16 +85,7 @@ std::string canaryName(const api::ScalableApp& app) {
 }
 
 std::string canaryReleaseId(const api::ScalableApp& app) {
-    auto content = firstDigestContent(app);
-    for (const auto& field : sharedReleaseFields()) {
-        if (field.inDigest != InDigest::IfSet) {
-            continue;
-        }
-        if (auto value = field.inSpec(app); !value.is_null()) {
-            content[field.name] = std::move(value);
-        }
-    }
-    return withTimeoutsMark(app, intentHash(content).substr(0, kReleaseIdDigits));
+    return withTimeoutsMark(app, plainReleaseDigest(app), timeoutsAreUnmarked(app));
 }
 
 std::vector<const Json*> liveWebDeployments(const Observed& observed) {
@@ -137,12 +141,19 @@ std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& 
     };
     const bool servesAnother = !record.stableRelease.empty() && record.stableRelease != release;
     return word(verdict, release) + word(verdict, programId(app)) +
-           (servesAnother ? word(RegionVerdict::Accepted, record.stableRelease) : "");
+           (servesAnother ? word(RegionVerdict::Accepted, record.stableRelease) : "") +
+           (timeoutsAreUnmarked(app) ? kTimeoutsAreUnmarked : "");
 }
 
 RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed) {
     const auto& verdicts = app.remembered.region.peerReleases;
-    size_t found = verdicts.find(canaryReleaseId(app), 1);
+    const bool peerSaysUnmarked = verdicts.ends_with(kTimeoutsAreUnmarked);
+    size_t found =
+        verdicts.find(withTimeoutsMark(app, plainReleaseDigest(app), peerSaysUnmarked), 1);
+    // Operator 0.6 does not say it.
+    if (found == std::string::npos && !peerSaysUnmarked) {
+        found = verdicts.find(canaryReleaseId(app), 1);
+    }
     if (found == std::string::npos && hasNewProgram(app, observed)) {
         found = verdicts.find(programId(app), 1);
     }

@@ -50,9 +50,12 @@ void recoverUnmarkedValue(const Observed& observed, Json& record) {
     }
 }
 
+bool timeoutsAreUnmarked(const api::ScalableApp& app) {
+    return base::boolAt(app.remembered.canary, kUnmarkedValue).value_or(false);
+}
+
 // Without a canary, the id only tells whether measurements are of this release.
-std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest) {
-    const bool unmarked = base::boolAt(app.remembered.canary, kUnmarkedValue).value_or(false);
+std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked) {
     if (app.web.canary && app.libpqTimeouts != unmarked) {
         digest.front() = app.libpqTimeouts ? kMarkOfTimeouts : kMarkOfNoTimeouts;
     }

@@ -17,6 +17,13 @@ namespace plan {
 // Notes in the remembered `status.canary` which value has the plain digest. The Deployments show it.
 void recoverUnmarkedValue(const Observed& observed, base::Json& record);
 
-std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest);
+bool timeoutsAreUnmarked(const api::ScalableApp& app);
+
+// `unmarked`: the value that has the plain digest.
+std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked);
+
+// A region that was made after 0.6 can differ from its peer in that value. So the verdicts of a region
+// end with this if `true` has the plain digest there.
+inline constexpr const char* kTimeoutsAreUnmarked = "*";
 
 }  // namespace plan

@@ -83,6 +83,37 @@ TEST_F(CanaryInTwoRegions, AChangeOfOnlyItsOwnEnvironmentNeedsAPromotion) {
     EXPECT_EQ(recordedStep(), "Promoted");
 }
 
+// One region had `libpqTimeouts` under operator 0.6, and the other was made later (id_mark.h).
+TEST_F(CanaryInTwoRegions, AVerdictCountsWhicheverRegionHasTheIdsOfOperator06) {
+    const auto regionWith = [&](bool timeouts, bool unmarked) {
+        auto out = cluster_.app;
+        out.libpqTimeouts = timeouts;
+        out.remembered.canary = {{"unmarkedLibpqTimeouts", unmarked}};
+        return out;
+    };
+    plan::Observed accepting;
+    accepting.assumeServing = true;
+    const auto heardBy = [&](api::ScalableApp standby, const api::ScalableApp& primary) {
+        standby.remembered.region.peerReleases = plan::verdictsForOtherRegion(primary, accepting);
+        return plan::verdictOfOtherRegion(standby, cluster_.seen);
+    };
+    for (const bool timeouts : {true, false}) {
+        for (const bool inPrimary : {true, false}) {
+            for (const bool inStandby : {true, false}) {
+                EXPECT_EQ(heardBy(regionWith(timeouts, inStandby), regionWith(timeouts, inPrimary)),
+                          plan::RegionVerdict::Accepted)
+                    << timeouts << inPrimary << inStandby;
+            }
+        }
+        EXPECT_EQ(heardBy(regionWith(timeouts, false), regionWith(!timeouts, true)),
+                  plan::RegionVerdict::Undecided);
+    }
+    auto upgraded = regionWith(true, true);
+    upgraded.remembered.region.peerReleases = "+" + plan::canaryReleaseId(upgraded);
+    EXPECT_EQ(plan::verdictOfOtherRegion(upgraded, cluster_.seen), plan::RegionVerdict::Accepted)
+        << "the primary region still runs 0.6";
+}
+
 TEST_F(CanaryInTwoRegions, AWithdrawalOutlastsAHandoverAndAnEditOfAJob) {
     release("shop:2");
     hear(withdrawn_);
