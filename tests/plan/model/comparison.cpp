@@ -4,6 +4,7 @@
 #include <regex>
 
 #include "api/object.h"
+#include "base/quantity.h"
 #include "plan/model/promises.h"
 
 namespace model_test {
@@ -82,6 +83,24 @@ bool isCountKeptInMaintenance(const api::ScalableApp& app, const std::string& di
            (difference.ends_with("/spec/replicas") || difference.ends_with("/spec/minReplicas"));
 }
 
+// The claim templates may differ, so only the PVCs show whether the volumes have grown.
+std::vector<std::string> claimsThatAreTooSmall(const ModelCluster& walked,
+                                               const ModelCluster& fresh) {
+    const auto sizeOf = [](const Stored& claim) {
+        return base::Quantity::parse(base::viewAt(claim.object, "/spec/resources/requests/storage"))
+            .value();
+    };
+    std::vector<std::string> out;
+    for (const auto& [name, expected] : fresh.all("PersistentVolumeClaim")) {
+        const auto* claim = walked.find("PersistentVolumeClaim", name);
+        if (claim != nullptr && sizeOf(*claim) < sizeOf(expected)) {
+            out.push_back("PersistentVolumeClaim/" + name + " has " + sizeOf(*claim).str() +
+                          ", not " + sizeOf(expected).str());
+        }
+    }
+    return out;
+}
+
 std::string excerptAt(const Json& object, const std::string& pointer) {
     constexpr size_t kLongest = 200;
     const auto* value = base::at(object, pointer);
@@ -93,7 +112,7 @@ std::string excerptAt(const Json& object, const std::string& pointer) {
 std::vector<std::string> differencesBetween(const ModelCluster& walked, const ModelCluster& fresh) {
     const auto present = objectsOfOperator(walked);
     const auto expected = objectsOfOperator(fresh);
-    std::vector<std::string> out;
+    auto out = claimsThatAreTooSmall(walked, fresh);
     for (const auto& [key, object] : expected) {
         if (!present.contains(key) && !isAllowedDifference(key)) {
             out.push_back(key + " is missing");
@@ -109,9 +128,11 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
         }
         for (const auto& change : Json::diff(other->second, object)) {
             const auto pointer = base::textAt(change, "/path");
+            const bool isHigher =
+                base::intAt(object, pointer) > base::intAt(other->second, pointer);
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
                 !isCountOfScaledWorker(walked.app(), key + pointer) &&
-                !isCountKeptInMaintenance(walked.app(), key + pointer)) {
+                !(isHigher && isCountKeptInMaintenance(walked.app(), key + pointer))) {
                 out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
                               excerptAt(other->second, pointer));
             }

@@ -225,6 +225,26 @@ TEST(BrokenPlanner, ThatRemovesDataOrAServerIsFound) {
     }
 }
 
+TEST(BrokenPlanner, ThatRemovesTheBucketsServiceIsFound) {
+    EXPECT_EQ(ruleBrokenBy({stepOf(R"({"bucket": {}})"), stepOf(kSecondImage)},
+                           removingObject("Service", "shop-bucket")),
+              rule::kData);
+}
+
+TEST(BrokenPlanner, ThatGrowsNoVolumeIsFound) {
+    const auto leavingClaims = [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        std::erase_if(planned.patches, [](const plan::Patch& patch) {
+            return patch.kind == "PersistentVolumeClaim";
+        });
+    };
+    const std::vector<Step> steps{
+        stepOf(R"({"database": {"replicas": 0, "storage": {"sizeGiB": 10}}})"),
+        stepOf(R"({"database": {"storage": {"sizeGiB": 11}}})")};
+    const auto result = walk(steps, leavingClaims);
+    ASSERT_TRUE(result.violation);
+    EXPECT_THAT(result.violation->what(), testing::HasSubstr("data-shop-pg-0 has 10Gi, not 11Gi"));
+}
+
 TEST(BrokenPlanner, ThatHoldsNoReleaseIsFound) {
     for (const char* holder : {kWithCanary, R"({"migration": {"command": ["migrate"]}})"}) {
         EXPECT_EQ(ruleBrokenBy({stepOf(holder), stepOf(kSecondImage)}, rollOutAtOnce),

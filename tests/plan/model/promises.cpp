@@ -33,6 +33,15 @@ std::string migrationKey(const Json& image, const Json& command, const Json& arg
     return base::dumpJson(Json::array({image, command, arguments}));
 }
 
+// Empty: the Secret is no binding. The bucket's has URLs in place of a host.
+std::string serviceBoundBy(const Json& secret) {
+    if (base::viewAt(secret, "/stringData/type") == "s3") {
+        return "shop-bucket";
+    }
+    const auto host = textAt(secret, "/stringData/host");
+    return host.substr(0, host.find('.'));
+}
+
 // In an HAProxy configuration: "_http._tcp.shop-web.ns.svc".
 std::vector<std::string> webServicesIn(const std::string& config) {
     const std::string before = "_tcp.";
@@ -237,9 +246,8 @@ void Promises::checkData() {
         }
         for (const auto& secret : secretsInEnvironmentOf(pod.object)) {
             const auto made = cluster_.secrets().find(secret);
-            const auto host =
-                made == cluster_.secrets().end() ? "" : textAt(made->second, "/stringData/host");
-            const auto service = host.substr(0, host.find('.'));
+            const auto service =
+                made == cluster_.secrets().end() ? "" : serviceBoundBy(made->second);
             if (!service.empty() && cluster_.find("Service", service) == nullptr) {
                 throw Violation(rule::kData, "a pod of " + pod.workload + " is bound to " +
                                                  service + ", which does not exist");

@@ -42,6 +42,13 @@ class Walks : public testing::Test {
                       << result.story;
     }
 
+    // Refused manifests and impossible edits are skipped, which must not leave the walks empty. The
+    // first comparison of a walk is only that of its installation.
+    void expectThoroughWalks(int64_t walks) const {
+        EXPECT_GT(comparisons_, walks);
+        EXPECT_GT(changed_.size(), editsOfSchema().fields().size() / 2);
+    }
+
     void TearDown() override {
         std::string unchanged;
         size_t count = 0;
@@ -68,6 +75,7 @@ TEST_F(Walks, OfFixedSeedsKeepEveryPromise) {
     for (uint32_t seed = 1; seed <= kSeedsForAllFields; ++seed) {
         walkSeed(seed);
     }
+    expectThoroughWalks(kSeedsForAllFields);
 }
 
 TEST_F(Walks, OfNewSeedsKeepEveryPromise) {
