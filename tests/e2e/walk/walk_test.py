@@ -184,6 +184,15 @@ def faults_in_answers(answers: Counter, switched: list[str], was_closed: bool) -
             if answer not in expected and (answer == 201 or not excused)]
 
 
+def expect_steady_answers(visitor: Visitor, closed: bool) -> None:
+    """At rest every request gets the same answer, also after an edit that may fail requests."""
+    begin, expected = len(visitor.answers) + 1, 503 if closed else 201  # one request may be under way
+    # Proxies that drain may still send the page, or finish a request.
+    wait_until(f"twelve answers of {expected} in a row", 60,
+               lambda: None if (last := visitor.answers[begin:][-12:]) == [expected] * 12 else last or "no answer")
+    assert not closed or 201 not in visitor.answers[begin:], "an order was taken in maintenance"
+
+
 def walk() -> None:
     draw, features, faults = random.Random(SEED), set(), []
     kubectl("apply", "-f", "-", text=manifest(features))
@@ -201,9 +210,7 @@ def walk() -> None:
             time.sleep(draw.uniform(1, 5))
         wait_until("Ready", 240, why_not_ready)
         wait_until("the objects of a fresh application", 90, lambda: differences_from_fresh(features))
-        # Proxies that drain may still send the page, or finish a request.
-        if "maintenance" in switched:
-            wait_until("the end of the change", 60, lambda: set(visitor.answers[-12:]) != {503 if "maintenance" in features else 201})
+        expect_steady_answers(visitor, closed="maintenance" in features)
         answers = Counter(visitor.answers[first:])
         first += answers.total()
         print(f"{' '.join(switched)}: {time.monotonic() - began:.0f} s, answers {dict(answers)}, now {sorted(features)}", flush=True)
