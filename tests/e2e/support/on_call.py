@@ -2,6 +2,7 @@
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -100,7 +101,7 @@ class OnCall:
         wait_for("no critical alert is pending", 150, lambda: not self.alerts('severity="critical"'))
         assert (fired := self.alerts('alertstate="firing"', "1h")) == {"shop ReleaseWithdrawn"}, fired
         assert not (missing := self._server.query(f'scalableapp:missing_metrics{{namespace="{NAMESPACE}"}}')), missing
-        assert "PartiallyEnforced" in plugin("status", "shop")
+        assert "does not test `web.ports`" in plugin("status", "shop")
         assert "failing" in plugin("status", "quiet")
         plugin("advise", "slow")
 
@@ -120,7 +121,7 @@ class OnCall:
 
         wait_for("three pages", 180, all_have_paged)
         assert (paged := self.alerts('alertstate="firing", severity="critical"', "1h")) == {f"{app} Down" for app in SPECS}, paged
-        assert "database" in plugin("status", "shop")
+        assert re.search("DatabaseReady +False", plugin("status", "shop"))
         plugin("status", "slow")
 
 
