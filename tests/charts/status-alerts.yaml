@@ -80,3 +80,40 @@ tests:
           - {labels: '{alertname="ScalableAppConditionFalse", name="lagging", severity="warning"}', value: 1}
           - {labels: '{alertname="ScalableAppRegionsOutOfSync", name="cut", severity="critical"}', value: 1}
           - {labels: '{alertname="ScalableAppConditionFalse", name="copying", severity="warning"}', value: 1}
+  - name: a failover and a withdrawn release page nobody, also among a few other errors, and an outage during a canary's test does
+    interval: 30s
+    input_series:
+      # One request in 20,000 always fails, which is within the budget.
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="failover", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+20000x10 216000 216000 233000+20000x27'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="failover", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+1x10 4000 24000 27000+1x27'}
+      - {series: 'scalableapp_availability_target_percent{namespace="ns", name="failover"}', values: '99.99x40'}
+      # One of four visitors has the bad release. So few need the whole test, and its extension.
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="withdrawn", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+30x40'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="withdrawn", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x4 10+10x13 140x21'}
+      - {series: 'scalableapp_availability_target_percent{namespace="ns", name="withdrawn"}', values: '99.9x40'}
+      - {series: 'scalableapp_canary_step{namespace="ns", name="withdrawn", step="Testing"}', values: '_x4 1x13 stale'}
+      - {series: 'scalableapp_canary_failed_visitors{namespace="ns", name="withdrawn", release="old"}', values: '_x4 0x36'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="both", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x10 30+30x29'}
+      - {series: 'scalableapp_canary_step{namespace="ns", name="both", step="Testing"}', values: '_x4 1x36'}
+      - {series: 'scalableapp_canary_failed_visitors{namespace="ns", name="both", release="old"}', values: '_x4 0x6 3x29'}
+      # Its test is never decided, as in a pause.
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="frozen", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x30 30+30x9'}
+      - {series: 'scalableapp_canary_step{namespace="ns", name="frozen", step="Testing"}', values: '1x40'}
+      - {series: 'scalableapp_canary_failed_visitors{namespace="ns", name="frozen", release="old"}', values: '0x40'}
+    promql_expr_test:
+      - expr: 'count by (name) (ALERTS{alertname="ScalableAppDown", alertstate="firing"})'
+        eval_time: 7m30s
+        exp_samples: [{labels: '{name="both"}', value: 1}]
+      - expr: 'count by (alertname, name) (max_over_time(ALERTS{namespace="ns", severity="critical", alertstate="firing"}[20m]))'
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="ScalableAppDown", name="both"}', value: 1}, {labels: '{alertname="ScalableAppDown", name="frozen"}', value: 1}]
+  - name: an application without web pods in its spec burns no error budget
+    interval: 1m
+    input_series:
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="stopped", tier="loadBalancer", proxy="public", code="2xx"}', values: '0x25 600+600x14'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="stopped", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+600x25 15000x14'}
+      - {series: 'scalableapp_availability_target_percent{namespace="ns", name="stopped"}', values: '99.9x40'}
+      - {series: 'scalableapp_in_service{namespace="ns", name="stopped"}', values: '0x25 1x14'}
+    promql_expr_test:
+      - {expr: 'max_over_time(ALERTS{namespace="ns", alertstate="firing"}[40m])', eval_time: 40m, exp_samples: []}
+      - {expr: 'sum(scalableapp:error_budget:remaining30d)', eval_time: 40m, exp_samples: [{labels: '{}', value: 1}]}

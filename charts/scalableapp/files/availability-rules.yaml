@@ -7,6 +7,7 @@
     sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[5m]))
     and on (namespace, name) last_over_time(scalableapp:error_budget:ratio[1h])
     unless on (namespace, name) last_over_time(scalableapp_maintenance[6m])
+    unless on (namespace, name) min_over_time(scalableapp:in_service[6m]) == 0
 - record: scalableapp:errors:rate5m
   expr: >-
     sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[5m])
@@ -31,11 +32,15 @@
   expr: >-
     1 - sum_over_time(scalableapp:errors:rate5m[30d]) / (sum_over_time(scalableapp:requests:rate5m[30d]) > 0)
     / scalableapp:error_budget:ratio
-# With a high target, one failover keeps both burn rates up for five minutes. So the errors have to go on while the alert waits.
+# With a high target, one failover keeps both burn rates up for five minutes. So the errors have to go on at that rate
+# while the alert waits.
 - alert: ScalableAppErrorBudgetFastBurn
   expr: >-
-    scalableapp:error_budget:burn1h > 14.4 and scalableapp:error_budget:burn5m > 14.4 and scalableapp:errors:rate2m > 0
+    scalableapp:error_budget:burn1h > 14.4 and scalableapp:error_budget:burn5m > 14.4
+    and scalableapp:errors:rate2m / scalableapp:error_budget:ratio
+      > 14.4 * sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m]))
     unless on (namespace, name) scalableapp:errors_expected
+    unless on (namespace, name) scalableapp:errors_of_canary
   explainedBy: [Down]
   for: 3m
   labels: {severity: critical}

@@ -9,6 +9,14 @@
   expr: >-
     group by (namespace, name) (
       min_over_time(scalableapp:in_service[2m]) == 0 or last_over_time(scalableapp:in_service[1h]) == 0 or scalableapp_maintenance)
+# Only the visitors of a new release fail, and the canary will withdraw it. With few visitors that takes seven minutes.
+# The limit of ten keeps a test that is never decided, as in a pause, from hiding an outage.
+- record: scalableapp:errors_of_canary
+  expr: >-
+    group by (namespace, name) (scalableapp_canary_step{step=~"Testing|Withdrawing"})
+    unless on (namespace, name) scalableapp_canary_failed_visitors{release="old"} > 0
+    unless on (namespace, name) count_over_time(
+      (group by (namespace, name) (scalableapp_canary_step{step=~"Testing|Withdrawing"}))[15m:1m]) > 10
 # The operator's two counters have the same labels, so `or` would drop the second without a label of its own.
 - record: scalableapp:errors:rate1m
   expr: >-
@@ -21,7 +29,7 @@
       or rate(scalableapp_abandoned_requests_total[2m])
       or label_replace(rate(scalableapp_static_responses_total[2m]), "code", "static", "", ""))
 # The last report stands during a change of the leader, because the node that took the site down may have had the operator too.
-# On a quiet site, the few visitors of a canary can make most of the requests. A failover that heals takes at most 40 s.
+# A failover that heals takes at most 40 s.
 - alert: ScalableAppDown
   expr: >-
     group by (namespace, name) (
@@ -30,7 +38,7 @@
       or ((scalableapp:errors:rate1m > 0.05)
         / sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[1m])) > 0.5
         unless on (namespace, name) scalableapp:errors_expected
-        unless on (namespace, name) scalableapp_canary_step{step=~"Testing|Withdrawing"}))
+        unless on (namespace, name) scalableapp:errors_of_canary))
   for: 90s
   labels: {severity: critical}
   annotations:

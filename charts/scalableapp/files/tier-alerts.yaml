@@ -5,6 +5,7 @@
     (scalableapp:errors:rate2m > 0.05)
     / sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 0.05
     unless on (namespace, name) scalableapp:errors_expected
+    unless on (namespace, name) scalableapp:errors_of_canary
   explainedBy: [Down, CircuitOpen]
   for: 5m
   labels: {severity: critical}
