@@ -1,11 +1,13 @@
 #include "plan/outage.h"
 
 #include <algorithm>
+#include <optional>
 #include <string_view>
 #include <vector>
 
 #include "api/condition.h"
 #include "base/json.h"
+#include "plan/common/children.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -119,12 +121,15 @@ const Json* tierSummaryIn(const Json& status, const char* tier) {
     return base::at(status, std::string("/") + tier);
 }
 
+const char* conditionTypeOfTier(std::string_view name) {
+    return std::ranges::find_if(tiers(), [&](const Tier& one) { return name == one.name; })
+        ->condition;
+}
+
 TierInStatus tierInStatus(const Json& status, const Json& summary, std::string_view name) {
-    const auto tier =
-        std::ranges::find_if(tiers(), [&](const Tier& one) { return name == one.name; });
     return {.status = status,
             .summary = summary,
-            .condition = conditionInStatus(status, tier->condition)};
+            .condition = conditionInStatus(status, conditionTypeOfTier(name))};
 }
 
 bool isListedAsStarting(const Json& status, std::string_view tier) {
@@ -146,6 +151,33 @@ bool wasStoppedByHand(const Json& status) {
                return summary != nullptr && base::intAt(*summary, "/replicas") == 0 &&
                       !isListedAsStarting(status, tier.name);
            });
+}
+
+// Empty: the tier has no workload.
+std::optional<int64_t> readyInWorkloadsOf(std::string_view tier,
+                                          const std::vector<Json>& children) {
+    std::optional<int64_t> out;
+    for (const auto& child : children) {
+        const auto kind = base::viewAt(child, "/kind");
+        if ((kind == "Deployment" || kind == "StatefulSet") && tierOf(child) == tier) {
+            out = out.value_or(0) + base::intAt(child, "/status/readyReplicas").value_or(0);
+        }
+    }
+    return out;
+}
+
+void markTierWithoutPods(Json& status, const char* tier) {
+    status[tier].erase("writesWithoutStandby");
+    for (auto& condition : status["conditions"]) {
+        if (base::viewAt(condition, "/type") == conditionTypeOfTier(tier)) {
+            condition["status"] = api::kFalse;
+        }
+    }
+    for (auto& set : status["sets"]) {
+        if (base::viewAt(set, "/tier") == tier) {
+            set["ready"] = 0;
+        }
+    }
 }
 
 }  // namespace
@@ -191,6 +223,23 @@ std::map<std::string, bool> tiersDown(const Json& status) {
         }
     }
     return out;
+}
+
+Json withCurrentPods(Json status, const std::vector<Json>& children) {
+    for (const auto& needed : kNeededTiers) {
+        const auto ready = readyInWorkloadsOf(needed.name, children);
+        const auto* summary = tierSummaryIn(status, needed.name);
+        if (!ready || summary == nullptr || !summary->is_object()) {
+            continue;
+        }
+        if (summary->contains("ready")) {
+            status[needed.name]["ready"] = *ready;
+        }
+        if (*ready == 0) {
+            markTierWithoutPods(status, needed.name);
+        }
+    }
+    return status;
 }
 
 }  // namespace plan

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "base/json_fwd.h"
 
@@ -24,5 +25,9 @@ bool isInService(const base::Json& status);
 
 // An entry for each tier that visitors depend on. None is down unless the application is in service.
 std::map<std::string, bool> tiersDown(const base::Json& status);
+
+// For a status that no plan renews. Its tiers get the ready pods that their workloads have now, and
+// one without any no longer serves.
+base::Json withCurrentPods(base::Json status, const std::vector<base::Json>& children);
 
 }  // namespace plan

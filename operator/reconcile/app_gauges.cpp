@@ -90,7 +90,9 @@ constexpr plan::StatusMetric kStatusGauges[] = {
      "Each condition of the ScalableApp: 1 if it is True, 0 if it is False, -1 if it is Unknown",
      "type", conditionValues},
     {"scalableapp_warning", "1 for each reason in the ScalableApp's status.warnings", "reason",
-     warningValues},
+     warningValues}};
+
+constexpr plan::StatusMetric kOutageGauges[] = {
     {"scalableapp_ready_pods", "The ready pods of each tier of the ScalableApp", "tier",
      readyPodValues},
     {"scalableapp_tier_down",
@@ -114,6 +116,9 @@ constexpr SpecGauge kSpecGauges[] = {
 }  // namespace
 
 void defineAppGauges(runtime::ObjectSeries& series) {
+    for (const auto& gauge : kOutageGauges) {
+        series.define(gauge.name, "gauge", gauge.help);
+    }
     for (const auto& gauge : kStatusGauges) {
         series.define(gauge.name, "gauge", gauge.help);
     }
@@ -127,6 +132,14 @@ void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
     for (const auto& gauge : kStatusGauges) {
         series.replace(key, {gauge.name, gauge.label}, gauge.values(status));
     }
+    measureOutage(series, key, status);
+}
+
+void measureOutage(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                   const base::Json& status) {
+    for (const auto& gauge : kOutageGauges) {
+        series.replace(key, {gauge.name, gauge.label}, gauge.values(status));
+    }
 }
 
 void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
@@ -137,6 +150,9 @@ void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
 }
 
 void forgetAppGauges(runtime::ObjectSeries& series, const kube::ObjectKey& key) {
+    for (const auto& gauge : kOutageGauges) {
+        series.replace(key, {gauge.name, gauge.label}, {});
+    }
     for (const auto& gauge : kStatusGauges) {
         series.replace(key, {gauge.name, gauge.label}, {});
     }

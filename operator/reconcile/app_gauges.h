@@ -15,6 +15,10 @@ void defineAppGauges(runtime::ObjectSeries& series);
 void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
                    const base::Json& status);
 
+// Only whether its tiers serve.
+void measureOutage(runtime::ObjectSeries& series, const kube::ObjectKey& key,
+                   const base::Json& status);
+
 void measureSpec(runtime::ObjectSeries& series, const kube::ObjectKey& key,
                  const api::ScalableApp& app);
 

@@ -203,7 +203,10 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     if (applied.leaving || applied.outdated) {
         return runtime::Outcome::done();
     }
+    plan::recordStartingTiers(plan.status, before);
     if (applied.retry) {
+        // An outage has to page also while the API server turns a write away.
+        measureOutage(metrics_, key, plan.status);
         return *applied.retry;
     }
     std::erase_if(plan.commands, [&](const plan::PodRequest& one) {
@@ -223,7 +226,6 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         tell(object->meta(), refusal);
     }
     missingSecrets_.report(key, before, plan.status);
-    plan::recordStartingTiers(plan.status, before);
     plan::sooner(plan.requeueAfter, lookAgain);
     plan::sooner(plan.requeueAfter, whileSilent(seen));
     for (const auto& problem : applied.problems) {
@@ -358,7 +360,12 @@ std::optional<runtime::Outcome> Reconciler::publish(const kube::Object& app,
                                                     const std::vector<plan::EventIntent>& events,
                                                     const runtime::ReconcileContext& context) {
     const auto& meta = app.meta();
-    measure(meta.key, status);
+    if (base::viewAt(status, "/rootCause/reason") == kInvalidSpec) {
+        // The tiers in that status are as old as the last valid spec.
+        measure(meta.key, plan::withCurrentPods(status, treesOf(observer_.family(meta))));
+    } else {
+        measure(meta.key, status);
+    }
     if (sameStatus(before, status)) {
         return std::nullopt;
     }

@@ -69,6 +69,11 @@ class Operator(contextlib.ExitStack):
         with urllib.request.urlopen(request) as answer:
             return json.load(answer)
 
+    def throttle(self, part: str) -> None:
+        """From now on, the API server answers the patches of matching paths with 429."""
+        fault = {"kind": "Status", "status": 429, "method": "PATCH", "part": part, "times": 1000000}
+        urllib.request.urlopen(f"http://127.0.0.1:{self._port}/control/inject", json.dumps(fault).encode()).close()
+
     def scrape(self, app: str) -> dict[str, str]:
         """The series of one application and of the lease, with the label that tells the operator's pods apart."""
         with urllib.request.urlopen(f"http://{self._address}/metrics") as answer:

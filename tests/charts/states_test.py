@@ -84,6 +84,14 @@ class States(unittest.TestCase):
         self.assertTrue(out or done.returncode == 0, done.stdout)
         return out
 
+    def hold_without_pods(self, minutes: float, tier: str) -> None:
+        """For an operator that writes no status."""
+        self.app.ready[tier] = 0
+        self.app.run_pods()
+        series = f'scalableapp_ready_pods{{name="shop",namespace="default",tier="{tier}",instance="1"}}'
+        until(lambda: series, lambda: self.operator.scrape("shop")[series] == "0")
+        self.hold_when(minutes, lambda _: True)
+
     def assert_pages(self, outage: Callable[[], None], *others: str) -> None:
         """Within 90 s of the first scrape, which leaves as much again for the probes, that scrape and the next evaluation."""
         began = len(self.scrapes) / 2
@@ -202,6 +210,22 @@ class States(unittest.TestCase):
         migrate("Failed")
         self.hold(70, "Stalled", "MigrationFailed")
         self.assert_pages(lambda: self.hold_with_pods(5, "web", 0), "warning Stalled")
+
+    def test_an_invalid_spec_warns_once_and_a_later_outage_pages(self) -> None:
+        self.start(database={"replicas": 0})
+        self.app.edit(web={"port": 0})
+        self.hold(5, "Stalled", "InvalidSpec")
+        refused = self.scrapes[:]
+        for tier in ("web", "database"):
+            with self.subTest(tier):
+                self.scrapes, self.app.ready = refused[:], {}
+                self.assert_pages(lambda: self.hold_without_pods(5, tier), "warning Stalled")
+
+    def test_an_outage_pages_while_the_api_server_turns_a_write_away(self) -> None:
+        self.start()
+        self.operator.throttle("/services/")
+        self.operator.api(f"services/{self.app.children('services')[0]['metadata']['name']}", "DELETE")
+        self.assert_pages(lambda: self.hold_without_pods(5, "web"))
 
     def test_a_failed_job_warns(self) -> None:
         self.start(jobs=[{"name": "invoices", "schedule": "0 2 * * *", "args": ["invoices"]}])
