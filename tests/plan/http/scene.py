@@ -80,10 +80,10 @@ class Scene(unittest.TestCase):
     def sends(self, headers, body=b"ok", status=200):
         self.origin.respond = lambda request: request.reply(headers, body, status)
 
-    def open(self, path="/", headers=None, method="GET", source="127.0.0.1"):
+    def open(self, path="/", headers=None, method="GET", source="127.0.0.1", body=None):
         connection = http.client.HTTPConnection("127.0.0.1", self.proxy.port, 30, (source, 0))
         self.addCleanup(connection.close)
-        connection.request(method, path, headers=headers or {})
+        connection.request(method, path, body, headers or {})
         return connection.getresponse()
 
     def ask(self, *arguments, **options):

@@ -98,6 +98,36 @@ class Steps(WholeSite):
         self.assertEqual([self.ask("/", ANALYTICS).body for _ in range(2)], [b"_ga=1"] * 2)
         self.assertEqual(self.cookies_at_origin(), ["_ga=1", None, "_ga=1", "_ga=1"])
 
+    def test_an_error_of_the_shared_copy_is_not_the_visitors(self) -> None:
+        for status in (429, 500, 503):
+            page = {"Cache-Control": "max-age=600"}
+            self.origin.respond = lambda request: respond(request, *((page, 200) if request.headers["Cookie"] else ({}, status)))
+            response = self.ask(f"/{status}", ANALYTICS)
+            self.assertEqual((response.status, response.body), (200, b"_ga=1"))
+            self.sends(page)
+            self.assertEqual([self.ask(f"/{status}").cache for _ in range(2)], ["MISS", "HIT"], status)
+
+    def test_a_response_that_expires_at_its_date_is_not_shared(self) -> None:
+        def expired(request: Handler) -> None:
+            now = email.utils.formatdate(time.time() + 30, usegmt=True)  # a clock that is ahead, so that no second's end matters
+            request.date_time_string = lambda: now
+            respond(request, {"Expires": now}, 200)
+
+        self.origin.respond = expired
+        self.assertEqual([self.ask("/", headers).body for headers in ({}, ANALYTICS)], [b"nobody", b"_ga=1"])
+        self.sends({"Expires": email.utils.formatdate(time.time() + 600, usegmt=True)})
+        self.assertEqual([self.ask("/later").cache for _ in range(2)], ["MISS", "HIT"])
+
+    def test_a_get_with_a_body_passes_the_cache(self) -> None:
+        self.origin.respond = lambda request: request.reply({"Cache-Control": "max-age=600"},
+                                                            request.rfile.read(int(request.headers["Content-Length"] or 0)))
+        for path, headers in (("/a", {}), ("/b", ANALYTICS), ("/fixed/c", {})):
+            self.origin.requests = []
+            self.assertEqual((self.ask(path, headers, body=b"alice").body, len(self.origin.requests)), (b"alice", 1), path)
+            self.assertEqual(self.ask(path).body, b"", path)
+        self.ask("/empty")
+        self.assertEqual(self.ask("/empty", {"Content-Length": "0"}).cache, "HIT")
+
     def test_a_page_that_becomes_private(self) -> None:
         self.sends({"Cache-Control": "max-age=1"})
         self.ask()
@@ -193,6 +223,12 @@ class Rushes(WholeSite):
                     request.begin(headers, 304) if request.headers["If-None-Match"] == headers["ETag"]
                     else request.reply(headers, content.encode()))
                 self.rush(path, has_cookie, content.encode())
+
+    def test_a_far_range_does_not_end_the_collapsing(self) -> None:
+        self.sends({"Cache-Control": "max-age=600", "Content-Range": "bytes 2000000-2000001/3000000"}, b"ab", 206)
+        self.ask("/", {"Range": "bytes=2000000-2000001"})
+        self.origin.respond = lambda request: time.sleep(0.3) or request.reply({"Cache-Control": "max-age=600"}, b"film")
+        self.rush("/", False, b"film")
 
     def test_a_failing_origin_is_not_asked_by_everybody(self) -> None:
         self.sends({"Cache-Control": "max-age=1"}, b"old")
