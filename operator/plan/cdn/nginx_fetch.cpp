@@ -12,6 +12,13 @@ constexpr const char* kErrorsBreak =
     "            proxy_intercept_errors on;\n"
     "            error_page 500 501 502 503 504 = @broken;\n";
 
+// The step `expired` (steps.conf) is no fetch, so it is not counted and leaves no mark.
+constexpr const char* kToRenewal =
+    "            if ($http_x_edge_step = expired) {\n"
+    "                access_log off;\n"
+    "                return 465;\n"
+    "            }\n";
+
 std::string toOrigins(const api::CdnPath& path, const std::string& index) {
     return "            proxy_pass http://origins-0$edge_lane" +
            (path.ttlFromOrigin && path.cacheKey.query ? "$edge_sent_uri_" + index : "") + ";\n";
@@ -88,7 +95,7 @@ std::string pathServer(const NginxModel& model, const api::CdnPath& path,
                              {{"counted", path.ttlFromOrigin ? "" : tally("fetched", "")}}) +
                       "        location / {\n";
     if (path.ttlFromOrigin) {
-        out += divert("$http_x_edge_step = renewal", 419, "@renewal") +
+        out += kToRenewal + divert("$http_x_edge_step = renewal", 419, "@renewal") +
                "            proxy_read_timeout " + number(passedSeconds(model)) + "s;\n";
     } else if (model.cdn.staleIfErrorSeconds == 0) {
         return out + fetchRules(path, index) + "        }\n    }\n";

@@ -134,7 +134,7 @@ class Steps(WholeSite):
         time.sleep(2.1)
         self.origin.respond = lambda request: respond(request, {"Cache-Control": "private", "ETag": '"1"'}, 200)
         self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
-        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*")))
+        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*-old")))
         self.origin.requests = []
         self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
         self.assertEqual(self.ask("/", {**ANALYTICS, "If-None-Match": '"1"'}).status, 304, "this says nothing about the old copy")
@@ -229,6 +229,18 @@ class Rushes(WholeSite):
         self.ask("/", {"Range": "bytes=2000000-2000001"})
         self.origin.respond = lambda request: time.sleep(0.3) or request.reply({"Cache-Control": "max-age=600"}, b"film")
         self.rush("/", False, b"film")
+
+    def test_the_mark_of_another_url_does_not_end_the_renewal(self) -> None:
+        self.sends({}, status=404)
+        self.ask()  # leaves the mark that any URL with the same hash would
+        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*")))
+        headers = {"Cache-Control": "s-maxage=2, must-revalidate", "ETag": '"1"'}
+        self.origin.respond = lambda request: time.sleep(0.3) or respond(request, headers, 200)
+        self.ask()
+        for has_cookie in (False, True):
+            time.sleep(3.1)
+            self.rush("/", has_cookie, b"nobody")
+            self.assertEqual({one["If-None-Match"] for one in self.origin.requests}, {'"1"'})
 
     def test_a_failing_origin_is_not_asked_by_everybody(self) -> None:
         self.sends({"Cache-Control": "max-age=1"}, b"old")
