@@ -162,6 +162,18 @@ TEST_F(RemoteVerbs, RunUsesTheServingReleaseUnlessAskedForTheCandidate) {
     EXPECT_EQ(base::textAt(bodiesOf("POST").at(1), "/spec/containers/0/image"), "shop:1");
 }
 
+TEST_F(RemoteVerbs, RunUsesTheServingReleaseWhileARefusedTierHoldsTheSpecs) {
+    auto store = parsed(R"({"apiVersion": "apps/v1", "kind": "ControllerRevision",
+        "metadata": {"name": "shop-release", "namespace": "ns",
+                     "annotations": {"scalableapp.dev/held-by": "RefusedTier"}}})");
+    store["metadata"]["annotations"]["scalableapp.dev/serving"] =
+        R"({"metadata": {"name": "shop"}, "spec": {"web": {"image": "shop:0"}}})";
+    cluster_.answer("/apis/apps/v1/namespaces/ns/controllerrevisions/shop-release", {{200, store}});
+    runPodBecomes({podNamed("shop-run-x")});
+    EXPECT_EQ(run({"run", "shop", "--", "true"}).exitCode, 0);
+    EXPECT_EQ(base::textAt(bodiesOf("POST").at(0), "/spec/containers/0/image"), "shop:0");
+}
+
 TEST_F(RemoteVerbs, RunsPodIsTheApplicationsButInNoTierAndWithoutAController) {
     runPodBecomes({podNamed("shop-run-x")});
     ASSERT_EQ(run({"run", "shop", "--timeout", "60", "--", "true"}).exitCode, 0);

@@ -17,12 +17,10 @@ kube::ApiResult<kube::ObjectPtr> readReleaseStore(kube::Client& client,
 
 std::optional<api::ScalableApp> releaseServingInstead(kube::Client& client,
                                                       const api::ScalableApp& app) {
-    if (!app.migration && !app.web.canary) {
-        return std::nullopt;
-    }
     const auto found = readReleaseStore(client, {app.namespace_, app.name});
     if (!found) {
-        if (!found.error().is(kube::ErrorKind::NotFound)) {
+        // Only a refused tier holds any other release, which is too rare for a warning on each run.
+        if ((app.migration || app.web.canary) && !found.error().is(kube::ErrorKind::NotFound)) {
             std::cerr << "Using the spec's release, because the serving one cannot be read: "
                       << found.error().str() << '\n';
         }
