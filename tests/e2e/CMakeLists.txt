@@ -114,7 +114,8 @@ set_tests_properties(e2e.RestorePage.ABadMigrationIsUndoneAsWritten PROPERTIES L
 add_test(NAME e2e.OnCall.OnlyOutagesPage COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/support/on_call.py $<TARGET_FILE:kubectl-scalableapp>)
 set_tests_properties(e2e.OnCall.OnlyOutagesPage PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)
 
-foreach(seed 1 7 12)
+# Together these seeds switch every feature, and 160 changes `cdn` during maintenance.
+foreach(seed 10 27 160)
   add_test(NAME e2e.EditWalk.Seed${seed} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/walk/walk_test.py $<TARGET_FILE:kubectl-scalableapp> ${seed})
   set_tests_properties(e2e.EditWalk.Seed${seed} PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)
 endforeach()
