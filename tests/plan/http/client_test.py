@@ -144,6 +144,28 @@ class Newer(Scene):
                     self.assertEqual(statuses(client), {200: 1}, method)
                 self.assertEqual(set(dropped), {"GET"})
 
+    def test_a_get_is_sent_again_on_a_new_connection(self):
+        """Some servers close every connection soon after its response, and do not announce that."""
+        def close_at_the_second_request(request):
+            request.close_connection = hasattr(request, "was_used")
+            request.was_used = True
+            if not request.close_connection:
+                arrived.wait(10)
+                request.reply()
+
+        self.origin.respond, arrived = close_at_the_second_request, threading.Barrier(16)
+        self.proxy = self.enterContext(Proxy(PLUGIN, {"loadBalancer": BALANCER, **EDGE}, [self.origin.server_port], name="shop-lb"))
+        clients = self.proxy.connect(16)
+        self.assertEqual(ask(clients, "/"), {200: 16})
+        self.origin.requests, arrived = [], threading.Barrier(1)
+        self.assertEqual(ask(clients[:1], "/"), {200: 1})
+        self.assertLessEqual(len(self.origin.requests), 2)
+
+    def test_haproxy_warns_of_no_rule(self):
+        for more in ({}, {"resilience": {"retry": {}}}):
+            self.start({"loadBalancer": BALANCER, **more})
+            self.assertNotIn("placed after", (self.proxy.folder / "log").read_text(), more)
+
     def test_a_stream_may_pause(self):
         def pause(request):
             request.begin({"Transfer-Encoding": "chunked"})

@@ -409,10 +409,12 @@ std::string backendSection(const HaproxyModel& model, const std::string& name,
         limits = " maxconn " +
                  number(shareOf(resilience.bulkhead->maxConcurrentRequests, model.balancers, 1));
     }
+    // HAProxy warns of a request rule that follows a `use-server`.
+    out += reuseRules(model);
     if (waitsToRetry(resilience)) {
         out += otherPodRule();
     }
-    out += outlierTrialRules(model) + podTraceRules(model) + reuseRules(model);
+    out += outlierTrialRules(model) + podTraceRules(model);
     out += kLoadbalancerHaproxyStreamPauseCfg;
     out +=
         filled(withoutComments(kLoadbalancerHaproxyServersCfg),
