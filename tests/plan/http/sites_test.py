@@ -3,6 +3,7 @@
 Every visitor has an analytics cookie. `Rails` needs root.
 """
 import contextlib
+import functools
 import http.client
 import os
 import re
@@ -56,9 +57,11 @@ class Browser:
 
 
 class Site(Scene):
-    def setUp(self) -> None:
+    @functools.cached_property
+    def port(self) -> int:
+        """Chosen after the download, during which another test could take it."""
         with socket.create_server(("127.0.0.1", 0)) as holder:
-            self.port = holder.getsockname()[1]
+            return holder.getsockname()[1]
 
     def serve(self, command: list[object], environment: dict[str, str], health_path: str) -> list[int]:
         """Returns the application's port and the edge's."""
