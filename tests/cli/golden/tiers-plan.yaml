@@ -372,7 +372,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: 4bdac6aed9888c46
-    scalableapp.dev/template-hash: e7672c65a4dbfcea
+    scalableapp.dev/template-hash: 8de8065192039a08
 spec:
   selector:
     matchLabels:
@@ -591,8 +591,8 @@ metadata:
     scalableapp.dev/zone: z1
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: ca4bebac178afcfa
+    scalableapp.dev/template-inputs: 81ba581cda615278
+    scalableapp.dev/template-hash: 71bf6fb75b1419ae
 spec:
   selector:
     matchLabels:
@@ -776,8 +776,8 @@ metadata:
     scalableapp.dev/zone: z2
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: b80aa49f625a9df7
-    scalableapp.dev/template-hash: 8d2011d2522e26c6
+    scalableapp.dev/template-inputs: 81ba581cda615278
+    scalableapp.dev/template-hash: 51760b583234a2a2
 spec:
   selector:
     matchLabels:
