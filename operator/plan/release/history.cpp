@@ -107,7 +107,7 @@ std::string releaseOutcome(const ScalableApp& app, const Observed& observed, boo
                    ? "Withdrawn"
                    : "RollingOut";
     }
-    // A release that only adds a data tier has the id of the one that serves.
+    // A held release that leaves the web pods alone has the id of the one that serves.
     const bool isHeld = app.hold.serving != nullptr;
     return rolledOut && !isHeld && allWorkersExist(app, observed) && workersAreRolledOut(observed)
                ? "Released"

@@ -99,10 +99,12 @@ TEST(FaultsOfWalks, NoPodIsBoundToThePoolerOfANewDatabaseWhileItIsRefused) {
     }
 }
 
-TEST(FaultsOfWalks, AReleaseThatOnlyAddsARefusedTierIsNotCalledReleased) {
-    ModelCluster cluster(R"({"web": {"image": "shop:2", "canary": {}}})");
+TEST(FaultsOfWalks, AReleaseOfWorkersThatARefusedTierHoldsIsNotCalledReleased) {
+    ModelCluster cluster(R"({"web": {"image": "shop:2", "canary": {}},
+                             "workers": [{"name": "mail", "args": ["old"]}]})");
     cluster.settle();
     cluster.edit(kRefusedDatabase);
+    cluster.edit(R"({"workers": [{"name": "mail", "args": ["new"]}]})");
     cluster.settle();
     EXPECT_EQ(textAt(cluster.status(), "/web/releases/1/outcome"), "RollingOut");
     cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
