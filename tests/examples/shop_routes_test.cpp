@@ -90,9 +90,9 @@ TEST(ShopRoutes, BurnRefusesWhatIsNoNumberOrTooLong) {
     }
 }
 
-TEST(ShopRoutes, OnlyBurnIsSlow) {
+TEST(ShopRoutes, OnlyBurnAndWaitAreSlow) {
     for (const shop::Route& route : shop::routes({}, "pod-1")) {
-        EXPECT_EQ(route.slow, route.path == "/burn") << route.path;
+        EXPECT_EQ(route.slow, route.path == "/burn" || route.path == "/wait") << route.path;
     }
 }
 

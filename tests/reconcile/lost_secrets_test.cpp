@@ -200,7 +200,7 @@ TEST_F(LostSecrets, AnotherKeyIsStillBlamedAfterATierWasAdded) {
     app["spec"]["cache"] = Json::object();
     world_.put(app);
     reconcileAs(second);
-    ASSERT_TRUE(world_.find("StatefulSet", "shop-redis"));
+    ASSERT_TRUE(world_.server->find(reconcile::kSecrets, {"ns", "shop-cache"}));
     member_.statusOfCommands = 401;
     reconcileAs(second);
     EXPECT_THAT(status(), HasSubstr("OperatorKeyChanged"));
