@@ -1,6 +1,7 @@
 #include "plan/outage.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -93,17 +94,17 @@ struct NeededTier {
 
 // Workers, jobs and backups are missing, because no request waits for them. The web tier is last,
 // because its start depends on the database's.
-constexpr NeededTier kNeededTiers[] = {
-    {.name = "database", .serves = clusterServesVisitors, .isDatabase = true},
-    {.name = "geo", .serves = oneRegionWrites, .startsByCondition = true},
-    {.name = "pooler", .serves = servesWithOnePod, .isDatabase = true},
-    {.name = "sharding", .serves = shardsServeVisitors, .isDatabase = true},
-    {.name = "cache", .serves = cacheServesVisitors, .startsByCondition = true},
-    {.name = "queue", .serves = brokersHaveMajority, .startsByCondition = true},
-    {.name = "bucket", .serves = bucketServesVisitors},
-    {.name = "loadBalancer", .serves = servesWithOnePod},
-    {.name = "cdn", .serves = servesWithOnePod},
-    {.name = "web", .serves = servesWithOnePod}};
+constexpr auto kNeededTiers = std::to_array<NeededTier>(
+    {{.name = "database", .serves = clusterServesVisitors, .isDatabase = true},
+     {.name = "geo", .serves = oneRegionWrites, .startsByCondition = true},
+     {.name = "pooler", .serves = servesWithOnePod, .isDatabase = true},
+     {.name = "sharding", .serves = shardsServeVisitors, .isDatabase = true},
+     {.name = "cache", .serves = cacheServesVisitors, .startsByCondition = true},
+     {.name = "queue", .serves = brokersHaveMajority, .startsByCondition = true},
+     {.name = "bucket", .serves = bucketServesVisitors},
+     {.name = "loadBalancer", .serves = servesWithOnePod},
+     {.name = "cdn", .serves = servesWithOnePod},
+     {.name = "web", .serves = servesWithOnePod}});
 
 api::Condition conditionInStatus(const Json& status, std::string_view type) {
     for (const auto& condition : base::arrayAt(status, "/conditions")) {

@@ -1,5 +1,6 @@
 #include "reconcile/app_gauges.h"
 
+#include <array>
 #include <cstdlib>
 #include <map>
 #include <string>
@@ -85,33 +86,33 @@ struct SpecGauge {
     GaugeValues (*values)(const api::ScalableApp& app);
 };
 
-constexpr plan::StatusMetric kStatusGauges[] = {
-    {"scalableapp_condition",
-     "Each condition of the ScalableApp: 1 if it is True, 0 if it is False, -1 if it is Unknown",
-     "type", conditionValues},
-    {"scalableapp_warning", "1 for each reason in the ScalableApp's status.warnings", "reason",
-     warningValues}};
+constexpr auto kStatusGauges = std::to_array<plan::StatusMetric>(
+    {{"scalableapp_condition",
+      "Each condition of the ScalableApp: 1 if it is True, 0 if it is False, -1 if it is Unknown",
+      "type", conditionValues},
+     {"scalableapp_warning", "1 for each reason in the ScalableApp's status.warnings", "reason",
+      warningValues}});
 
-constexpr plan::StatusMetric kOutageGauges[] = {
-    {"scalableapp_ready_pods", "The ready pods of each tier of the ScalableApp", "tier",
-     readyPodValues},
-    {"scalableapp_tier_down",
-     "1 while a tier that visitors need has stopped serving and the ScalableApp is in service, "
-     "else 0",
-     "tier", downValues},
-    {"scalableapp_tier_starting", "1 for each tier in the ScalableApp's status.startingTiers",
-     "tier", startingValues},
-    {"scalableapp_in_service",
-     "0 in the ScalableApp's first start, in maintenance and while it is scaled to zero, else 1",
-     "", inServiceValue}};
+constexpr auto kOutageGauges = std::to_array<plan::StatusMetric>(
+    {{"scalableapp_ready_pods", "The ready pods of each tier of the ScalableApp", "tier",
+      readyPodValues},
+     {"scalableapp_tier_down",
+      "1 while a tier that visitors need has stopped serving and the ScalableApp is in service, "
+      "else 0",
+      "tier", downValues},
+     {"scalableapp_tier_starting", "1 for each tier in the ScalableApp's status.startingTiers",
+      "tier", startingValues},
+     {"scalableapp_in_service",
+      "0 in the ScalableApp's first start, in maintenance and while it is scaled to zero, else 1",
+      "", inServiceValue}});
 
-constexpr SpecGauge kSpecGauges[] = {
-    {"scalableapp_availability_target_percent", "The ScalableApp's monitoring.availabilityTarget",
-     "", targetValue},
-    {"scalableapp_exporters_enabled", "1 if the ScalableApp has monitoring.exporters, else absent",
-     "", exportersValue},
-    {"scalableapp_queue_max_length", "The maxLength of each queue, by its name in the brokers",
-     "queue", queueLimitValues}};
+constexpr auto kSpecGauges = std::to_array<SpecGauge>(
+    {{"scalableapp_availability_target_percent", "The ScalableApp's monitoring.availabilityTarget",
+      "", targetValue},
+     {"scalableapp_exporters_enabled", "1 if the ScalableApp has monitoring.exporters, else absent",
+      "", exportersValue},
+     {"scalableapp_queue_max_length", "The maxLength of each queue, by its name in the brokers",
+      "queue", queueLimitValues}});
 
 }  // namespace
 

@@ -32,8 +32,9 @@ class Addresses(Scene):
 
     def test_an_edge_takes_the_first_of_too_few_addresses(self):
         self.start({"loadBalancer": {**INGRESS, "trustedProxies": 3}, **EDGE})
-        for listed, client in (("192.0.2.1", "192.0.2.1"), ("[2001:db8::7]:80, 10.0.0.1", "2001:db8::7"), ("unknown, 10.0.0.1", "127.0.0.1"),
-                               ("192.0.2.1, unknown, 10.0.0.2, 10.0.0.1", "127.0.0.1"), ("192.0.2.1, 192.0.2.2, a, b", "192.0.2.2")):
+        for listed, client in (("192.0.2.1", "192.0.2.1"), ("[2001:db8::7]:80, 10.0.0.1", "2001:db8::7"),
+                               ("unknown, 10.0.0.1", "127.0.0.1"), ("192.0.2.1, unknown, 10.0.0.2, 10.0.0.1", "127.0.0.1"),
+                               ("192.0.2.1, 192.0.2.2, a, b", "192.0.2.2")):
             self.ask("/", {"X-Forwarded-For": listed})
             self.assertEqual(self.origin.requests.pop()["X-Real-IP"], client, listed)
 
