@@ -96,6 +96,21 @@ bool hasEndedRollout(const Json& deployment) {
         hasCompleted ? 0 : std::min<int64_t>(countAt(&deployment, "/spec/replicas"), 1));
 }
 
+// When `zones` change, such a Deployment serves the outgoing release until the new ones take over.
+const Json* leavingWebDeployment(const TierIntents& wanted, const Observed& observed) {
+    for (const auto* child : childrenOf(observed, "web")) {
+        const auto isPlanned = [&](const Json& object) {
+            return base::viewAt(object, "/kind") == "Deployment" &&
+                   base::viewAt(object, "/metadata/name") == base::viewAt(*child, "/metadata/name");
+        };
+        if (base::viewAt(*child, "/kind") == "Deployment" &&
+            std::ranges::none_of(wanted.objects, isPlanned)) {
+            return child;
+        }
+    }
+    return nullptr;
+}
+
 }  // namespace
 
 std::optional<ScalableApp> withDroppedParts(const ScalableApp& serving, ScalableApp outgoing,
@@ -157,7 +172,11 @@ std::string unfinishedRolloutOf(const Tier& tier, const ScalableApp& app,
             return "Deployment " + name + " has rolled out";
         }
     }
-    return "";
+    const auto* leaving =
+        std::string_view(tier.name) == "web" ? leavingWebDeployment(wanted, observed) : nullptr;
+    return leaving == nullptr
+               ? ""
+               : "Deployment " + base::textAt(*leaving, "/metadata/name") + " has been removed";
 }
 
 bool webPodsAreDraining(const Observed& observed) {

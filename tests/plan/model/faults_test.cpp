@@ -66,6 +66,13 @@ TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
                             stepOf(R"({"database": {"resources": {"requests": {"cpu": "2"}}}})")});
 }
 
+TEST(FaultsOfWalks, ADroppedTierOutlivesTheWebPodsThatZonesReplace) {
+    expectEveryPromiseKept({stepOf(R"({"cache": {"highlyAvailable": false}})"),
+                            stepOf(R"({"maintenance": {"enabled": true}})", 2),
+                            stepOf(R"({"cache": null, "zones": [{"name": "a"}, {"name": "b"}]})")},
+                           4);
+}
+
 constexpr const char* kRefusedDatabase =
     R"({"web": {"image": "shop:2"}, "database": {"resources": {"limits": {"memory": "64Mi"}}}})";
 
