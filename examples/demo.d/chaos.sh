@@ -74,12 +74,22 @@ nodesBack() {
     ! kube --request-timeout=4s get nodes --no-headers 2>/dev/null | grep -qw NotReady && clusterIsUp
 }
 
+# Kubernetes ignores zones when it scales in. With two of three web pods in the zone, the run would refuse to start.
+spreadWebPods() {
+    local extra
+    mapfile -t extra < <(readyPods | grep -wFf <(nodesOf "$zone") | awk 'NR > 1 { print $1 }')
+    [ ${#extra[@]} -gt 0 ] || return 0
+    note "scaling in left more than one web pod in $zone: replacing ${extra[*]}"
+    inShop delete pod "${extra[@]}" >/dev/null && await 90 "the tier is back at $leastPods pods" settled scaleStatus
+}
+
 loseZone() {
     local judged
     zone=$(pickZone)
     title "$actTitle: $zone, with the database's primary"
     [ -n "$zone" ] || { outcome="no zone to switch off"; return 1; }
     note "nodes: $(nodesOf "$zone" | tr '\n' ' ')"
+    spreadWebPods || return
     besideTheCluster "$build" || { outcome="the chaos process could not be moved"; return 1; }
     dark=$zone
     sed "s,zone: ZONE,zone: $zone," examples/demo.d/zone.yaml | kube apply -f - | sed 's/^/   /' || return
