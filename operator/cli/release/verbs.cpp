@@ -21,7 +21,7 @@ void declareReleaseGroup(CLI::App& app, CommandLine& line) {
     addName(*list, listFlags->name);
     addOutput(*list, line.globals);
     auto [back, flags] = declareVerb<HistoryFlags>(
-        *group, line, "rollback", "return to the previous release", releaseRollbackCommand);
+        *group, line, "rollback", "revert to the previous release", releaseRollbackCommand);
     addName(*back, flags->name);
     back->add_option("--to", flags->to, "a number of `release list`")
         ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
