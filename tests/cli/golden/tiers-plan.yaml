@@ -372,7 +372,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: 4bdac6aed9888c46
-    scalableapp.dev/template-hash: 8de8065192039a08
+    scalableapp.dev/template-hash: 71ff43cfb7064e79
 spec:
   selector:
     matchLabels:

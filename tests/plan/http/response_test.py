@@ -75,6 +75,11 @@ class SlowResponses(Balancer):
         self.assertEqual([self.ask("/0/limited").status for _ in range(2)], [200, 429])
         self.assertEqual(self.counts(), (1, 0))
 
+    def test_an_offer_to_upgrade_to_http_2_is_no_stream(self):
+        self.serve({})
+        self.assertEqual(self.ask("/0.7/page", {"Upgrade": "h2c", "Connection": "Upgrade"}).status, 200)
+        self.assertEqual(self.counts(), (1, 1))
+
     def test_a_request_that_is_given_up_late(self):
         for layout in LAYOUTS:
             with self.subTest(layout):

@@ -80,6 +80,14 @@ std::string admissionRules(const HaproxyModel& model) {
            (counter >= kExtraStickyCounter ? withExtraStickyCounter(rules) : rules);
 }
 
+std::optional<std::string> admittedAsNoStream(const HaproxyModel& model) {
+    const int counter = admissionCounter(model);
+    if (counter >= kExtraStickyCounter) {
+        return std::nullopt;
+    }
+    return "{ sc_tracked(" + std::to_string(counter) + ") }";
+}
+
 int rateLimitCounter(const HaproxyModel& model) {
     return freeStickyCounters(model).front();
 }
