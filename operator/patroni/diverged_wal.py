@@ -87,11 +87,13 @@ def lsn_text(position: int) -> str:
     return f"{position >> 32:X}/{position & 0xFFFFFFFF:X}"
 
 
-def count_commits(directory: str, timeline: int, position: int) -> int | None:
+def count_commits(directory: str, timeline: int, position: int, end: int) -> int | None:
     if shutil.which("pg_waldump") is None:
         return None
-    # It always ends with an error, at the end of the WAL.
-    command = ["pg_waldump", "--path", directory, "--timeline", str(timeline), "--start", lsn_text(position), "--rmgr", "Transaction"]
+    # It usually ends with an error, at the end of the WAL. Without --end, it waits 5 s for a missing next segment, and synchronous commits
+    # may be waiting for this member.
+    command = ["pg_waldump", "--path", directory, "--timeline", str(timeline), "--start", lsn_text(position), "--end", lsn_text(end),
+               "--rmgr", "Transaction"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as dump:
         return sum(b"desc: COMMIT" in line for line in dump.stdout or ())
 
@@ -135,7 +137,8 @@ def save(wal: str, root: str, local: History, remote: History, limit: int = MOST
     for segment in kept:
         data_directory.sync(shutil.copy(segment.path, partial))
     # pg_waldump reads one timeline. Checkpoints may have removed the segment with the fork.
-    commits = count_commits(partial, timeline, max(position, segments[0].start)) if timeline == local[-1][0] else None
+    end = (kept or segments)[-1].start + size
+    commits = count_commits(partial, timeline, max(position, segments[0].start), end) if timeline == local[-1][0] else None
     summary = contract.encode(contract.DivergedWalTag(path=target, timeline=timeline, fork_lsn=lsn_text(position), commits=commits,
                                                       bytes=segments[-1].end - position, kept_bytes=bytes_past(kept, position)))
     with open(os.path.join(partial, SUMMARY), "w", encoding="utf-8") as file:

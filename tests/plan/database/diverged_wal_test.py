@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import unittest
 from typing import Any
+from unittest import mock
 
 from scalableapp import contract, diverged_wal
 
@@ -58,6 +59,13 @@ class DivergedWal(unittest.TestCase):
         saved = self.save(0, limit=2 * SEGMENT)
         self.assertEqual((self.segments(), saved["commits"]), (2, 1))
         self.assertLess(saved["keptBytes"], saved["bytes"])
+
+    def test_pg_waldump_does_not_wait_for_a_further_segment(self) -> None:
+        with tempfile.TemporaryFile() as errors, mock.patch.object(diverged_wal, "subprocess", mock.Mock(
+                Popen=subprocess.Popen, PIPE=subprocess.PIPE, DEVNULL=errors)):
+            self.assertEqual(self.save(0, limit=2 * SEGMENT)["commits"], 1)
+            errors.seek(0)
+            self.assertNotIn(b"could not find file", errors.read())
 
     def test_wal_that_is_already_gone_counts_as_not_kept(self) -> None:
         whole = self.save(0)
