@@ -163,29 +163,37 @@ std::string epochIn(const plan::Plan& plan) {
     return plan.status["cdn"]["epoch"];
 }
 
+std::string nameOfEdge(Simulation& cluster, size_t index = 0) {
+    return nameOfObject(*cluster.pods("cdn").at(index));
+}
+
 TEST(CdnEpoch, EveryEdgeIsToldAndCountsOnceItSaysSo) {
-    Simulation cluster(app(kWeb, kCdn));
+    Simulation cluster(
+        app(kWeb, R"({"cdn":{"replicasPerZone":2,"paths":[{"match":"/a","ttlSeconds":1}]}})"));
+    cluster.silence("cdn");
     cluster.settle();
     auto epoch = epochIn(cluster.last);
-    cluster.seen.children.push_back(edgePod("a"));
-    cluster.seen.children.push_back(edgePod("b", epoch));
+    const auto a = nameOfEdge(cluster, 0);
+    const auto b = nameOfEdge(cluster, 1);
+    (*cluster.find("Pod", a))["metadata"]["annotations"].erase("scalableapp.dev/epoch");
     cluster.step();
     std::erase_if(cluster.last.annotations, [](const auto& note) { return note.kind != "Pod"; });
     ASSERT_EQ(cluster.last.annotations.size(), 1U);
-    EXPECT_EQ(cluster.last.annotations[0].name, "a");
-    EXPECT_EQ(cluster.last.annotations[0].uid, "a-uid");
+    EXPECT_EQ(cluster.last.annotations[0].name, a);
+    EXPECT_EQ(cluster.last.annotations[0].uid,
+              base::textAt(*cluster.find("Pod", a), "/metadata/uid"));
     EXPECT_EQ(cluster.last.annotations[0].value, epoch);
     EXPECT_EQ(condition(cluster.last, "CDNReady")->reason, "Purging");
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
-                HasSubstr("b does not answer: allow the operator's pods to reach its port 8405 "
-                          "(NetworkPolicy), unless it hangs or its node is down"));
-    saysEdge(cluster.seen, "a", "older");
-    saysEdge(cluster.seen, "b", epoch);
+                HasSubstr(b + " does not answer: allow the operator's pods to reach its port 8405 "
+                              "(NetworkPolicy), unless it hangs or its node is down"));
+    saysEdge(cluster.seen, a, "older");
+    saysEdge(cluster.seen, b, epoch);
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "1/2");
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "False");
     EXPECT_LT(cluster.last.pollEvery.at("cdn"), 1s);
-    saysEdge(cluster.seen, "a", epoch);
+    saysEdge(cluster.seen, a, epoch);
     cluster.step();
     EXPECT_EQ(cluster.last.status["cdn"]["edgesOnEpoch"], "2/2");
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "True");
@@ -203,19 +211,19 @@ TEST(CdnEpoch, AnEdgeOnALostNodeStartsNoPurge) {
         shop.conditions = api::parseConditions(base::arrayAt(planned.status, "/conditions"));
         return *condition(planned, "CDNReady");
     };
-    auto& pod = seen.children.emplace_back(edgePod("a", epochIn(cluster.last)));
+    const auto edge = nameOfEdge(cluster);
+    auto& pod = *find(seen, "Pod", edge);
     pod["spec"]["nodeName"] = "lost";
-    saysEdge(seen, "a", epochIn(cluster.last));
     ASSERT_EQ(ready().status, "True");
     seen.answers.clear();
-    seen.silentSince["cdn/epoch/a"] = seen.now;
+    seen.silentSince["cdn/epoch/" + edge] = seen.now;
     EXPECT_EQ(ready().status, "True") << "the node's Lease is not overdue yet";
     seen.now += 40s;
     seen.overdueNodes = {"lost"};
     EXPECT_EQ(ready().status, "True");
 
     shop.cdn->purgeToken = "new";
-    EXPECT_THAT(ready().message, HasSubstr("a is on a lost node")) << "it may still serve";
+    EXPECT_THAT(ready().message, HasSubstr(edge + " is on a lost node")) << "it may still serve";
     seen.overdueNodes.clear();
     EXPECT_THAT(ready().message, HasSubstr("reach its port"));
     seen.overdueNodes = {"lost"};
@@ -328,9 +336,10 @@ TEST(CdnEpoch, ARolloutThatIsTakenBackMidwayIsANewOneToo) {
     cluster.settle();
     auto before = epochIn(cluster.last);
     // Forth and back: the same template, two revisions later.
-    (*cluster.find("Deployment",
-                   "shop-web"))["metadata"]["annotations"]["deployment.kubernetes.io/revision"] =
-        "3";
+    cluster.spec(app(R"({"image":"shop:2","replicas":4})", kCdn));
+    cluster.step();
+    cluster.spec(app(kWeb, kCdn));
+    cluster.settle();
     EXPECT_NE(plan::epochOf(cluster.app, cluster.seen).value, before);
 }
 
@@ -345,13 +354,14 @@ void asTheSpecAsks(Simulation& cluster, Json& pod) {
 
 TEST(Cdn, AnEdgeWithoutAnyOriginIsToldOf) {
     Simulation cluster(app(kWeb, kCdn));
+    cluster.silence("cdn");
     cluster.settle();
     auto epoch = epochIn(cluster.last);
-    cluster.seen.children.push_back(edgePod("a", epoch));
-    saysEdge(cluster.seen, "a", epoch);
+    const auto edge = nameOfEdge(cluster);
+    saysEdge(cluster.seen, edge, epoch);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
-    saysEdge(cluster.seen, "a", epoch, {false});
+    saysEdge(cluster.seen, edge, epoch, {false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "True");
     EXPECT_EQ(condition(cluster.last, "ServingStale")->reason, "OriginDown");
@@ -361,14 +371,14 @@ TEST(Cdn, AnEdgeWithoutAnyOriginIsToldOf) {
     cluster.seen.answers.clear();
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "True") << "nobody said otherwise";
-    saysEdge(cluster.seen, "a", epoch);
+    saysEdge(cluster.seen, edge, epoch);
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
-    cluster.seen.countedLately["a"] = {{"stale", 1}, {"failed", 0}};
+    cluster.seen.countedLately[edge] = {{"stale", 1}, {"failed", 0}};
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False")
         << "renewed in the background";
-    cluster.seen.countedLately["a"] = {{"stale", 1}, {"failed", 2}};
+    cluster.seen.countedLately[edge] = {{"stale", 1}, {"failed", 2}};
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->reason, "OriginFails");
 }
@@ -381,9 +391,8 @@ TEST(Cdn, AnEdgeOnItsWayOutIsNotAskedForOrigins) {
     auto old = edgePod("old", epoch);
     old["metadata"]["deletionTimestamp"] = "2099-01-01T00:00:00Z";
     cluster.seen.children.push_back(old);
-    cluster.seen.children.push_back(edgePod("new", epoch));
     saysEdge(cluster.seen, "old", epoch, {false});
-    saysEdge(cluster.seen, "new", epoch, {true});
+    saysEdge(cluster.seen, nameOfEdge(cluster), epoch, {true});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "ServingStale")->status, "False");
 }
@@ -392,15 +401,16 @@ TEST(Cdn, AnOriginThatNobodyReachesIsNamed) {
     Simulation cluster(app(
         kWeb,
         R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}],"origins":[{"name":"web"},{"name":"b","host":"b.example"}]}})"));
+    cluster.silence("cdn");
     cluster.settle();
     auto epoch = epochIn(cluster.last);
-    cluster.seen.children.push_back(edgePod("a", epoch));
-    saysEdge(cluster.seen, "a", epoch, {true, false});
+    (*cluster.pods("cdn").at(0))["metadata"]["annotations"]["scalableapp.dev/nginx.conf"] = "other";
+    saysEdge(cluster.seen, nameOfEdge(cluster), epoch, {true, false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->message,
               "web: 4 of 4 pods ready; cdn: 1 of 1 pod ready")
         << "an edge of another configuration knows nothing of it";
-    asTheSpecAsks(cluster, cluster.seen.children.back());
+    asTheSpecAsks(cluster, *cluster.pods("cdn").at(0));
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "True");
     EXPECT_THAT(condition(cluster.last, "Ready")->message,
@@ -414,19 +424,14 @@ TEST(Cdn, TheOnlyOriginThatDoesNotResolveIsNamedByTheEdgesThatWaitForIt) {
     Simulation cluster(app(kWeb, kCdn));
     cluster.settle();
     auto epoch = epochIn(cluster.last);
-    cluster.seen.children.push_back(edgePod("old", epoch));
-    asTheSpecAsks(cluster, cluster.seen.children.back());
-    cluster.breakPods("shop-edge");
+    cluster.holdNewPods("shop-edge");
     cluster.spec(app(
         kWeb,
         R"({"cdn":{"paths":[{"match":"/a","ttlSeconds":1}],"origins":[{"name":"b","host":"nowhere.example"}]}})"));
     cluster.step();
-    auto waiting = edgePod("new");
-    waiting["status"]["conditions"][0]["status"] = "False";
-    asTheSpecAsks(cluster, waiting);
-    cluster.seen.children.push_back(waiting);
-    saysEdge(cluster.seen, "old", epoch, {true});
-    saysEdge(cluster.seen, "new", epoch, {false});
+    cluster.step();
+    saysEdge(cluster.seen, nameOfEdge(cluster, 0), epoch, {true});
+    saysEdge(cluster.seen, nameOfEdge(cluster, 1), epoch, {false});
     cluster.step();
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "False");
     EXPECT_EQ(condition(cluster.last, "Ready")->reason, "OriginUnreachable");

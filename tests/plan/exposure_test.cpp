@@ -106,8 +106,15 @@ TEST(Exposure, TheClassAndTheCertificateOfAnIngressAreThoseGiven) {
     EXPECT_EQ(endpoint(cluster.last, "public"), "https://shop.example");
 }
 
+// The model's controllers assign one at once.
+void stepWithoutAddress(Simulation& cluster, const char* kind) {
+    cluster.find(kind, "shop")->erase("status");
+    cluster.step();
+}
+
 TEST(Exposure, IsTrueOnceThereIsAnAddress) {
     auto cluster = exposed(kIngress);
+    stepWithoutAddress(cluster, "Ingress");
     EXPECT_EQ(condition(cluster.last, "Exposed")->status, "False");
     EXPECT_EQ(condition(cluster.last, "Exposed")->reason, "WaitingForAddress");
     (*cluster.find("Ingress", "shop"))["status"] =
@@ -120,6 +127,7 @@ TEST(Exposure, IsTrueOnceThereIsAnAddress) {
 
 TEST(Exposure, AServicesAddressIsAnEndpoint) {
     auto cluster = exposed(R"({"exposure":"LoadBalancer"})");
+    stepWithoutAddress(cluster, "Service");
     EXPECT_EQ(condition(cluster.last, "Ready")->status, "True");
     EXPECT_EQ(condition(cluster.last, "Exposed")->reason, "WaitingForAddress");
     EXPECT_EQ(endpoint(cluster.last, "public"), "");

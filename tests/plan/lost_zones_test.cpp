@@ -150,14 +150,8 @@ TEST(LostZone, APodThatIsReplacedIsNone) {
     cluster.settle();
     EXPECT_EQ(replicas(cluster, "z1"), 2);
     // The last of its pods stopped to serve only now.
-    cluster.seen.children.push_back(base::Json::parse(
-        R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"p","labels":{
-            "scalableapp.dev/app":"shop","scalableapp.dev/tier":"web",
-            "scalableapp.dev/zone":"z2"}}})"));
-    cluster.seen.children.back()["status"]["conditions"] =
-        base::Json::array({{{"type", "Ready"},
-                            {"status", "False"},
-                            {"lastTransitionTime", base::formatTime(cluster.seen.now)}}});
+    (*cluster.pods("shop-web-z2").at(1))["status"]["conditions"][0]["lastTransitionTime"] =
+        base::formatTime(cluster.seen.now);
     cluster.pass(29s);
     cluster.settle();
     EXPECT_EQ(replicas(cluster, "z1"), 2);

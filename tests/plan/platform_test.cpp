@@ -149,12 +149,11 @@ TEST(Platform, OpenShiftsRefusalHasItsOwnReason) {
     EXPECT_EQ(std::string(failure->reason), "SecurityContextConstraintViolation");
 }
 
-Json readyPodOf(const char* tier, base::WallTime since) {
-    auto out = plan_test::edgePod(tier);
-    out["metadata"]["labels"]["scalableapp.dev/tier"] = tier;
-    out["status"]["podIP"] = "127.0.0.1";
-    out["status"]["conditions"][0]["lastTransitionTime"] = base::formatTime(since);
-    return out;
+void setWebReadyFor(plan_test::Simulation& cluster, std::chrono::seconds time) {
+    for (auto* pod : cluster.pods("web")) {
+        (*pod)["status"]["conditions"][0]["lastTransitionTime"] =
+            base::formatTime(cluster.seen.now - time);
+    }
 }
 
 TEST_F(Balancing, BalancersThatLastinglyHaveNoServerAreReported) {
@@ -163,13 +162,13 @@ TEST_F(Balancing, BalancersThatLastinglyHaveNoServerAreReported) {
         R"({"image":"shop:1"})", R"({"loadBalancer": {"algorithm": "RoundRobin"}})"));
     cluster.settle();
     const auto reasonAfter = [&](const std::string& seconds, std::chrono::seconds webIsReadyFor) {
+        setWebReadyFor(cluster, webIsReadyFor);
         auto seen = cluster.seen;
-        seen.children.push_back(readyPodOf("web", seen.now - webIsReadyFor));
-        seen.children.push_back(readyPodOf("loadBalancer", seen.now));
-        const auto poll = plan::balancerServerPolls(seen).at(0);
         const std::regex age(R"((last_change_seconds\{proxy="web"\}) \d+)");
-        seen.answers[poll.id] = {
-            200, std::regex_replace(balancer.admin(poll.path).body, age, "$1 " + seconds)};
+        for (const auto& poll : plan::balancerServerPolls(seen)) {
+            seen.answers[poll.id] = {
+                200, std::regex_replace(balancer.admin(poll.path).body, age, "$1 " + seconds)};
+        }
         const auto result = plan::planApp(cluster.app, seen);
         EXPECT_EQ(base::textAt(result.status, "/loadBalancer/entry"), "LoadBalancer");
         return plan_test::condition(result, "LoadBalancerReady")->reason;
@@ -186,9 +185,9 @@ TEST(Platform, EdgesThatLastinglyCannotConnectAreReported) {
         R"({"image":"shop:1"})", R"({"cdn": {"paths": [{"match": "/a", "ttlSeconds": 1}]}})"));
     cluster.settle();
     auto& seen = cluster.seen;
-    seen.children.push_back(readyPodOf("web", seen.now - 60s));
-    seen.children.push_back(readyPodOf("cdn", seen.now));
-    plan_test::saysEdge(seen, "cdn", base::textAt(cluster.last.status, "/cdn/epoch"), {false});
+    setWebReadyFor(cluster, 60s);
+    plan_test::saysEdge(seen, plan_test::nameOfObject(*cluster.pods("cdn").at(0)),
+                        base::textAt(cluster.last.status, "/cdn/epoch"), {false});
     const auto reasonWith = [&](const plan::PodAnswer& answer) {
         for (const auto& poll : plan::pollsOf(cluster.app, seen)) {
             if (poll.path == "/connection") {

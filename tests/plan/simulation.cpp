@@ -3,25 +3,31 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "plan/common/children.h"
-#include "plan/diff.h"
-#include "plan/kubernetes.h"
+#include "plan/model/model_cluster.h"
 #include "plan/objects.h"
 
 namespace plan_test {
-namespace {
 
 using base::Json;
 
-std::string nameOf(const Json& object) {
-    return base::stringAt(object, "/metadata/name").value_or("");
+std::string nameOfObject(const Json& object) {
+    return base::textAt(object, "/metadata/name");
 }
 
-}  // namespace
+Simulation::Simulation(api::ScalableApp first)
+    : seen{.children = {}, .now = clockStart()},
+      app(std::move(first)),
+      model_(std::make_unique<model_test::ModelCluster>()) {
+    // A test stands for the load by setting the count of a Deployment.
+    model_->loadNeedsEveryPod = true;
+}
 
-Simulation::Simulation(const api::ScalableApp& first)
-    : seen{.children = {}, .now = clockStart()}, app(first) {}
+Simulation::Simulation(Simulation&&) noexcept = default;
+Simulation& Simulation::operator=(Simulation&&) noexcept = default;
+Simulation::~Simulation() = default;
 
 void Simulation::spec(const api::ScalableApp& next) {
     auto conditions = app.conditions;
@@ -35,69 +41,46 @@ Json* Simulation::find(const std::string& kind, const std::string& name) {
     return plan_test::find(seen, kind, name);
 }
 
-void Simulation::apply(const plan::Plan& plan) {
-    for (const auto& intent : plan.intents) {
-        auto* there = find(intent.object["kind"], nameOf(intent.object));
-        if (there == nullptr) {
-            const auto uid = base::textAt(intent.object, "/kind") + "-" + nameOf(intent.object);
-            auto& made = seen.children.emplace_back(kubernetes::created(intent.object, uid));
-            if (made["kind"] == "Deployment") {
-                made["metadata"]["annotations"][kubernetes::kRevision] = "1";
-                const auto name = nameOf(made) + "-1";
-                seen.children.push_back(
-                    kubernetes::created(kubernetes::replicaSetOf(made, name, 1), name + "-uid"));
-            }
-        } else if (plan::differs(intent.object, *there)) {
-            *there = kubernetes::applied(intent.object, *there);
+std::vector<Json*> Simulation::pods(const std::string& group) {
+    std::vector<Json*> out;
+    for (auto& child : seen.children) {
+        const auto* pod = base::viewAt(child, "/kind") == "Pod"
+                              ? model_->find("Pod", nameOfObject(child))
+                              : nullptr;
+        if (pod != nullptr && !pod->isHandMade && !pod->terminating && pod->isInAnyOf({group})) {
+            out.push_back(&child);
         }
     }
-    for (const auto& removal : plan.removals) {
-        std::erase_if(seen.children, [&](const Json& child) {
-            bool owned = false;
-            for (const auto& owner : base::arrayAt(child, "/metadata/ownerReferences")) {
-                owned = owned || owner.value("uid", "") == removal.uid;
-            }
-            return owned || (child["kind"] == removal.kind && nameOf(child) == removal.name);
-        });
-    }
-    for (const auto& scale : plan.scales) {
-        (*find(scale.kind, scale.name))["spec"]["replicas"] = scale.replicas;
-    }
+    return out;
 }
 
-void Simulation::followSpec(Json& deployment) {
-    auto& count = deployment["spec"]["replicas"];
-    if (const auto* scaler = find("HorizontalPodAutoscaler", nameOf(deployment))) {
-        count = kubernetes::autoscaledReplicas(*scaler, deployment, count.get<int64_t>());
-    }
-    bool changed = base::intAt(deployment, "/status/observedGeneration").value_or(0) <
-                   deployment["metadata"]["generation"].get<int64_t>();
-    if (changed && deployment.contains("status")) {
-        // The rollout begins: the old pods serve, none of the new revision is there yet.
-        deployment["status"]["observedGeneration"] = deployment["metadata"]["generation"];
-        deployment["status"]["updatedReplicas"] = 0;
-        return;
-    }
-    bool broken = std::find(broken_.begin(), broken_.end(), nameOf(deployment)) != broken_.end();
-    auto wanted = deployment["spec"]["replicas"].get<int64_t>();
-    auto before = base::intAt(deployment, "/status/replicas").value_or(0);
-    auto ready = broken ? 0 : std::min(wanted, before);
-    deployment["status"] = kubernetes::deploymentStatus(
-        deployment, {.all = wanted, .updated = wanted, .ready = ready}, seen.now);
+void Simulation::addSecret(const std::string& name) {
+    model_->addSecret(name);
+}
+
+void Simulation::breakPods(const std::string& group) {
+    model_->breakPods(group);
+}
+
+void Simulation::holdNewPods(const std::string& group) {
+    model_->holdNewPods(group);
+}
+
+void Simulation::mendPods(const std::string& group) {
+    model_->mendPods(group);
+}
+
+void Simulation::silence(const std::string& group) {
+    model_->silence(group);
 }
 
 bool Simulation::step() {
-    auto before = seen.children;
-    auto conditions = app.conditions;
+    const auto conditions = app.conditions;
     last = plan::planApp(app, seen);
-    apply(last);
     remember(app, last);
-    for (auto& child : seen.children) {
-        if (child["kind"] == "Deployment") {
-            followSpec(child);
-        }
-    }
-    return seen.children != before || app.conditions != conditions;
+    const bool wrote = model_->follow(app, last, seen);
+    EXPECT_EQ(model_->refusal(), "");
+    return wrote || app.conditions != conditions;
 }
 
 void Simulation::settle() {
@@ -123,7 +106,7 @@ std::vector<std::string> Simulation::names(const std::string& kind) const {
     std::vector<std::string> out;
     for (const auto& child : seen.children) {
         if (child["kind"] == kind) {
-            out.push_back(nameOf(child));
+            out.push_back(nameOfObject(child));
         }
     }
     std::sort(out.begin(), out.end());

@@ -104,20 +104,14 @@ void neverStartBalancers(Simulation& cluster) {
 }
 
 void silenceAnEdge(Simulation& cluster) {
-    cluster.settle();
-    cluster.seen.children.push_back(edgePod("edge"));
+    cluster.silence("cdn");
 }
 
 // No edge is ready before its first answer: those that wait for it know why.
 void cutOffTheOrigin(Simulation& cluster) {
     cluster.breakPods("shop-edge");
     cluster.settle();
-    auto edge = edgePod("edge");
-    edge["status"]["conditions"][0]["status"] = "False";
-    edge["metadata"]["annotations"] =
-        (*cluster.find("Deployment", "shop-edge"))["spec"]["template"]["metadata"]["annotations"];
-    cluster.seen.children.push_back(edge);
-    saysEdge(cluster.seen, "edge", "", {false});
+    saysEdge(cluster.seen, nameOfObject(*cluster.pods("cdn").at(0)), "", {false});
 }
 
 void loseTheCertificate(Simulation& cluster) {

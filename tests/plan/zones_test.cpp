@@ -204,39 +204,28 @@ TEST(Zones, AnImpossibleZoneIsNamedWithTheRemedy) {
     Simulation cluster(spec);
     cluster.breakPods("shop-web-z9");
     cluster.settle();
-    auto pod = Json::parse(R"({"apiVersion":"v1","kind":"Pod","metadata":{"name":"p","uid":"p",
-        "labels":{"scalableapp.dev/app":"shop","scalableapp.dev/tier":"web","scalableapp.dev/zone":"z9"},
-        "ownerReferences":[{"kind":"ReplicaSet","uid":"shop-web-z9-1-uid","controller":true}]},
-        "status":{"phase":"Pending","conditions":[{"type":"PodScheduled","status":"False","message":
-        "0/6 nodes are available: 6 node(s) didn't match Pod's node affinity/selector. preemption: no"}]}})");
-    cluster.seen.children.push_back(pod);
+    for (auto* pod : cluster.pods("web")) {
+        (*pod)["status"] = Json::parse(
+            R"({"phase":"Pending","conditions":[{"type":"PodScheduled","status":"False","message":
+            "0/6 nodes are available: 6 node(s) didn't match Pod's node affinity/selector. preemption: no"}]})");
+    }
     auto message = condition(plan::planApp(spec, cluster.seen), "Ready")->message;
     EXPECT_THAT(message, HasSubstr("web/z9: Unschedulable: no node with "
                                    "topology.kubernetes.io/zone=z9 has room"));
     EXPECT_THAT(message, HasSubstr("take the zone out of `zones`"));
 }
 
-Json readyPod(const std::string& name, const std::string& node, const std::string& zone) {
-    return Json{
-        {"kind", "Pod"},
-        {"metadata",
-         {{"name", name},
-          {"labels",
-           {{"scalableapp.dev/app", "shop"},
-            {"scalableapp.dev/tier", "web"},
-            {"topology.kubernetes.io/zone", zone}}}}},
-        {"spec", {{"nodeName", node}}},
-        {"status", {{"conditions", Json::array({{{"type", "Ready"}, {"status", "True"}}})}}}};
+void placePod(Json& pod, const std::string& node, const std::string& zone) {
+    pod["spec"]["nodeName"] = node;
+    pod["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone;
 }
 
 TEST(SinglePoints, SayWhatTheyAreAndWhatRemovesThem) {
     Simulation cluster(app(R"({"image":"shop:1","replicas":1})",
                            R"({"loadBalancer":{"algorithm":"RoundRobin"}})"));
     cluster.settle();
-    for (const char* name : {"a", "b"}) {
-        auto balancer = readyPod(name, std::string("n-") + name, "z1");
-        balancer["metadata"]["labels"]["scalableapp.dev/tier"] = "loadBalancer";
-        cluster.seen.children.push_back(balancer);
+    for (auto* balancer : cluster.pods("loadBalancer")) {
+        placePod(*balancer, "n-" + nameOfObject(*balancer), "z1");
     }
     auto points = plan::planApp(cluster.app, cluster.seen).status["singlePointsOfFailure"];
     std::map<std::string, std::string> told;
@@ -251,14 +240,15 @@ TEST(SinglePoints, SayWhatTheyAreAndWhatRemovesThem) {
 }
 
 TEST(Zones, AllPodsInOneAreASinglePointOfFailure) {
-    Simulation cluster(app());
+    Simulation cluster(app(R"({"image":"shop:1","replicas":3})"));
     cluster.settle();
-    cluster.seen.children.push_back(readyPod("a", "n1", "z1"));
-    cluster.seen.children.push_back(readyPod("b", "n2", "z1"));
+    for (auto* pod : cluster.pods("web")) {
+        placePod(*pod, "n-" + nameOfObject(*pod), "z1");
+    }
     auto points = plan::planApp(cluster.app, cluster.seen).status["singlePointsOfFailure"];
     ASSERT_EQ(points.size(), 1U);
     EXPECT_EQ(points[0]["what"], "all replicas in zone z1");
-    cluster.seen.children.push_back(readyPod("c", "n3", "z2"));
+    placePod(*cluster.pods("web").at(2), "n3", "z2");
     EXPECT_FALSE(plan::planApp(cluster.app, cluster.seen).status.contains("singlePointsOfFailure"));
 }
 

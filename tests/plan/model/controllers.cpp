@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/condition.h"
 #include "api/object.h"
 #include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/diff.h"
-#include "plan/kubernetes.h"
 #include "plan/model/model_cluster.h"
 
 namespace model_test {
@@ -15,7 +15,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-namespace kubernetes = plan_test::kubernetes;
+constexpr const char* kRevisionAnnotation = "deployment.kubernetes.io/revision";
 
 int64_t replicasAskedOf(const Stored& workload) {
     return base::intAt(workload.object, "/spec/replicas").value_or(1);
@@ -53,7 +53,60 @@ const char* phaseFor(PodState state) {
                                                                     : "Pending";
 }
 
-kubernetes::PodCounts countPodsOf(const Stored& workload, const std::vector<Stored*>& pods) {
+Json referenceToController(const Json& owner) {
+    return Json::array({{{"kind", owner.at("kind")},
+                         {"name", owner.at("metadata").at("name")},
+                         {"uid", owner.at("metadata").at("uid")},
+                         {"controller", true}}});
+}
+
+Json replicaSetOf(const Json& deployment, const std::string& name, int64_t revision) {
+    Json out{
+        {"apiVersion", "apps/v1"}, {"kind", "ReplicaSet"}, {"metadata", deployment.at("metadata")}};
+    out["metadata"]["name"] = name;
+    out["metadata"]["annotations"][kRevisionAnnotation] = std::to_string(revision);
+    out["metadata"]["ownerReferences"] = referenceToController(deployment);
+    return out;
+}
+
+struct PodCounts {
+    int64_t all = 0;
+    int64_t updated = 0;
+    int64_t ready = 0;
+};
+
+// Of a Deployment or a StatefulSet.
+Json workloadStatus(const Json& workload, const PodCounts& pods) {
+    return {{"observedGeneration", workload.at("metadata").at("generation")},
+            {"replicas", pods.all},
+            {"updatedReplicas", pods.updated},
+            {"readyReplicas", pods.ready},
+            {"availableReplicas", pods.ready}};
+}
+
+// A rollout that was complete once stays so, whatever happens to its pods.
+Json deploymentStatus(const Json& deployment, const PodCounts& pods, base::WallTime now) {
+    const auto before = api::parseConditions(base::arrayAt(deployment, "/status/conditions"));
+    const auto* available = api::findCondition(before, "Available");
+    const auto* progressing = api::findCondition(before, "Progressing");
+    const bool whole = pods.ready >= base::intAt(deployment, "/spec/replicas").value_or(1);
+    const char* status = whole ? "True" : "False";
+    const bool same = available != nullptr && available->status == status;
+    const bool complete =
+        pods.all == pods.updated &&
+        (whole || (progressing != nullptr && progressing->reason == "NewReplicaSetAvailable"));
+    auto out = workloadStatus(deployment, pods);
+    out["conditions"] = Json::array(
+        {{{"type", "Available"},
+          {"status", status},
+          {"lastTransitionTime", same ? available->lastTransitionTime : base::formatTime(now)}},
+         {{"type", "Progressing"},
+          {"status", "True"},
+          {"reason", complete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated"}}});
+    return out;
+}
+
+PodCounts countPodsOf(const Stored& workload, const std::vector<Stored*>& pods) {
     return {.all = std::ssize(pods),
             .updated = std::ranges::count(pods, workload.revision, &Stored::revision),
             .ready = std::ranges::count_if(pods, &Stored::isReady)};
@@ -67,7 +120,7 @@ Stored& ModelCluster::addChild(const Stored& owner, const std::string& kind,
     object["kind"] = kind;
     object["metadata"]["name"] = name;
     object["metadata"]["namespace"] = "ns";
-    object["metadata"]["ownerReferences"] = kubernetes::referenceToController(owner.object);
+    object["metadata"]["ownerReferences"] = referenceToController(owner.object);
     return create(std::move(object));
 }
 
@@ -122,14 +175,15 @@ bool ModelCluster::setState(Stored& pod, PodState state, const std::string& mess
 
 bool ModelCluster::runPod(const std::string& name) {
     auto* pod = lookUp("Pod", name);
-    if (pod == nullptr) {
+    if (pod == nullptr || pod->isHandMade) {
         return false;
     }
     if (pod->terminating) {
         erase("Pod", name);
         return true;
     }
-    const auto running = pod->tier() == failingTier_ ? PodState::Unready : PodState::Ready;
+    const bool fails = pod->isInAnyOf(broken_) || (!pod->isReady() && pod->isInAnyOf(held_));
+    const auto running = fails ? PodState::Unready : PodState::Ready;
     if (pod->state == PodState::Ready || pod->state == PodState::Unready) {
         return setState(*pod, running);
     }
@@ -164,21 +218,21 @@ bool ModelCluster::syncReplicaSet(Stored& deployment) {
     for (const auto& [other, replicas] : real_["ReplicaSet"]) {
         if (replicas.workload == key && other != name) {
             highest = std::max<int64_t>(
-                highest, std::stol(plan::annotationOf(replicas.object, kubernetes::kRevision)));
+                highest, std::stol(plan::annotationOf(replicas.object, kRevisionAnnotation)));
         }
     }
     const int64_t own = current == nullptr
                             ? 0
-                            : std::stol(plan::annotationOf(current->object, kubernetes::kRevision));
+                            : std::stol(plan::annotationOf(current->object, kRevisionAnnotation));
     const int64_t revision = std::max(own, highest + 1);
     if (current == nullptr) {
-        auto object = kubernetes::replicaSetOf(deployment.object, name, revision);
+        auto object = replicaSetOf(deployment.object, name, revision);
         object["spec"]["template"] = deployment.object["spec"]["template"];
         create(std::move(object)).workload = key;
         return true;
     }
     Json notes = deployment.object["metadata"]["annotations"];
-    notes[kubernetes::kRevision] = std::to_string(revision);
+    notes[kRevisionAnnotation] = std::to_string(revision);
     if (plan::differs(notes, current->object["metadata"]["annotations"])) {
         set(*current, "/metadata/annotations", notes);
         return true;
@@ -224,11 +278,11 @@ bool ModelCluster::syncStatus(Stored& deployment) {
     if (current == nullptr ||
         plan::differs(deployment.object["metadata"]["annotations"],
                       current->object["metadata"]["annotations"]) ||
-        plan::annotationOf(deployment.object, kubernetes::kRevision).empty()) {
+        plan::annotationOf(deployment.object, kRevisionAnnotation).empty()) {
         return false;
     }
     const auto pods = countPodsOf(deployment, podsOf(deployment));
-    return set(deployment, "/status", kubernetes::deploymentStatus(deployment.object, pods, now_));
+    return set(deployment, "/status", deploymentStatus(deployment.object, pods, now_));
 }
 
 // ---- StatefulSets
@@ -278,7 +332,7 @@ bool ModelCluster::syncClaims(Stored& members) {
                 claim = &addChild(members, "PersistentVolumeClaim", name, std::move(object));
             }
             set(*claim, "/metadata/ownerReferences",
-                owns ? kubernetes::referenceToController(members.object) : Json::array());
+                owns ? referenceToController(members.object) : Json::array());
             set(*claim, "/status/capacity", Json(claim->object["spec"]["resources"]["requests"]));
         }
     }
@@ -286,7 +340,7 @@ bool ModelCluster::syncClaims(Stored& members) {
 }
 
 bool ModelCluster::syncMemberStatus(Stored& members) {
-    auto status = kubernetes::workloadStatus(members.object, countPodsOf(members, podsOf(members)));
+    auto status = workloadStatus(members.object, countPodsOf(members, podsOf(members)));
     status["updateRevision"] = members.revision;
     return set(members, "/status", status);
 }
@@ -316,13 +370,20 @@ bool ModelCluster::syncJob(Stored& job) {
     return set(job, "/status/conditions", conditions);
 }
 
-// There is no load, so it asks for its minimum.
 bool ModelCluster::syncAutoscaler(Stored& autoscaler) {
+    if (set(autoscaler, "/status/conditions", oneCondition("ScalingActive", "True"))) {
+        return true;
+    }
     auto* deployment = lookUp("Deployment", autoscaler.name());
-    return set(autoscaler, "/status/conditions", oneCondition("ScalingActive", "True")) ||
-           (deployment != nullptr &&
-            set(*deployment, "/spec/replicas",
-                kubernetes::autoscaledReplicas(autoscaler.object, deployment->object, 0)));
+    // Zero pods switch an autoscaler off.
+    if (deployment == nullptr || replicasAskedOf(*deployment) == 0) {
+        return false;
+    }
+    const auto& bounds = autoscaler.object.at("spec");
+    const int64_t needed = loadNeedsEveryPod ? replicasAskedOf(*deployment) : 0;
+    return set(*deployment, "/spec/replicas",
+               std::clamp(needed, bounds.at("minReplicas").get<int64_t>(),
+                          bounds.at("maxReplicas").get<int64_t>()));
 }
 
 bool ModelCluster::syncAddress(Stored& entry) {
@@ -332,6 +393,12 @@ bool ModelCluster::syncAddress(Stored& entry) {
     }
     return (kind == "Ingress" || base::viewAt(entry.object, "/spec/type") == "LoadBalancer") &&
            set(entry, "/status/loadBalancer/ingress", Json::array({{{"ip", "192.0.2.1"}}}));
+}
+
+void ModelCluster::addKubelets(std::vector<Actor>& out) {
+    for (const auto& pod : real_["Pod"]) {
+        out.emplace_back([this, name = pod.first] { return runPod(name); });
+    }
 }
 
 void ModelCluster::addControllers(std::vector<Actor>& out) {
@@ -347,14 +414,12 @@ void ModelCluster::addControllers(std::vector<Actor>& out) {
         {"Gateway", &ModelCluster::syncAddress},
         {"Deployment", &ModelCluster::syncStatus},
         {"StatefulSet", &ModelCluster::syncMemberStatus}};
-    for (const auto& pod : real_["Pod"]) {
-        out.emplace_back([this, name = pod.first] { return runPod(name); });
-    }
     for (const auto& controller : kControllers) {
         for (const auto& entry : real_[controller.first]) {
             out.emplace_back([this, &controller, name = entry.first] {
                 auto* stored = lookUp(controller.first, name);
-                return stored != nullptr && (this->*controller.second)(*stored);
+                return stored != nullptr && !stored->isHandMade &&
+                       (this->*controller.second)(*stored);
             });
         }
     }

@@ -8,7 +8,6 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "plan/diff.h"
-#include "plan/kubernetes.h"
 
 namespace model_test {
 namespace {
@@ -45,6 +44,21 @@ std::string changedImmutableField(const Json& before, const Json& after) {
     return "";
 }
 
+// An apply keeps the fields that others own.
+Json afterApply(Json intent, const Json& present) {
+    for (const char* kept :
+         {"/metadata/uid", "/metadata/creationTimestamp", "/status",
+          "/metadata/annotations/deployment.kubernetes.io~1revision",
+          "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt",
+          "/spec/replicas"}) {
+        if (base::at(present, kept) != nullptr && base::at(intent, kept) == nullptr) {
+            intent[Json::json_pointer(kept)] = *base::at(present, kept);
+        }
+    }
+    intent["metadata"]["generation"] = base::intAt(present, "/metadata/generation").value_or(0) + 1;
+    return intent;
+}
+
 // By the name, so that two clusters give a Service the same address.
 std::string clusterIpOf(const std::string& service) {
     const size_t hash = std::hash<std::string>()(service);
@@ -56,6 +70,11 @@ std::string clusterIpOf(const std::string& service) {
 std::string Stored::tier() const {
     const auto found = labels.find(api::kTierLabel);
     return found == labels.end() ? "" : found->second;
+}
+
+bool Stored::isInAnyOf(const std::set<std::string>& groups) const {
+    return !groups.empty() &&
+           (groups.contains(tier()) || groups.contains(workload.substr(workload.find('/') + 1)));
 }
 
 std::set<std::string> secretsInEnvironmentOf(const Json& pod) {
@@ -112,6 +131,11 @@ void ModelCluster::crashOperatorAfter(int writes) {
 
 void ModelCluster::loseStatus() {
     setStatus(Json::object());
+}
+
+void ModelCluster::mendPods(const std::string& group) {
+    broken_.erase(group);
+    held_.erase(group);
 }
 
 bool ModelCluster::isTrue(const std::string& condition) const {
@@ -284,13 +308,17 @@ void ModelCluster::touch(Stored& stored) {
     unseenKinds_.insert(kind);
     podsChanged_ = podsChanged_ || kind == "Pod";
     stored.labels.clear();
-    for (const auto& label : stored.object["metadata"]["labels"].items()) {
-        stored.labels[label.key()] = label.value().get<std::string>();
+    if (const auto* labels = base::at(stored.object, "/metadata/labels")) {
+        labels->get_to(stored.labels);
     }
 }
 
 Stored& ModelCluster::create(Json object) {
-    object = plan_test::kubernetes::created(std::move(object), std::to_string(++created_));
+    object["metadata"]["uid"] = std::to_string(++created_);
+    object["metadata"]["generation"] = 1;
+    if (base::viewAt(object, "/kind") == "Deployment") {
+        object["spec"].emplace("replicas", 1);
+    }
     object["metadata"]["creationTimestamp"] = base::formatTime(now_);
     auto& stored = real_[textAt(object, "/kind")][textAt(object, "/metadata/name")];
     stored.object = std::move(object);
@@ -306,8 +334,8 @@ bool ModelCluster::set(Stored& stored, const std::string& pointer, const Json& v
     }
     stored.object[Json::json_pointer(pointer)] = value;
     if (pointer.starts_with("/spec")) {
-        auto& generation = stored.object["metadata"]["generation"];
-        generation = generation.get<int64_t>() + 1;
+        stored.object["metadata"]["generation"] =
+            base::intAt(stored.object, "/metadata/generation").value_or(0) + 1;
     }
     if (pointer.starts_with("/spec/template")) {
         stored.revision = plan::intentHash(stored.object["spec"]["template"]);
@@ -338,7 +366,7 @@ void ModelCluster::apply(const Json& intent) {
         stored = &create(std::move(next));
     } else {
         const auto& object = stored->object;
-        next = plan_test::kubernetes::applied(std::move(next), object);
+        next = afterApply(std::move(next), object);
         for (const auto& [annotation, value] : stored->patchedAnnotations) {
             next["metadata"]["annotations"].emplace(annotation, value);
         }
@@ -391,6 +419,7 @@ void ModelCluster::remove(const std::string& kind, const std::string& name) {
 // They find their objects by name, because an earlier one may have removed them. The operator is last.
 std::vector<ModelCluster::Actor> ModelCluster::actors() {
     std::vector<Actor> out;
+    addKubelets(out);
     addControllers(out);
     addServers(out);
     for (const auto& entry : real_) {

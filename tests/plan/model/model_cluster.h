@@ -35,10 +35,13 @@ struct Stored {
     bool terminating = false;
     std::map<std::string, std::string> patchedAnnotations = {};  // an apply keeps them
     int64_t version = 0;
+    bool isHandMade = false;  // by a test: no controller or kubelet looks after it
 
     bool isReady() const { return state == PodState::Ready && !terminating; }
     std::string name() const { return base::textAt(object, "/metadata/name"); }
     std::string tier() const;
+    // Of a pod: by its tier, or by the name of its workload.
+    bool isInAnyOf(const std::set<std::string>& groups) const;
 };
 
 using StoredByName = std::map<std::string, Stored>;
@@ -46,6 +49,8 @@ using StoredByName = std::map<std::string, Stored>;
 class ModelCluster {
   public:
     explicit ModelCluster(const std::string& spec);
+    // Without an application, for follow().
+    ModelCluster() = default;
 
     // ---- What happens to it
 
@@ -56,8 +61,15 @@ class ModelCluster {
     // It dies in its next reconcile, after so many writes, and then starts without any answers.
     void crashOperatorAfter(int writes);
     void loseStatus();
-    // The pods of this tier are unready until the next call. Empty: none.
-    void failPodsOf(const std::string& tier) { failingTier_ = tier; }
+    // One that a person has to make, although it is named after the application.
+    void addSecret(const std::string& name) { secrets_.try_emplace(name); }
+    // A group is a tier, or the name of a workload. Its pods are unready until they are mended.
+    void breakPods(const std::string& group) { broken_.insert(group); }
+    // Those that are ready stay so, and no other gets ready: a rollout stalls, and a Job runs on.
+    void holdNewPods(const std::string& group) { held_.insert(group); }
+    void mendPods(const std::string& group);
+    // Its servers answer no poll from now on.
+    void silence(const std::string& group) { silent_.insert(group); }
 
     // ---- Steps. Each returns false once nothing is left to do.
 
@@ -70,6 +82,11 @@ class ModelCluster {
     void settle();
     // Lets time pass, and reconciles. False: the operator wrote nothing, and its status is the same.
     bool reconcileAfter(std::chrono::milliseconds time);
+
+    // For a test that stands in for the operator, and has made `planned` from `seen`. Takes over the
+    // clock of `seen` and the test's changes to its objects, and carries the plan out. Each pod then
+    // takes one step, controllers and servers do all that they can, and `seen` gets the result.
+    bool follow(const api::ScalableApp& app, const plan::Plan& planned, plan::Observed& seen);
 
     // ---- What it is like
 
@@ -91,6 +108,8 @@ class ModelCluster {
     // The ReplicaSets that web pods and workers really have, with "unready" if one of the pods is.
     std::vector<std::string> runningTemplates() const;
 
+    // Autoscalers keep any count within their bounds. Otherwise they ask for their minimum.
+    bool loadNeedsEveryPod = false;
     std::function<void()> afterEachPlan = [] {};
     std::function<void()> afterPodsChange = [] {};
     // Stands for a fault in the planner.
@@ -116,7 +135,15 @@ class ModelCluster {
     void touch(Stored& stored);
     void erase(const std::string& kind, const std::string& name);
 
+    // lockstep.cpp: follow()
+    void adoptObjects(const std::vector<base::Json>& children);
+    void adopt(Stored& stored, const base::Json& object);
+    void runUntilPodsAreAwaited();
+    void showObjects(std::vector<base::Json>& children, int64_t shownVersion) const;
+    void showAnswers(plan::Observed& seen);
+
     // controllers.cpp: Kubernetes
+    void addKubelets(std::vector<Actor>& out);
     void addControllers(std::vector<Actor>& out);
     Stored& addChild(const Stored& owner, const std::string& kind, const std::string& name,
                      base::Json object);
@@ -158,7 +185,10 @@ class ModelCluster {
     std::set<std::string> unseenKinds_;
     std::map<std::string, base::Json> secrets_;
     std::string refusal_;
-    std::string failingTier_;
+    std::set<std::string> broken_;  // groups of pods, as the next two
+    std::set<std::string> held_;
+    std::set<std::string> silent_;
+    std::set<std::string> shownAnswers_;  // the ids that follow() has last put into `seen`
     std::optional<int> writesUntilCrash_;
     bool hasJustStarted_ = false;
     bool hasNews_ = true;  // for the operator, since its last plan

@@ -41,11 +41,11 @@ bool hasVolumeNamed(const ModelCluster& cluster, const std::string& member) {
 
 void ModelCluster::addAnswers(plan::Observed& observed) const {
     for (const auto& name : plan::timeZonesOf(app_)) {
-        observed.timeZones[name] = base::TimeZone();
+        observed.timeZones.try_emplace(name, base::TimeZone());
     }
     for (const auto& poll : plan::pollsOf(app_, observed)) {
         const auto* pod = find("Pod", poll.address.substr(poll.address.find('-') + 1));
-        if (pod == nullptr || pod->state != PodState::Ready) {
+        if (pod == nullptr || pod->state != PodState::Ready || pod->isInAnyOf(silent_)) {
             continue;
         }
         if (auto given = answer(poll, *pod)) {

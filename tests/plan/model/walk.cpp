@@ -181,9 +181,9 @@ class Walker {
             const std::string tier = mishap == Mishap::EdgesFail ? "cdn" : "loadBalancer";
             result_.story += "# The pods of " + tier + " are unready for a while.\n";
             promises_.noteFailedPods();
-            cluster_.failPodsOf(tier);
+            cluster_.breakPods(tier);
             runRounds(8, random);
-            cluster_.failPodsOf("");
+            cluster_.mendPods(tier);
         }
     }
 

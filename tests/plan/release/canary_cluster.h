@@ -17,8 +17,7 @@
 
 namespace plan_test {
 
-// Adds what Simulation lacks: the status as memory, annotation patches, canary pods, and two
-// balancers that follow their share and report the same counts.
+// Adds to Simulation the status as memory, and visitors: both balancers report the same counts.
 class CanaryCluster : public testing::Test {
   protected:
     using Json = base::Json;
@@ -34,9 +33,8 @@ class CanaryCluster : public testing::Test {
 
     void begin(const std::string& web = kWeb, const std::string& spec = kOthers) {
         cluster_ = Simulation(app(web, spec));
-        for (const char* name : {"lb-0", "lb-1"}) {
-            cluster_.seen.children.push_back(podOf(name, plan::kBalancerTier, true));
-        }
+        // The model's database knows no regions, so tests say which region is writable.
+        cluster_.silence("database");
         steps();
         ASSERT_EQ(reason(), "Ready") << base::dumpJson(cluster_.last.status);
     }
@@ -64,24 +62,27 @@ class CanaryCluster : public testing::Test {
         new_ = {};
     }
 
-    void step() {
-        answer();
-        cluster_.step();
-        cluster_.app.remember(cluster_.last.status);
-        for (const auto& note : cluster_.last.annotations) {
-            if (auto* object = cluster_.find(note.kind, note.name)) {
-                (*object)["metadata"]["annotations"][note.annotation] = note.value;
-            }
+    // False: nothing changed, and there was no event.
+    bool step() {
+        if (podsReady_) {
+            cluster_.mendPods(plan::kCanaryTier);
+        } else {
+            cluster_.breakPods(plan::kCanaryTier);
         }
+        answer();
+        const bool changed = cluster_.step() || cluster_.last.status != cluster_.app.lastStatus;
+        cluster_.app.remember(cluster_.last.status);
         for (const auto& event : cluster_.last.events) {
             events_.push_back(event.reason);
         }
-        runCanaryPods();
+        describeCanaryPods();
+        return changed || !cluster_.last.events.empty();
     }
 
+    // Twelve, or fewer if the others would be the same. The first takes in what the test has changed.
     void steps() {
-        for (int i = 0; i < 12; ++i) {
-            step();
+        step();
+        for (int i = 1; i < 12 && step(); ++i) {
         }
     }
 
@@ -107,8 +108,9 @@ class CanaryCluster : public testing::Test {
     std::string recordedStep() const { return said("step"); }
     std::string reason() const { return condition(cluster_.last, "Ready")->reason; }
     bool stalled() const { return condition(cluster_.last, "Stalled") != nullptr; }
+    Json& firstPodOf(const char* tier) { return *cluster_.pods(tier).at(0); }
     std::string share() {
-        return plan::annotationOf(*cluster_.find("Pod", "lb-0"), plan::kShareAnnotation);
+        return plan::annotationOf(firstPodOf(plan::kBalancerTier), plan::kShareAnnotation);
     }
     int64_t replicas(const std::string& name) {
         const auto* deployment = cluster_.find("Deployment", name);
@@ -152,7 +154,6 @@ class CanaryCluster : public testing::Test {
     plan::VisitorCounts new_;
     plan::VisitorCounts old_;
     bool podsReady_ = true;
-    base::WallTime readySince_;
     bool reachable_ = true;
     bool silent_ = false;
     bool outdated_ = false;  // the balancers have the rules of operator 0.3
@@ -160,38 +161,20 @@ class CanaryCluster : public testing::Test {
     std::vector<std::string> events_;
 
   private:
-    Json podOf(const std::string& name, const char* tier, bool ready) const {
-        Json out = plan::childOf(cluster_.app, "v1", "Pod", name, tier);
-        out["metadata"].erase("ownerReferences");
-        out["spec"]["nodeName"] = std::string("node-") + tier;
-        out["status"] = {
-            {"phase", "Running"},
-            {"podIP", "10.0.0.1"},
-            {"conditions", Json::array({{{"type", "Ready"},
-                                         {"status", ready ? "True" : "False"},
-                                         {"lastTransitionTime", base::formatTime(readySince_)}}})},
-            {"containerStatuses", Json::array({{{"name", "web"}, {"restartCount", restarts_}}})}};
-        return out;
-    }
-
-    void runCanaryPods() {
-        std::erase_if(cluster_.seen.children, [](const Json& child) {
-            return child["kind"] == "Pod" && plan::tierOf(child) == plan::kCanaryTier &&
-                   !child["metadata"].contains("deletionTimestamp");
-        });
-        for (int64_t i = 0; i < replicas("shop-canary"); ++i) {
-            auto pod = podOf("canary-" + std::to_string(i), plan::kCanaryTier, podsReady_);
-            pod["metadata"]["annotations"] = (*cluster_.find(
-                "Deployment", "shop-canary"))["spec"]["template"]["metadata"]["annotations"];
-            cluster_.seen.children.push_back(std::move(pod));
+    // The model has neither nodes nor restarts.
+    void describeCanaryPods() {
+        for (auto* pod : cluster_.pods(plan::kCanaryTier)) {
+            (*pod)["spec"]["nodeName"] = "node-canary";
+            (*pod)["status"]["containerStatuses"][0]["restartCount"] = restarts_;
         }
     }
 
     void answer() {
-        cluster_.seen.answers.clear();
         size_t index = 0;
         for (const auto& poll : plan::pollsOf(cluster_.app, cluster_.seen)) {
-            if (poll.path == "/release" && !silent_) {
+            if (poll.path == "/release" && silent_) {
+                cluster_.seen.answers.erase(poll.id);
+            } else if (poll.path == "/release") {
                 cluster_.seen.answers[poll.id] = {200, reportOfBalancer(index++)};
             }
         }

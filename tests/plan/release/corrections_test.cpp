@@ -17,12 +17,12 @@ TEST_F(CanaryCorrections, AnAddedMigrationRunsBeforeVisitorsGetTheRelease) {
     for (const bool withdrawn : {true, false}) {
         begin();
         withdrawn ? withdraw() : test();
+        cluster_.holdNewPods("migration");
         cluster_.app.migration.emplace().command = {"migrate"};
         steps();
         EXPECT_EQ(recordedStep() + share(), "Waiting");
-        auto* job = cluster_.find("Job", plan::migrationName(cluster_.app));
-        ASSERT_NE(job, nullptr);
-        (*job)["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+        ASSERT_TRUE(cluster_.has("Job", plan::migrationName(cluster_.app)));
+        cluster_.mendPods("migration");
         steps();
         EXPECT_EQ(recordedStep(), "Testing");
     }
@@ -31,7 +31,7 @@ TEST_F(CanaryCorrections, AnAddedMigrationRunsBeforeVisitorsGetTheRelease) {
 TEST_F(CanaryCorrections, PodsOfTheTemplateBeforeItEarnNoPromotion) {
     begin();
     test();
-    auto older = *cluster_.find("Pod", "canary-0");
+    auto older = firstPodOf(plan::kCanaryTier);
     older["metadata"]["name"] = "older";
     older["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
     older["metadata"]["ownerReferences"] =
@@ -64,7 +64,7 @@ using CanaryDrain = CanaryCorrections;
 TEST_F(CanaryDrain, ItsPodsOutlastATerminatingBalancerThatHasTheShare) {
     begin();
     test();
-    auto old = *cluster_.find("Pod", "lb-0");
+    auto old = firstPodOf(plan::kBalancerTier);
     old["metadata"]["name"] = "lb-old";
     old["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 60s);
     cluster_.seen.children.push_back(old);

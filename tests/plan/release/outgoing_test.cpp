@@ -25,8 +25,8 @@ class DroppedParts : public testing::Test {
   protected:
     void install(const std::string& spec) {
         spec_ = Json::object();
-        stalled_.clear();
         cluster_ = plan_test::Simulation(plan_test::app());
+        cluster_.holdNewPods("migration");  // so a migration holds its release
         edit(spec);
     }
 
@@ -40,19 +40,16 @@ class DroppedParts : public testing::Test {
         for (int i = 0; i < 5; ++i) {
             cluster_.app.remember(cluster_.last.status);
             cluster_.step();
-            if (!stalled_.empty()) {
-                (*cluster_.find("Deployment", stalled_))["status"]["updatedReplicas"] = 0;
-            }
         }
     }
 
     void stall(const std::string& patch) {
-        stalled_ = "shop-web";
+        cluster_.holdNewPods("shop-web");
         edit(patch);
     }
 
     void finish() {
-        stalled_.clear();
+        cluster_.mendPods("shop-web");
         steps();
     }
 
@@ -92,7 +89,6 @@ class DroppedParts : public testing::Test {
 
     plan_test::Simulation cluster_{plan_test::app()};
     Json spec_;
-    std::string stalled_;  // a Deployment that keeps its old pods
 };
 
 TEST_F(DroppedParts, OutlastSeveralStalledReleasesAndGoAfterTheRollout) {
@@ -185,12 +181,10 @@ TEST_F(DroppedParts, AreReportedWhileTheirReleaseIsHeld) {
 TEST_F(DroppedParts, ATierThatNeverGotAVolumeGoesAtOnce) {
     for (const std::string phase : {"Pending", "Bound"}) {
         install(kFirst);
-        const auto& set = *cluster_.find("StatefulSet", "shop-sessions");
-        Json claim{
-            {"kind", "PersistentVolumeClaim"},
-            {"metadata", {{"name", "data-shop-sessions-0"}, {"labels", set["metadata"]["labels"]}}},
-            {"status", {{"phase", phase}}}};
-        cluster_.seen.children.push_back(std::move(claim));
+        (*cluster_.find("PersistentVolumeClaim", "data-shop-sessions-0"))["status"]["phase"] =
+            phase;
+        cluster_.breakPods("shop-sessions");
+        steps();
         stall(R"({"cache":null})");
         EXPECT_EQ(hasRedis(), phase == "Bound");
     }

@@ -1,7 +1,6 @@
 // The test of a release from its first plan to its last, in a simulated cluster.
 #include <gmock/gmock.h>
 
-#include "plan/common/maintenance.h"
 #include "plan/common/names.h"
 #include "plan/objects.h"
 #include "plan/release/canary_cluster.h"
@@ -22,7 +21,6 @@ class CanarySteps : public CanaryCluster {};
 
 TEST_F(CanarySteps, VisitorsComeOnlyAfterTheWarmUp) {
     begin(R"({"image":"shop:1","replicas":6,"canary":{},"warmUpSeconds":40})");
-    readySince_ = cluster_.seen.now;
     release("shop:2");
     steps();
     pass(30s);
@@ -302,12 +300,7 @@ TEST_F(CanarySteps, MaintenanceSuspendsATestUntilVisitorsPassAgain) {
         podsReady_ = started;
         release("shop:2");
         steps();
-        const auto setPage = [&](const char* page) {
-            (*cluster_.find(
-                "Pod", "lb-0"))["metadata"]["annotations"][plan::kMaintenancePageAnnotation] = page;
-        };
         cluster_.app.maintenance.enabled = true;
-        setPage("down");
         steps();
         cluster_.app.remember(Json::object());
         pass(40s);
@@ -315,11 +308,12 @@ TEST_F(CanarySteps, MaintenanceSuspendsATestUntilVisitorsPassAgain) {
         EXPECT_EQ(replicas("shop-canary"), 0);
         EXPECT_EQ(replicas("shop-worker-mail"), 0);
         EXPECT_THAT(events_, Contains("CanarySuspended"));
+        cluster_.holdNewPods(plan::kBalancerTier);  // those with the page stay
         cluster_.app.maintenance.enabled = false;
         podsReady_ = true;
         pass(40s);
         EXPECT_EQ(recordedStep(), "Starting");
-        setPage("");
+        cluster_.mendPods(plan::kBalancerTier);
         steps();
         EXPECT_EQ(recordedStep() + " " + image(), "Testing shop:1");
     }
@@ -329,10 +323,6 @@ TEST_F(CanarySteps, ASuspendedTestNeverStallsAndFollowsRequests) {
     begin();
     test();
     cluster_.app.maintenance.enabled = true;
-    for (const char* name : {"lb-0", "lb-1"}) {
-        (*cluster_.find("Pod", name))["metadata"]["annotations"][plan::kMaintenancePageAnnotation] =
-            "down";
-    }
     steps();
     cluster_.pass(1h);
     step();
@@ -350,7 +340,7 @@ TEST_F(CanarySteps, ASuspendedTestNeverStallsAndFollowsRequests) {
 TEST_F(CanarySteps, TheNextTestWaitsUntilThePodsOfAWithdrawnReleaseHaveStopped) {
     begin();
     test();
-    auto terminating = *cluster_.find("Pod", "canary-0");
+    auto terminating = firstPodOf(plan::kCanaryTier);
     terminating["metadata"]["name"] = "withdrawn";
     terminating["metadata"]["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
     request("abort");
@@ -391,13 +381,14 @@ TEST_F(CanarySteps, AProlongedTestSaysWhy) {
 TEST_F(CanarySteps, WaitsForTheMigrationAndIsSkippedIfThatBreaksTheOldRelease) {
     for (const bool breaks : {false, true}) {
         begin();
+        cluster_.holdNewPods("migration");
         cluster_.app.migration.emplace().command = {"migrate"};
         release("shop:2");
         steps();
         EXPECT_EQ(recordedStep(), "Waiting");
-        auto* job = cluster_.find("Job", plan::migrationName(cluster_.app));
-        ASSERT_NE(job, nullptr);
-        (*job)["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+        ASSERT_TRUE(cluster_.has("Job", plan::migrationName(cluster_.app)));
+        cluster_.mendPods("migration");
+        step();  // the Job completes
         cluster_.app.remembered.migration.guard = {{"breaksPrevious", breaks}};
         steps();
         EXPECT_EQ(recordedStep() + " " + image(), breaks ? "Skipped shop:2" : "Testing shop:1");

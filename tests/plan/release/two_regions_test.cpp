@@ -1,6 +1,7 @@
 // The primary region tests a release, and the other follows its verdict.
 #include <gmock/gmock.h>
 
+#include "plan/database/names.h"
 #include "plan/release/canary_cluster.h"
 
 namespace two_regions_test {
@@ -26,6 +27,8 @@ class CanaryInTwoRegions : public plan_test::CanaryCluster {
                 {"name":"west","database":"db.west:5432","web":"https://west.example"}]}})");
         cluster_.app.database = regional.database;
         cluster_.app.geo = regional.geo;
+        // A person copies it from the primary region.
+        cluster_.addSecret(plan::databaseBindingName(cluster_.app));
         steps();
     }
 

@@ -149,7 +149,6 @@ TEST_F(Floor, ASteadyApplicationCausesNoReconcile) {
     EXPECT_EQ(cluster_->last.status["web"]["scaling"], before);
     EXPECT_FALSE(plan::floorOf(cluster_->app, cluster_->seen).value().requeueAfter);
 
-    cluster_->seen.children.push_back(readyPod("loadBalancer"));
     const auto gauge = plan::floorPolls(cluster_->app, cluster_->seen).at(0).gauge.value();
     EXPECT_EQ(gauge.read({200, R"({"inFlight":3,"queued":4,"breakerOpen":0})"}), 7);
     EXPECT_EQ(gauge.peakOver, 120s);
