@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -90,12 +91,22 @@ std::optional<Json> withItemOf(Json spec, const Json& sample, const std::string&
     return spec;
 }
 
+// An edit is applied when it is drawn and again when it is walked, and parsing takes long.
 bool isValidSpec(const Json& spec) {
-    return api::parseScalableApp({{"apiVersion", api::kApiVersion},
-                                  {"kind", api::kKind},
-                                  {"metadata", {{"name", "shop"}}},
-                                  {"spec", spec}})
-        .ok();
+    constexpr size_t kMostVerdicts = 1000;
+    static std::map<std::string, bool> verdicts;
+    if (verdicts.size() >= kMostVerdicts) {
+        verdicts.clear();
+    }
+    const auto [verdict, isNew] = verdicts.try_emplace(base::dumpJson(spec));
+    if (isNew) {
+        verdict->second = api::parseScalableApp({{"apiVersion", api::kApiVersion},
+                                                 {"kind", api::kKind},
+                                                 {"metadata", {{"name", "shop"}}},
+                                                 {"spec", spec}})
+                              .ok();
+    }
+    return verdict->second;
 }
 
 }  // namespace
