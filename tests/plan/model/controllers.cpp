@@ -257,7 +257,8 @@ bool ModelCluster::syncPods(Stored& deployment) {
     const int64_t least =
         recreates ? 0 : wanted - base::intAt(strategy, "/rollingUpdate/maxUnavailable").value_or(0);
     auto pods = podsOf(deployment);
-    std::ranges::stable_partition(pods, [](const Stored* pod) { return !pod->isReady(); });
+    std::stable_partition(pods.begin(), pods.end(),
+                          [](const Stored* pod) { return !pod->isReady(); });
     auto [all, updated, ready] = countPodsOf(deployment, pods);
     for (auto* pod : pods) {
         const bool isUpdated = pod->revision == deployment.revision;

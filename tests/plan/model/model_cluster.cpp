@@ -34,7 +34,8 @@ std::string changedImmutableField(const Json& before, const Json& after) {
         {"Job", "/spec/template"},
         {"Service", "/spec/clusterIP"}};
     const auto [first, last] = kImmutable.equal_range(textAt(before, "/kind"));
-    for (const auto& [kind, field] : std::ranges::subrange(first, last)) {
+    for (auto entry = first; entry != last; ++entry) {
+        const auto& [kind, field] = *entry;
         const auto* one = base::at(before, field);
         const auto* other = base::at(after, field);
         if (one == nullptr || other == nullptr ? one != other : !base::sameJson(*one, *other)) {

@@ -27,7 +27,7 @@ enum class PodState { Pending, Unready, Ready, NoImage, NoSecret, Succeeded, Fai
 
 // An object of the API server. The other members repeat what controllers look up most often.
 struct Stored {
-    base::Json object;
+    base::Json object = base::Json::object();
     std::map<std::string, std::string> labels = {};
     std::string workload = {};  // of a pod or a ReplicaSet: "Deployment/shop-web"
     std::string revision = {};  // a hash of the pod template that it has or was made from
