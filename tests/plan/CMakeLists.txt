@@ -1,5 +1,5 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp bucket/*_test.cpp overload/*.cpp queue/*.cpp release/*.cpp scaling/*.cpp workers/*.cpp)
-sa_test(plan_test SOURCES ${sources} $<TARGET_OBJECTS:model_instantiated>
+sa_test(plan_test SOURCES ${sources}
         LINK model_cluster sa_cli spec_fields http_stub crowd test_processes OpenSSL::Crypto
         GROUPS "plan/.*/" "plan/[a-l]" COMPONENT *BucketInHaproxy.SignedLinks*:*BucketInHaproxy.SlowUploads*)
 target_compile_definitions(plan_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds" EXAMPLES="${PROJECT_SOURCE_DIR}/examples"

@@ -5,15 +5,7 @@ target_include_directories(model_cluster PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(model_cluster PUBLIC sa_plan PRIVATE GTest::gtest)
 sa_batch(model_cluster)
 
-# Named among a test's sources, so that it is linked before the unoptimised copies of its templates.
-add_library(model_instantiated OBJECT instantiated.cpp)
-target_link_libraries(model_instantiated PRIVATE sa_base)
-if(CMAKE_CXX_FLAGS_DEBUG MATCHES "-O0")
-  target_compile_options(model_instantiated PRIVATE -O2)
-endif()
-
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
-list(REMOVE_ITEM sources ${cluster} instantiated.cpp)
-sa_test(model_test SOURCES ${sources} $<TARGET_OBJECTS:model_instantiated> LINK model_cluster sa_cli spec_fields
-        PROPERTIES TIMEOUT 1200)
+list(REMOVE_ITEM sources ${cluster})
+sa_test(model_test SOURCES ${sources} LINK model_cluster sa_cli spec_fields PROPERTIES TIMEOUT 1200)
 target_compile_definitions(model_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds")
