@@ -135,7 +135,9 @@ Json readSelector(const Cluster& db, const Observed& observed) {
         return base::textAt(*pod, "/kind") == "Pod" && api::isReadyPod(*pod) &&
                (*pod)["metadata"]["labels"].value(api::kRoleLabel, "") == "replica";
     });
-    if (standbys && !losesOnlyStandby(db, observed)) {
+    // A standby that is left alone is about to be promoted.
+    const bool isAlone = readyPodsOf(pods).size() == 1;
+    if (standbys && !isAlone && !losesOnlyStandby(db, observed)) {
         out[api::kRoleLabel] = "replica";
     }
     return out;

@@ -321,6 +321,12 @@ std::string imageOfDeployments(const Observed& observed) {
     return images.size() == 1 ? *images.begin() : "";
 }
 
+bool mayStillHavePods(const Json* child) {
+    return base::viewAt(*child, "/kind") == "Deployment" &&
+           (countAt(child, "/spec/replicas") > 0 || countAt(child, "/status/replicas") > 0 ||
+            countAt(child, "/status/observedGeneration") < countAt(child, "/metadata/generation"));
+}
+
 // --- for people
 
 // ", zones z1:2 z2:0 (drained)"
@@ -355,7 +361,12 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     out.progress = countOf(ready, wanted) + resizeText(web);
     out.doing = doingOf(web);
     out.cause = worstCause(web.parts);
-    if (least == 0) {
+    if (least == 0 && std::ranges::any_of(childrenOf(observed, kWebTier), mayStillHavePods)) {
+        out.serving = web.sum(&Part::available) > 0;
+        out.doing = "RollingOut";
+        out.progress = "scaling to zero";
+        out.cause.reset();
+    } else if (least == 0) {
         out.doing = kScaledToZero;
         out.progress = "scaled to zero, so nothing serves; raise `replicas` to serve";
         out.cause.reset();

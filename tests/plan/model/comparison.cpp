@@ -83,6 +83,24 @@ bool isCountKeptInMaintenance(const api::ScalableApp& app, const std::string& di
            (difference.ends_with("/spec/replicas") || difference.ends_with("/spec/minReplicas"));
 }
 
+// Without web pods, the guard goes on protecting the release that ran last.
+bool isLastGuardedRelease(const api::ScalableApp& app, const std::string& difference) {
+    return app.web.leastReplicas() == 0 &&
+           difference == "Settings/shop-pg/scalableapp/guard/release";
+}
+
+// Without `statementProtection`, a pooler that runs unprotected stays so.
+bool isProtectionKeptOff(const ModelCluster& walked, const std::string& difference) {
+    const auto& database = walked.app().database;
+    const auto* pooler = walked.find("Deployment", "shop-pooler");
+    return database && database->pooler && database->pooler->mode == api::kTransactionMode &&
+           !database->pooler->statementProtection.has_value() && pooler != nullptr &&
+           base::dumpJson(pooler->object).find("protectsStatements") == std::string::npos &&
+           difference.starts_with("Deployment/shop-pooler/") &&
+           (difference.ends_with("settings.json") || difference.ends_with("template-inputs") ||
+            difference.ends_with("template-hash"));
+}
+
 // The claim templates may differ, so only the PVCs show whether the volumes have grown.
 std::vector<std::string> claimsThatAreTooSmall(const ModelCluster& walked,
                                                const ModelCluster& fresh) {
@@ -132,6 +150,8 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
                 base::intAt(object, pointer) > base::intAt(other->second, pointer);
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
                 !isCountOfScaledWorker(walked.app(), key + pointer) &&
+                !isLastGuardedRelease(walked.app(), key + pointer) &&
+                !isProtectionKeptOff(walked, key + pointer) &&
                 !(isHigher && isCountKeptInMaintenance(walked.app(), key + pointer))) {
                 out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
                               excerptAt(other->second, pointer));

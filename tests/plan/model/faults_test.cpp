@@ -66,6 +66,30 @@ TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
                             stepOf(R"({"database": {"resources": {"requests": {"cpu": "2"}}}})")});
 }
 
+TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsPromoted) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"replicas": 1}})");
+    cluster.settle();
+    const auto roleOfReaders = [&](const plan::Observed& observed) {
+        const auto intents = plan::planApp(cluster.app(), observed).intents;
+        const auto service = std::ranges::find(intents, "shop-pg-ro", [](const auto& intent) {
+            return textAt(intent.object, "/metadata/name");
+        });
+        return textAt(service->object, "/spec/selector/scalableapp.dev~1role");
+    };
+    auto observed = cluster.observe();
+    ASSERT_EQ(roleOfReaders(observed), "replica");
+    std::erase_if(observed.children, [](const Json& child) {
+        return textAt(child, "/kind") == "Pod" &&
+               textAt(child, "/metadata/labels/scalableapp.dev~1role") == "primary";
+    });
+    EXPECT_EQ(roleOfReaders(observed), "");
+}
+
+TEST(FaultsOfWalks, ZeroReplicasAreReadyOnlyOnceThePodsHaveGone) {
+    expectEveryPromiseKept({stepOf(R"({"web": {"autoscaling": {"maxReplicas": 6}}})"),
+                            stepOf(R"({"web": {"autoscaling": null, "replicas": 0}})")});
+}
+
 TEST(FaultsOfWalks, ADroppedTierOutlivesTheWebPodsThatZonesReplace) {
     expectEveryPromiseKept({stepOf(R"({"cache": {"highlyAvailable": false}})"),
                             stepOf(R"({"maintenance": {"enabled": true}})", 2),

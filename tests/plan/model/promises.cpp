@@ -290,7 +290,12 @@ void Promises::checkReleases() {
             const auto process = processes_[name] = processOf(templateOfWorkload(workload));
             const auto earlier = before.find(name);
             const bool isWeb = workload.tier() == "web";
-            // A new zone gets the release that serves.
+            // A new zone gets the release that serves, and so does one that was on its way out.
+            if (isWeb && std::ranges::any_of(before, [&](const auto& other) {
+                    return other.first.starts_with("shop-web") && other.second == process;
+                })) {
+                continue;
+            }
             if (earlier == before.end() ? isWeb && releasedProcesses_.contains(process)
                                         : earlier->second == process) {
                 continue;
@@ -337,8 +342,11 @@ void Promises::checkReady() {
         [](const Json& warning) { return base::viewAt(warning, "/reason") == "RemovalPending"; });
     for (const auto& [name, pod] : cluster_.all("Pod")) {
         const auto asked = revisions.find(pod.workload);
+        // A new proxy becomes ready only once it reaches a web pod.
+        const bool awaitsWebPods =
+            app.web.leastReplicas() == 0 && (pod.tier() == "loadBalancer" || pod.tier() == "cdn");
         if (pod.isReady() && asked != revisions.end() && asked->second != pod.revision &&
-            pod.tier() != "backup") {
+            pod.tier() != "backup" && !awaitsWebPods) {
             throw Violation(rule::kReady, "a pod of " + pod.workload + " is outdated");
         }
     }

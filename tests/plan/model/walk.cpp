@@ -75,6 +75,13 @@ bool namesRemedy(const ModelCluster& cluster) {
                 .empty();
 }
 
+// A canary needs visitors.
+bool awaitsEndOfMaintenance(const ModelCluster& cluster) {
+    const auto reason = reasonOfReady(cluster);
+    return cluster.app().maintenance.enabled && reason.starts_with("TestingRelease") &&
+           reason.find("release promote") != std::string::npos;
+}
+
 std::string describeCluster(const ModelCluster& cluster) {
     std::string out = "# In the end, Ready says " + reasonOfReady(cluster) + "\n# Pods:";
     for (const auto& [name, pod] : cluster.all("Pod")) {
@@ -192,7 +199,7 @@ class Walker {
             throw Violation(rule::kRest, "a further reconcile writes");
         }
         atRest_ = true;
-        if (applied_.contains("management")) {
+        if (applied_.contains("management") || awaitsEndOfMaintenance(cluster_)) {
             return;
         }
         const bool isRefused = !cluster_.lastPlan().refusals.empty();
