@@ -75,6 +75,34 @@ void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving)
     }
 }
 
+// Pods of `replaced` may run beside those of `oldest`, so its tiers and workers have to stay too.
+// Empty: the two do not make a valid spec.
+std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
+                                                const ScalableApp& spec, ScalableApp oldest) {
+    if (!replaced.rawSpec || !oldest.rawSpec) {
+        return std::nullopt;
+    }
+    Json both = *oldest.rawSpec;
+    const auto addTier = [&](const char* name, auto tier) {
+        if (replaced.rawSpec->contains(name) && !(spec.*tier) && !(oldest.*tier)) {
+            both[name] = replaced.rawSpec->at(name);
+            oldest.*tier = replaced.*tier;  // for its default images
+        }
+    };
+    addTier("database", &ScalableApp::database);
+    addTier("cache", &ScalableApp::cache);
+    addTier("queue", &ScalableApp::queue);
+    addTier("bucket", &ScalableApp::bucket);
+    for (const auto& worker : base::arrayAt(*replaced.rawSpec, "/workers")) {
+        const auto name = base::textAt(worker, "/name");
+        if (std::ranges::count(spec.workers, name, &api::Worker::name) == 0 &&
+            std::ranges::count(oldest.workers, name, &api::Worker::name) == 0) {
+            both["workers"].push_back(worker);
+        }
+    }
+    return withOtherSpec(oldest, both);
+}
+
 }  // namespace
 
 Releases::Releases(const ScalableApp& spec, const Observed& observed)
@@ -106,9 +134,15 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
         return;
     }
     // If one stalled release follows another, the pods that serve are those of the oldest.
-    if (!keepPartsOf(outgoingReleaseIn(stored), spec) && heldBy_ == HeldBy::Nothing &&
-        annotationOf(*stored, kServingAnnotation) != servingText_) {
-        keepPartsOf(servingReleaseIn(stored), spec);
+    auto oldest = outgoingReleaseIn(stored);
+    const auto replaced =
+        heldBy_ == HeldBy::Nothing && annotationOf(*stored, kServingAnnotation) != servingText_
+            ? servingReleaseIn(stored)
+            : std::nullopt;
+    if (!keepPartsOf(oldest, spec)) {
+        keepPartsOf(replaced, spec);
+    } else if (replaced) {
+        keepPartsOf(withPartsDroppedFrom(*replaced, spec, std::move(*oldest)), spec);
     }
     awaitedRollout_ = withDropped_ ? unfinishedRollout() : "";
     if (awaitedRollout_.empty()) {

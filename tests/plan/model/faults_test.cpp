@@ -97,6 +97,15 @@ TEST(FaultsOfWalks, ADroppedTierOutlivesTheWebPodsThatZonesReplace) {
                            4);
 }
 
+TEST(FaultsOfWalks, ATierThatComesAndGoesWhileAWorkerLeavesOutlivesItsWebPods) {
+    for (const int rounds : {4, 6, 8}) {
+        expectEveryPromiseKept({stepOf(R"({"workers": [{"name": "a"}]})"),
+                                stepOf(R"({"workers": null, "web": {"image": "shop:2"}})", 2),
+                                stepOf(R"({"cache": {"highlyAvailable": false}})", rounds),
+                                stepOf(R"({"cache": null})")});
+    }
+}
+
 constexpr const char* kRefusedDatabase =
     R"({"web": {"image": "shop:2"}, "database": {"resources": {"limits": {"memory": "64Mi"}}}})";
 
