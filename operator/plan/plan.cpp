@@ -7,6 +7,7 @@
 #include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
+#include "plan/common/job_runs.h"
 #include "plan/common/load_count.h"
 #include "plan/common/load_minimum.h"
 #include "plan/common/names.h"
@@ -133,6 +134,16 @@ Removal removalOf(const Json& child) {
             .uid = textAt(child, "/metadata/uid")};
 }
 
+// They may be those of an earlier candidate, and use a tier that no other release has.
+bool mayHaveCanaryPods(const Observed& observed) {
+    return std::ranges::any_of(childrenOf(observed, kCanaryTier), [](const Json* child) {
+        return base::viewAt(*child, "/kind") == "Pod"
+                   ? isActivePod(*child)
+                   : base::viewAt(*child, "/kind") == "Deployment" &&
+                         base::intAt(*child, "/spec/replicas") > 0;
+    });
+}
+
 class Planner {
   public:
     Planner(const Releases& releases, const Observed& observed, CopyGate gate)
@@ -147,6 +158,8 @@ class Planner {
             }
             if (tier.wanted(app_)) {
                 reports.push_back(planTier(tier));
+            } else if (tier.bindings != nullptr && mayHaveCanaryPods(observed_)) {
+                stay(childrenOf(observed_, tier.name));
             } else if (tier.lingering != nullptr) {
                 stay(tier.lingering(app_, observed_));
             }

@@ -80,8 +80,12 @@ Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series ser
 std::vector<QueuePair> wantedQueues(const ScalableApp& app, Series series) {
     std::vector<QueuePair> out;
     const Json common = commonKeys(series);
-    for (const auto& queue : app.queue->queues) {
-        auto name = nameInBroker(queue);
+    const auto& queues = app.queue->queues;
+    for (const auto& entry : queues) {
+        auto name = nameInBroker(entry);
+        // While a release replaces another, a renamed entry shares its queue with the former one.
+        const auto& queue =
+            *std::ranges::find(queues, name, [](const auto& one) { return nameInBroker(one); });
         auto dead = deadLettersOf(queue);
         out.push_back({.queue = {name, policyOf(name, limitsOf(app, queue, series))},
                        .deadLetters = {dead, common.empty() ? Json() : policyOf(dead, common)}});

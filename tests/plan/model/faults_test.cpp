@@ -106,6 +106,36 @@ TEST(FaultsOfWalks, ATierThatComesAndGoesWhileAWorkerLeavesOutlivesItsWebPods) {
     }
 }
 
+TEST(FaultsOfWalks, ATierThatOnlyACanaryHasOutlivesItsPods) {
+    for (const int rounds : {6, 9, 12}) {
+        expectEveryPromiseKept(
+            {stepOf(kWithCanary),
+             stepOf(R"({"cache": {"highlyAvailable": false}, "web": {"image": "shop:2"}})", rounds),
+             stepOf(R"({"cache": null})")});
+    }
+}
+
+TEST(FaultsOfWalks, APoolerOutlivesPodsThatTheOperatorHasNotSeenYet) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"pooler": {}}})");
+    cluster.settle();
+    cluster.edit(R"({"database": {"pooler": null}})");
+    auto observed = cluster.observe();
+    std::erase_if(observed.children, [](const Json& child) {
+        return textAt(child, "/kind") == "Pod" &&
+               textAt(child, "/metadata/labels/scalableapp.dev~1tier") == "web";
+    });
+    const auto removals = plan::planApp(cluster.app(), observed).removals;
+    EXPECT_EQ(std::ranges::count(removals, "shop-pooler", &plan::Removal::name), 0);
+}
+
+TEST(FaultsOfWalks, ARenamedQueueHasOnePolicy) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"queue": {"queues": [{"name": "a"}]}})"),
+         stepOf(R"({"queue": {"queues": [{"name": "b", "brokerName": "a", "deliveryLimit": 2}]},
+                    "migration": {"command": ["migrate"]}})")},
+        1);
+}
+
 constexpr const char* kRefusedDatabase =
     R"({"web": {"image": "shop:2"}, "database": {"resources": {"limits": {"memory": "64Mi"}}}})";
 

@@ -163,9 +163,11 @@ void Promises::checkServices() {
             workloads.insert(pod->tier() == "web" ? "web" : pod->workload);
         }
         const auto& before = served_[name];
-        if (workloads.empty() && !since_.podsFailed &&
-            !std::ranges::includes(since_.stoppable, before) &&
-            !(since_.stoppable.contains("web") && (name == "shop" || name == "shop-origin"))) {
+        // The model's proxies are ready even before the first web pod is.
+        const bool isIdleEntry = (name == "shop" || name == "shop-origin") &&
+                                 (since_.stoppable.contains("web") || !visitorsWereServed_);
+        if (workloads.empty() && !since_.podsFailed && !isIdleEntry &&
+            !std::ranges::includes(since_.stoppable, before)) {
             throw Violation(rule::kServes,
                             "Service " + name + " has none, and had those of " + *before.begin());
         }
