@@ -84,19 +84,31 @@ class Watch(threading.Thread):
         self._over = False
         query = {"labelSelector": selector} if selector else {}
         begin = api.must("GET", path + "?" + urllib.parse.urlencode({**query, "limit": 1}))
-        query |= {"watch": "1", "resourceVersion": begin["metadata"]["resourceVersion"], "timeoutSeconds": "14400"}
+        self._path = path
+        self._query = query | {"watch": "1", "resourceVersion": begin["metadata"]["resourceVersion"], "timeoutSeconds": "14400"}
         self._connection = api.connection(timeout=3600)
-        self._connection.request("GET", path + "?" + urllib.parse.urlencode(query))
+        self._open()
+        self.start()
+
+    def _open(self):
+        self._connection.request("GET", self._path + "?" + urllib.parse.urlencode(self._query))
         self._response = self._connection.getresponse()
         if self._response.status != 200:
-            raise Failed(f"the API server answers {self._response.status} to a watch of {path}")
-        self.start()
+            raise Failed(f"the API server answers {self._response.status} to a watch of {self._path}")
 
     def run(self):
         try:
-            for line in self._response:
-                event = json.loads(line)
-                self._tell(event["type"], event["object"])
+            while not self._over:
+                for line in self._response:
+                    event = json.loads(line)
+                    if event["type"] == "ERROR":
+                        raise Failed(f"the watch of {self._path} failed: {event['object'].get('message')}")
+                    self._query["resourceVersion"] = event["object"]["metadata"]["resourceVersion"]
+                    self._tell(event["type"], event["object"])
+                # The API server ends the watch of a client that falls behind.
+                if not self._over:
+                    self._connection.close()
+                    self._open()
         except (OSError, ValueError, http.client.HTTPException, AttributeError):
             if not self._over:
                 raise
