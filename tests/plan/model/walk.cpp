@@ -48,13 +48,19 @@ void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
             for (const auto& command : cluster.lastPlan().commands) {
                 commands += "; " + command.method + " " + command.path + " " + command.body;
             }
+            for (const auto& note : cluster.lastPlan().annotations) {
+                commands += "; " + note.name + " " + note.annotation + "=" + note.value;
+            }
             throw Violation(rule::kRest, "it never comes to rest" + commands);
         }
         if (step()) {
             continue;
         }
         const auto wait = cluster.lastPlan().requeueAfter;
-        if (!wait || *wait > 1h) {
+        // A canary's share expires unless it is renewed, also while its rollout needs help.
+        const bool onlyRenewsShare = !textAt(cluster.status(), "/canary/shareUntil").empty() &&
+                                     !textAt(cluster.status(), "/rootCause/fix").empty();
+        if (!wait || *wait > 1h || onlyRenewsShare) {
             break;
         }
         quiet = cluster.reconcileAfter(*wait) ? 0 : quiet + 1;
