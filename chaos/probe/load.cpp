@@ -215,15 +215,21 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         // The kernel has chosen the port by now.
         beast::error_code ignored;
         connection->port = connection->stream.socket().local_endpoint(ignored).port();
-        const auto resting = load.restingUntil.find(connection->port);
-        skipsPort = resting != load.restingUntil.end() && Steady::now() < resting->second &&
-                    portsSkipped++ < kMostPortsSkipped;
+        skipsPort = mustSkipPort();
         if (skipsPort) {
             connection->stream.socket().close(ignored);
         }
     }
 
+    bool mustSkipPort() {
+        const auto resting = load.restingUntil.find(connection->port);
+        return resting != load.restingUntil.end() && Steady::now() < resting->second &&
+               portsSkipped++ < kMostPortsSkipped;
+    }
+
     void connected(beast::error_code error) {
+        // A timeout frees its port before its handler runs, so the port may rest only by now.
+        skipsPort = skipsPort || (!error && mustSkipPort());
         if (!error && !skipsPort) {
             beast::error_code ignored;
             connection->stream.socket().set_option(tcp::no_delay(true), ignored);
