@@ -15,6 +15,7 @@
 #include "plan/pooler/binding.h"
 #include "plan/pooler/findings.h"
 #include "plan/pooler/pods.h"
+#include "plan/release/candidate.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/stateful_set.h"
 
