@@ -7,7 +7,6 @@
 #include "api/object.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
-#include "plan/common/job_runs.h"
 #include "plan/common/load_count.h"
 #include "plan/common/load_minimum.h"
 #include "plan/common/names.h"
@@ -19,6 +18,7 @@
 #include "plan/release/kept_parts.h"
 #include "plan/release/migrated.h"
 #include "plan/release/releases.h"
+#include "plan/release/servers_in_use.h"
 #include "plan/release/unrecorded.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
@@ -134,16 +134,6 @@ Removal removalOf(const Json& child) {
             .uid = textAt(child, "/metadata/uid")};
 }
 
-// They may be those of an earlier candidate, and use a tier that no other release has.
-bool mayHaveCanaryPods(const Observed& observed) {
-    return std::ranges::any_of(childrenOf(observed, kCanaryTier), [](const Json* child) {
-        return base::viewAt(*child, "/kind") == "Pod"
-                   ? isActivePod(*child)
-                   : base::viewAt(*child, "/kind") == "Deployment" &&
-                         base::intAt(*child, "/spec/replicas") > 0;
-    });
-}
-
 class Planner {
   public:
     Planner(const Releases& releases, const Observed& observed, CopyGate gate)
@@ -158,14 +148,13 @@ class Planner {
             }
             if (tier.wanted(app_)) {
                 reports.push_back(planTier(tier));
-            } else if (tier.bindings != nullptr && mayHaveCanaryPods(observed_)) {
-                stay(childrenOf(observed_, tier.name));
             } else if (tier.lingering != nullptr) {
                 stay(tier.lingering(app_, observed_));
             }
         }
         awaitHeldRelease(reports);
         stay(releases_.droppedWorkers());
+        const bool keepsServers = keepServersInUse(reports);
         findRemovals();
         std::ranges::move(scratchVolumeAnnotations(observed_),
                           std::back_inserter(plan_.annotations));
@@ -191,7 +180,7 @@ class Planner {
         plan_.events = std::move(verdict.events);
         plan_.requeueAfter = verdict.requeueAfter;
         // No event tells that the grace period of a web pod on a lost node is over.
-        if (releases_.keepsDroppedParts()) {
+        if (releases_.keepsDroppedParts() || keepsServers) {
             sooner(plan_.requeueAfter, std::chrono::seconds(30));
         }
         return std::move(plan_);
@@ -271,6 +260,22 @@ class Planner {
                 report.state.doing = "RollingOut";
             }
         }
+    }
+
+    // A dropped tier has no report of its own, so the web tier's has the warning.
+    bool keepServersInUse(std::vector<TierReport>& reports) {
+        const auto web = std::ranges::find_if(reports, [](const TierReport& report) {
+            return report.tier->name == std::string_view("web");
+        });
+        if (web == reports.end() || observed_.assumeServing) {
+            return false;
+        }
+        const auto servers = droppedServersInUse(app_, observed_);
+        for (const auto& server : servers) {
+            stay(server.objects);
+            web->state.warnings.push_back(server.warning);
+        }
+        return !servers.empty();
     }
 
     void refuse(const Cause& problem, TierReport& report) {

@@ -85,6 +85,15 @@ class HeldRelease : public testing::TestWithParam<std::string> {
         next_.web.canary.reset();
     }
 
+    void rollOutWebPods() {
+        for (const auto& intent : plan::objectsOf(next_).intents) {
+            if (intent.object["kind"] == "Deployment" &&
+                intent.object["metadata"]["name"] == "shop-web") {
+                child("Deployment", "shop-web")["spec"] = intent.object["spec"];
+            }
+        }
+    }
+
     api::ScalableApp next_;
     plan::Observed seen_{.children = {}, .now = plan_test::clockStart()};
 };
@@ -109,7 +118,10 @@ TEST_P(HeldRelease, KeepsEveryServer) {
         hold(before, after);
         EXPECT_THAT(removed(), IsEmpty()) << before;
         endHold();
-        EXPECT_THAT(removed(), Contains(testing::StartsWith("StatefulSet/"))) << before;
+        const auto removesServer = Contains(testing::StartsWith("StatefulSet/"));
+        EXPECT_THAT(removed(), testing::Not(removesServer)) << before;
+        rollOutWebPods();
+        EXPECT_THAT(removed(), removesServer) << before;
     }
 }
 

@@ -11,6 +11,8 @@
 namespace plan {
 namespace {
 
+constexpr size_t kBindingDigits = 8;
+
 // Maintenance adds a load balancer for a while, and must not roll the application's pods.
 bool alwaysHasBalancer(const api::ScalableApp& app) {
     if (!app.maintenance.enabled) {
@@ -46,7 +48,6 @@ std::string bucketUrl(const api::ScalableApp& app) {
 }
 
 std::string bucketBindingName(const api::ScalableApp& app) {
-    constexpr size_t kDigits = 8;
     if (!hasOwnBucket(app)) {
         return app.bucket->externalSecretName;
     }
@@ -54,7 +55,13 @@ std::string bucketBindingName(const api::ScalableApp& app) {
     if (app.bucket->publicEndpoint) {
         content["publicEndpoint"] = true;
     }
-    return bucketServiceName(app) + "-" + intentHash(content).substr(0, kDigits);
+    return bucketServiceName(app) + "-" + intentHash(content).substr(0, kBindingDigits);
+}
+
+bool isBindingOfOwnBucket(const api::ScalableApp& app, const std::string& secret) {
+    const auto prefix = bucketServiceName(app) + "-";
+    return secret.starts_with(prefix) && secret.size() == prefix.size() + kBindingDigits &&
+           secret.find_first_not_of("0123456789abcdef", prefix.size()) == std::string::npos;
 }
 
 std::vector<Binding> bucketBindings(const api::ScalableApp& app) {

@@ -25,6 +25,8 @@ std::string bucketUrl(const api::ScalableApp& app);
 
 // The operator cannot change a Secret, so another URL gives another name.
 std::string bucketBindingName(const api::ScalableApp& app);
+// With any URL.
+bool isBindingOfOwnBucket(const api::ScalableApp& app, const std::string& secret);
 
 std::vector<Binding> bucketBindings(const api::ScalableApp& app);
 

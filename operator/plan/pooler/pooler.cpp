@@ -15,7 +15,6 @@
 #include "plan/pooler/binding.h"
 #include "plan/pooler/findings.h"
 #include "plan/pooler/pods.h"
-#include "plan/release/candidate.h"
 #include "plan/stateful/secrets.h"
 #include "plan/stateful/stateful_set.h"
 
@@ -154,35 +153,6 @@ void recoverPooler(const ScalableApp& app, const Observed& observed, api::Rememb
     }
 }
 
-bool connectsThroughPooler(const ScalableApp& app, const Json& pod) {
-    const auto& variables = base::arrayAt(api::mainContainer(pod), "/env");
-    return std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
-        return base::viewAt(variable, "/valueFrom/secretKeyRef/name") == poolerName(app);
-    });
-}
-
-// A Deployment can have pods that the operator has not seen yet.
-bool mayUsePooler(const ScalableApp& app, const Json& child) {
-    if (base::viewAt(child, "/kind") == "Pod") {
-        const auto phase = base::viewAt(child, "/status/phase");
-        return phase != "Succeeded" && phase != "Failed" && connectsThroughPooler(app, child);
-    }
-    const auto tier = tierOf(child);
-    const auto* pod = base::at(child, "/spec/template");
-    return base::viewAt(child, "/kind") == "Deployment" && pod != nullptr &&
-           (tier == "web" || tier == kCanaryTier || tier == "workers") &&
-           (connectsThroughPooler(app, *pod) || !hasRolledOutTo(child, 0));
-}
-
-// Until the rollout has given every pod the direct address.
-std::vector<const Json*> poolerLingering(const ScalableApp& app, const Observed& observed) {
-    const bool used =
-        app.database && std::ranges::any_of(observed.children, [&](const Json& child) {
-            return mayUsePooler(app, child);
-        });
-    return used ? childrenOf(observed, kPoolerTier) : std::vector<const Json*>();
-}
-
 std::optional<Hop> poolerHop(const HopEvidence& seen) {
     return hopByCondition(seen, kPoolerTier, kCondition);
 }
@@ -214,7 +184,6 @@ Tier poolerTier() {
             .intents = poolerIntents,
             .state = poolerState,
             .recover = recoverPooler,
-            .lingering = poolerLingering,
             .hop = poolerHop,
             .probePort = "admin",
             .polls = poolerPolls,

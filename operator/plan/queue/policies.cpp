@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <map>
 
 #include "plan/queue/backlog.h"
 #include "plan/queue/settings.h"
@@ -80,12 +81,11 @@ Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series ser
 std::vector<QueuePair> wantedQueues(const ScalableApp& app, Series series) {
     std::vector<QueuePair> out;
     const Json common = commonKeys(series);
-    const auto& queues = app.queue->queues;
-    for (const auto& entry : queues) {
+    std::map<std::string, const api::MessageQueue*> firstByName;
+    for (const auto& entry : app.queue->queues) {
         auto name = nameInBroker(entry);
         // While a release replaces another, a renamed entry shares its queue with the former one.
-        const auto& queue =
-            *std::ranges::find(queues, name, [](const auto& one) { return nameInBroker(one); });
+        const auto& queue = *firstByName.emplace(name, &entry).first->second;
         auto dead = deadLettersOf(queue);
         out.push_back({.queue = {name, policyOf(name, limitsOf(app, queue, series))},
                        .deadLetters = {dead, common.empty() ? Json() : policyOf(dead, common)}});

@@ -10,13 +10,6 @@ namespace {
 
 using api::ScalableApp;
 
-struct WorkloadOfPart {
-    std::string part;  // as people know it from the spec
-    std::string kind;
-    std::string name;
-    bool operator==(const WorkloadOfPart&) const = default;
-};
-
 std::vector<WorkloadOfPart> workloadsOfParts(const ScalableApp& app, const std::string& tier) {
     std::vector<WorkloadOfPart> out;
     const auto addSet = [&](bool exists, const char* part, const char* suffix) {
@@ -43,16 +36,20 @@ std::vector<WorkloadOfPart> workloadsOfParts(const ScalableApp& app, const std::
     return out;
 }
 
-std::string endOfKeptPart(const Releases& releases, const WorkloadOfPart& kept) {
-    const auto& app = releases.candidate();
-    const bool deletesData =
-        kept.kind == "statefulset" && app.deletionPolicy == api::DeletionPolicy::Delete;
-    return "until " + releases.awaitedRollout() + "; to remove it now" +
-           (deletesData ? ", with its PVCs" : "") + ": kubectl delete " + kept.kind + " " +
-           kept.name + " -n " + app.namespace_;
+Warning keepsRunning(const WorkloadOfPart& kept, const std::string& howLong) {
+    return {.reason = "RemovalPending",
+            .message = kept.part + " is no longer in the spec, but keeps running " + howLong};
 }
 
 }  // namespace
+
+Warning removalPending(const ScalableApp& app, const WorkloadOfPart& kept, const std::string& end) {
+    const bool deletesData =
+        kept.kind == "statefulset" && app.deletionPolicy == api::DeletionPolicy::Delete;
+    return keepsRunning(kept, "until " + end + "; to remove it now" +
+                                  (deletesData ? ", with its PVCs" : "") + ": kubectl delete " +
+                                  kept.kind + " " + kept.name + " -n " + app.namespace_);
+}
 
 std::vector<Warning> keptPartWarnings(const Releases& releases, const std::string& tier,
                                       const Observed& observed) {
@@ -68,13 +65,11 @@ std::vector<Warning> keptPartWarnings(const Releases& releases, const std::strin
             findChild(observed, kind, kept.name) == nullptr) {
             continue;
         }
-        out.push_back(
-            {.reason = "RemovalPending",
-             .message = kept.part + " is no longer in the spec, but keeps running " +
-                        (std::ranges::count(held, kept) > 0
-                             ? "while the release is held; to remove it sooner, apply the "
-                               "serving release without it"
-                             : endOfKeptPart(releases, kept))});
+        out.push_back(std::ranges::count(held, kept) > 0
+                          ? keepsRunning(kept,
+                                         "while the release is held; to remove it sooner, apply "
+                                         "the serving release without it")
+                          : removalPending(releases.candidate(), kept, releases.awaitedRollout()));
     }
     return out;
 }

@@ -13,6 +13,17 @@
 
 namespace plan {
 
+struct WorkloadOfPart {
+    std::string part;  // as people know it from the spec
+    std::string kind;  // as kubectl takes it
+    std::string name;
+    bool operator==(const WorkloadOfPart&) const = default;
+};
+
+// `end` follows "until".
+Warning removalPending(const api::ScalableApp& app, const WorkloadOfPart& kept,
+                       const std::string& end);
+
 std::vector<Warning> keptPartWarnings(const Releases& releases, const std::string& tier,
                                       const Observed& observed);
 

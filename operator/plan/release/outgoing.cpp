@@ -25,20 +25,6 @@ bool hasWorkerNamed(const ScalableApp& app, const std::string& name) {
     return std::ranges::count(app.workers, name, &api::Worker::name) > 0;
 }
 
-// No pod can depend on a tier that has never got a volume.
-bool hasNeverRun(const std::vector<const Json*>& children) {
-    bool hasClaims = false;
-    for (const auto* child : children) {
-        if (base::viewAt(*child, "/kind") == "PersistentVolumeClaim") {
-            if (base::viewAt(*child, "/status/phase") != "Pending") {
-                return false;
-            }
-            hasClaims = true;
-        }
-    }
-    return hasClaims && readyPodsOf(children).empty();
-}
-
 int64_t countLive(const std::vector<const Json*>& children, std::string_view kind) {
     return std::ranges::count_if(children, [&](const Json* child) {
         return base::viewAt(*child, "/kind") == kind && !api::isDeleting(*child);
@@ -112,6 +98,19 @@ const Json* leavingWebDeployment(const TierIntents& wanted, const Observed& obse
 }
 
 }  // namespace
+
+bool hasNeverRun(const std::vector<const Json*>& children) {
+    bool hasClaims = false;
+    for (const auto* child : children) {
+        if (base::viewAt(*child, "/kind") == "PersistentVolumeClaim") {
+            if (base::viewAt(*child, "/status/phase") != "Pending") {
+                return false;
+            }
+            hasClaims = true;
+        }
+    }
+    return hasClaims && readyPodsOf(children).empty();
+}
 
 std::optional<ScalableApp> withDroppedParts(const ScalableApp& serving, ScalableApp outgoing,
                                             const Observed& observed) {

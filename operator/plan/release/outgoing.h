@@ -16,6 +16,9 @@
 
 namespace plan {
 
+// No pod can depend on a tier that has never got a volume.
+bool hasNeverRun(const std::vector<const base::Json*>& children);
+
 // `serving` with the data tiers and workers that only `outgoing` has, and that still exist.
 // Empty: there are none.
 std::optional<api::ScalableApp> withDroppedParts(const api::ScalableApp& serving,

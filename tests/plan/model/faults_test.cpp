@@ -115,6 +115,39 @@ TEST(FaultsOfWalks, ATierThatOnlyACanaryHasOutlivesItsPods) {
     }
 }
 
+TEST(FaultsOfWalks, AServerThatOnlyACanaryUsesOutlivesItWhileItsTierStays) {
+    for (const auto& [added, replaced] :
+         {std::pair(R"({"bucket": {}})", R"({"bucket": {"external": {"secretName": "s3"}}})"),
+          std::pair(R"({"cache": {"highlyAvailable": false, "purpose": "Cache"}})",
+                    R"({"cache": {"purpose": "Session"}})")}) {
+        expectEveryPromiseKept(
+            {stepOf(kWithCanary), stepOf(kSecondImage, 0), stepOf(added, 12), stepOf(replaced)});
+    }
+}
+
+std::string removalsPendingIn(const ModelCluster& cluster) {
+    std::string out;
+    for (const auto& warning : base::arrayAt(cluster.status(), "/warnings")) {
+        out += textAt(warning, "/reason") == "RemovalPending" ? textAt(warning, "/message") : "";
+    }
+    return out;
+}
+
+TEST(FaultsOfWalks, ADroppedPoolerSaysWhatItWaitsFor) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"pooler": {}}})");
+    cluster.settle();
+    cluster.edit(R"({"web": {"image": "broken:1"}, "database": {"pooler": null}})");
+    cluster.settle();
+    EXPECT_EQ(removalsPendingIn(cluster),
+              "`database.pooler` is no longer in the spec, but keeps running until the pods of "
+              "`web` that use its Secret have ended; to remove it now: kubectl delete deployment "
+              "shop-pooler -n ns");
+    cluster.edit(kSecondImage);
+    cluster.settle();
+    EXPECT_EQ(cluster.find("Deployment", "shop-pooler"), nullptr);
+    EXPECT_EQ(removalsPendingIn(cluster), "");
+}
+
 TEST(FaultsOfWalks, APoolerOutlivesPodsThatTheOperatorHasNotSeenYet) {
     ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"pooler": {}}})");
     cluster.settle();

@@ -166,6 +166,10 @@ TEST_F(DroppedParts, AreReportedWithTheCommandThatRemovesThemAtOnce) {
                 base::lowerCase(kind) + " " + name + " -n ns"));
         deleteByHand(kind, name);
         EXPECT_FALSE(cluster_.has(kind, name));
+        if (name == "shop-redis") {
+            EXPECT_THAT(warnings(), HasSubstr("kubectl delete statefulset shop-sessions -n ns"));
+            deleteByHand(kind, "shop-sessions");
+        }
         EXPECT_THAT(warnings(), Not(HasSubstr("RemovalPending")));
     }
 }

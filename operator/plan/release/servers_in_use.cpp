@@ -1,0 +1,186 @@
+#include "plan/release/servers_in_use.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "api/labels.h"
+#include "api/object.h"
+#include "plan/bucket/address.h"
+#include "plan/bucket/binding.h"
+#include "plan/cache/sets.h"
+#include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/rollout.h"
+#include "plan/database/names.h"
+#include "plan/migration/guard_login.h"
+#include "plan/pod/bindings.h"
+#include "plan/pooler/binding.h"
+#include "plan/queue/backlog.h"
+#include "plan/queue/sets.h"
+#include "plan/release/kept_parts.h"
+#include "plan/release/outgoing.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+using base::viewAt;
+
+struct DroppedServer {
+    std::string part;  // as people know it from the spec
+    std::vector<const Json*> objects;
+    std::function<bool(const std::string& secret)> isBoundBy;
+    std::vector<const Json*> alongside = {};  // what the server itself needs
+};
+
+auto isOneOf(std::vector<std::string> names) {
+    return [names = std::move(names)](const std::string& secret) {
+        return std::ranges::count(names, secret) > 0;
+    };
+}
+
+// The two sets of the cache share a tier and its NetworkPolicy.
+std::vector<const Json*> cacheObjectsExcept(std::string_view set, const Observed& observed) {
+    auto out = childrenOf(observed, kCacheTier);
+    std::erase_if(out, [&](const Json* child) {
+        return std::ranges::any_of(
+            std::initializer_list<const char*>{"/metadata/labels", "/spec/selector",
+                                               "/spec/selector/matchLabels"},
+            [&](const char* pointer) {
+                const auto* labels = base::at(*child, pointer);
+                return labels != nullptr && labels->value(api::kSetLabel, "") == set;
+            });
+    });
+    return out;
+}
+
+const Json* liveWorkloadIn(const std::vector<const Json*>& objects) {
+    const auto found = std::ranges::find_if(objects, [](const Json* child) {
+        const auto kind = viewAt(*child, "/kind");
+        return (kind == "StatefulSet" || kind == "Deployment") && !api::isDeleting(*child);
+    });
+    return found == objects.end() ? nullptr : *found;
+}
+
+std::vector<DroppedServer> droppedServers(const ScalableApp& app, const Observed& observed) {
+    std::vector<DroppedServer> out;
+    const auto database = childrenOf(observed, kDatabaseTier);
+    if (!app.database) {
+        out.push_back({"`database`", database,
+                       isOneOf({databaseBindingName(app), poolerName(app), guardedSecretName(app)}),
+                       childrenOf(observed, kBackupTier)});
+    }
+    if (!(app.database && app.database->pooler) && liveWorkloadIn(database) != nullptr) {
+        out.push_back(
+            {"`database.pooler`", childrenOf(observed, kPoolerTier), isOneOf({poolerName(app)})});
+    }
+    if (!app.cache || app.cache->purpose == api::CachePurpose::Session) {
+        out.push_back({"the Redis for the cache", cacheObjectsExcept(kSessions, observed),
+                       isOneOf({app.name + "-cache"})});
+    }
+    if (!app.cache || app.cache->purpose == api::CachePurpose::Cache) {
+        out.push_back({"the Redis for sessions", cacheObjectsExcept("cache", observed),
+                       isOneOf({app.name + "-sessions"})});
+    }
+    if (!app.queue) {
+        out.push_back(
+            {"`queue`", childrenOf(observed, kQueueTier), isOneOf({queueServiceName(app)})});
+    }
+    if (!hasOwnBucket(app)) {
+        out.push_back({"`bucket`", childrenOf(observed, kBucketTier),
+                       [&](const auto& secret) { return isBindingOfOwnBucket(app, secret); }});
+    }
+    return out;
+}
+
+std::vector<const Json*> objectsOfPrograms(const Observed& observed) {
+    std::vector<const Json*> out;
+    for (const auto& tier : tiers()) {
+        if (tier.pods &&
+            (tier.pods->role == PodRole::Program || tier.pods->role == PodRole::Task)) {
+            std::ranges::copy(childrenOf(observed, tier.name), std::back_inserter(out));
+        }
+    }
+    return out;
+}
+
+// A pod on a lost node stays after its grace period, and holds nothing back.
+bool mayRun(const Json& pod, base::WallTime now) {
+    base::WallTime due;
+    return isActivePod(pod) &&
+           !(base::parseTime(viewAt(pod, "/metadata/deletionTimestamp"), due) && due <= now);
+}
+
+// Null: it neither runs nor starts a pod.
+const Json* runningPodSpecOf(const Json& object, base::WallTime now) {
+    const auto kind = viewAt(object, "/kind");
+    if (kind == "Pod") {
+        return mayRun(object, now) ? base::at(object, "/spec") : nullptr;
+    }
+    const bool startsPods = kind == "Deployment" ? countAt(&object, "/spec/replicas") > 0
+                                                 : kind == "Job" && !isFinished(object);
+    return startsPods ? base::at(object, "/spec/template/spec") : nullptr;
+}
+
+// The watch of the pods can lag behind that of their Deployment.
+bool mayHaveUnseenOldPods(const Json& object, const std::vector<const Json*>& programs) {
+    if (viewAt(object, "/kind") != "Deployment" || hasOnlyCurrentPods(object)) {
+        return false;
+    }
+    const auto prefix = base::textAt(object, "/metadata/name") + "-";
+    const auto seen = std::ranges::count_if(programs, [&](const Json* pod) {
+        return viewAt(*pod, "/kind") == "Pod" && isActivePod(*pod) && !api::isDeleting(*pod) &&
+               viewAt(*pod, "/metadata/name").starts_with(prefix);
+    });
+    return seen < countAt(&object, "/status/replicas") ||
+           countAt(&object, "/status/observedGeneration") <
+               countAt(&object, "/metadata/generation");
+}
+
+// To follow "until". Empty: nothing uses the server.
+std::string endOfUse(const DroppedServer& server, const Observed& observed) {
+    const auto programs = objectsOfPrograms(observed);
+    std::string ofPod;
+    for (const auto* object : programs) {
+        const auto* spec = runningPodSpecOf(*object, observed.now);
+        const auto name = base::textAt(*object, "/metadata/name");
+        if (spec != nullptr && std::ranges::any_of(secretsOf(*spec), server.isBoundBy)) {
+            if (viewAt(*object, "/kind") != "Pod") {
+                return base::textAt(*object, "/kind") + " " + name + " no longer uses its Secret";
+            }
+            ofPod = "the pods of `" + tierOf(*object) + "` that use its Secret have ended";
+        } else if (ofPod.empty() && mayHaveUnseenOldPods(*object, programs)) {
+            ofPod = "Deployment " + name + " has rolled out";
+        }
+    }
+    return ofPod;
+}
+
+}  // namespace
+
+std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Observed& observed) {
+    std::vector<ServerInUse> out;
+    for (auto& server : droppedServers(app, observed)) {
+        // Deleting its workload is how a user removes a server sooner.
+        const auto* workload = liveWorkloadIn(server.objects);
+        if (workload == nullptr || hasNeverRun(server.objects)) {
+            continue;
+        }
+        if (const auto end = endOfUse(server, observed); !end.empty()) {
+            const WorkloadOfPart kept{
+                .part = server.part,
+                .kind = viewAt(*workload, "/kind") == "Deployment" ? "deployment" : "statefulset",
+                .name = base::textAt(*workload, "/metadata/name")};
+            std::ranges::copy(server.alongside, std::back_inserter(server.objects));
+            out.push_back({std::move(server.objects), removalPending(app, kept, end)});
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
