@@ -15,10 +15,12 @@ from typing import Any
 from kube import Api, Watch
 
 POD_RANGE = "100.64.0.0/14"
-PATRONI, REDIS, REDIS_MEMBERS, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6379, 6382, 8405, 15692, 15672
+PATRONI, REDIS, REDIS_MEMBERS, BALANCER, EDGE, BROKER_METRICS, BROKER_MANAGEMENT = PORTS = 8008, 6379, 6382, 8404, 8405, 15692, 15672
 QUEUE = "orders"
 # Only these pods answer with something of their own: the names of members, an epoch, the queue that one broker leads.
 NAMED = "scalableapp.dev/tier in (database,cdn,queue)"
+# The operator reads few of HAProxy's metrics, but has to receive and search all of them.
+OTHER_SERIES = 'haproxy_backend_other{proxy="other"} 0\n' * 400
 
 UNLIMITED = {"delivery-limit": -1, "consumer-disconnected-timeout": 5000}
 LIMITS = {f"{QUEUE}.dead": UNLIMITED, QUEUE: {
@@ -56,6 +58,11 @@ def answer(port: int, path: str, pod: dict[str, str]) -> str:
         return json.dumps(MANAGEMENT.get(path.partition("?")[0], []))
     if path == "/usage":
         return json.dumps({"connections": tick % 100, "maxConnections": 32768})
+    if port == BALANCER and path.startswith("/metrics"):
+        return (f'{OTHER_SERIES}haproxy_frontend_http_responses_total{{proxy="public",code="2xx"}} {tick}\n'
+                'haproxy_backend_active_servers{proxy="web"} 2\n')
+    if port == BALANCER:
+        return "reaches all busy\n"
     if path == "/tally/":
         counts = {"hit": tick, "miss": tick, "pass": tick, "fetched": tick, "stale": 0, "failed": 0}
         return json.dumps([{"name": name, "size": size} for name, size in counts.items()])
