@@ -46,12 +46,19 @@ class Freshness(TwoPoolers):
         def new_client_prepares() -> bool:
             return self.primary.run("pgbench", "-n", "-t", "5", "-M", "prepared", "-f", script, URL).returncode == 0
 
+        def prepared_on() -> set[int]:
+            return set(self.poolers[0].evaluate("from scalableapp.pooler import pgbouncer\n"
+                                                "result = [one['id'] for one in pgbouncer.show('SERVERS') if one['prepared_statements']]"))
+
         for change in ("ALTER TABLE orders ADD pinned bool", "ALTER TABLE orders ALTER n TYPE bigint"):
             self.assertTrue(new_client_prepares())
             time.sleep(2)  # past the pooler's first look at the schema
             self.assertTrue(new_client_prepares())
+            outdated = prepared_on()
             self.primary.sql(change)
-            eventually("the statement works again", new_client_prepares, 30)  # a server connection lives for 300 s
+            # One client's success would prove nothing: it may have got another connection. A server connection lives for 300 s.
+            eventually("those connections are replaced", lambda: outdated.isdisjoint(prepared_on()), 30)
+            self.assertTrue(new_client_prepares())
         for setting, change in (("work_mem", "ALTER ROLE app"), ("temp_buffers", "ALTER DATABASE app")):
             self.primary.sql(f"{change} SET {setting} = '7MB'")
             self.follow_logins()
