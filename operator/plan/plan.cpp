@@ -270,7 +270,7 @@ class Planner {
         if (web == reports.end() || observed_.assumeServing) {
             return false;
         }
-        const auto servers = droppedServersInUse(app_, observed_);
+        const auto servers = droppedServersInUse(app_, observed_, plan_.intents);
         for (const auto& server : servers) {
             stay(server.objects);
             web->state.warnings.push_back(server.warning);

@@ -43,9 +43,8 @@ Warning keepsRunning(const WorkloadOfPart& kept, const std::string& howLong) {
 
 }  // namespace
 
-Warning removalPending(const ScalableApp& app, const WorkloadOfPart& kept, const std::string& end) {
-    const bool deletesData =
-        kept.kind == "statefulset" && app.deletionPolicy == api::DeletionPolicy::Delete;
+Warning removalPending(const ScalableApp& app, const WorkloadOfPart& kept, const std::string& end,
+                       bool deletesData) {
     return keepsRunning(kept, "until " + end + "; to remove it now" +
                                   (deletesData ? ", with its PVCs" : "") + ": kubectl delete " +
                                   kept.kind + " " + kept.name + " -n " + app.namespace_);
@@ -65,11 +64,14 @@ std::vector<Warning> keptPartWarnings(const Releases& releases, const std::strin
             findChild(observed, kind, kept.name) == nullptr) {
             continue;
         }
+        const bool deletesData = kept.kind == "statefulset" &&
+                                 releases.candidate().deletionPolicy == api::DeletionPolicy::Delete;
         out.push_back(std::ranges::count(held, kept) > 0
                           ? keepsRunning(kept,
                                          "while the release is held; to remove it sooner, apply "
                                          "the serving release without it")
-                          : removalPending(releases.candidate(), kept, releases.awaitedRollout()));
+                          : removalPending(releases.candidate(), kept, releases.awaitedRollout(),
+                                           deletesData));
     }
     return out;
 }

@@ -22,7 +22,7 @@ struct WorkloadOfPart {
 
 // `end` follows "until".
 Warning removalPending(const api::ScalableApp& app, const WorkloadOfPart& kept,
-                       const std::string& end);
+                       const std::string& end, bool deletesData);
 
 std::vector<Warning> keptPartWarnings(const Releases& releases, const std::string& tier,
                                       const Observed& observed);

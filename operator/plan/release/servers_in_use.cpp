@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <functional>
-#include <iterator>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -14,6 +14,7 @@
 #include "plan/cache/sets.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/merge.h"
 #include "plan/common/rollout.h"
 #include "plan/database/names.h"
 #include "plan/migration/guard_login.h"
@@ -35,7 +36,8 @@ struct DroppedServer {
     std::string part;  // as people know it from the spec
     std::vector<const Json*> objects;
     std::function<bool(const std::string& secret)> isBoundBy;
-    std::vector<const Json*> alongside = {};  // what the server itself needs
+    std::vector<const Json*> alongside = {};  // further clusters, and backups
+    bool hasData = true;
 };
 
 auto isOneOf(std::vector<std::string> names) {
@@ -71,13 +73,17 @@ std::vector<DroppedServer> droppedServers(const ScalableApp& app, const Observed
     std::vector<DroppedServer> out;
     const auto database = childrenOf(observed, kDatabaseTier);
     if (!app.database) {
+        auto alongside = childrenOf(observed, kShardingTier);
+        append(childrenOf(observed, kBackupTier), alongside);
         out.push_back({"`database`", database,
                        isOneOf({databaseBindingName(app), poolerName(app), guardedSecretName(app)}),
-                       childrenOf(observed, kBackupTier)});
+                       std::move(alongside)});
     }
-    if (!(app.database && app.database->pooler) && liveWorkloadIn(database) != nullptr) {
-        out.push_back(
-            {"`database.pooler`", childrenOf(observed, kPoolerTier), isOneOf({poolerName(app)})});
+    if (app.database ? !app.database->pooler : liveWorkloadIn(database) != nullptr) {
+        out.push_back({.part = "`database.pooler`",
+                       .objects = childrenOf(observed, kPoolerTier),
+                       .isBoundBy = isOneOf({poolerName(app)}),
+                       .hasData = false});
     }
     if (!app.cache || app.cache->purpose == api::CachePurpose::Session) {
         out.push_back({"the Redis for the cache", cacheObjectsExcept(kSessions, observed),
@@ -98,12 +104,19 @@ std::vector<DroppedServer> droppedServers(const ScalableApp& app, const Observed
     return out;
 }
 
-std::vector<const Json*> objectsOfPrograms(const Observed& observed) {
-    std::vector<const Json*> out;
-    for (const auto& tier : tiers()) {
-        if (tier.pods &&
-            (tier.pods->role == PodRole::Program || tier.pods->role == PodRole::Task)) {
-            std::ranges::copy(childrenOf(observed, tier.name), std::back_inserter(out));
+bool runsProgram(const Json& object) {
+    const auto name = tierOf(object);
+    return std::ranges::any_of(tiers(), [&](const Tier& tier) {
+        return tier.name == name && tier.pods &&
+               (tier.pods->role == PodRole::Program || tier.pods->role == PodRole::Task);
+    });
+}
+
+std::set<std::string> secretsOfPrograms(const std::vector<Intent>& intents) {
+    std::set<std::string> out;
+    for (const auto& intent : intents) {
+        if (runsProgram(intent.object)) {
+            out.merge(secretsOf(intent.object));
         }
     }
     return out;
@@ -143,27 +156,41 @@ bool mayHaveUnseenOldPods(const Json& object, const std::vector<const Json*>& pr
 }
 
 // To follow "until". Empty: nothing uses the server.
-std::string endOfUse(const DroppedServer& server, const Observed& observed) {
-    const auto programs = objectsOfPrograms(observed);
-    std::string ofPod;
-    for (const auto* object : programs) {
-        const auto* spec = runningPodSpecOf(*object, observed.now);
-        const auto name = base::textAt(*object, "/metadata/name");
-        if (spec != nullptr && std::ranges::any_of(secretsOf(*spec), server.isBoundBy)) {
-            if (viewAt(*object, "/kind") != "Pod") {
-                return base::textAt(*object, "/kind") + " " + name + " no longer uses its Secret";
-            }
-            ofPod = "the pods of `" + tierOf(*object) + "` that use its Secret have ended";
-        } else if (ofPod.empty() && mayHaveUnseenOldPods(*object, programs)) {
-            ofPod = "Deployment " + name + " has rolled out";
+std::string endOfUse(const DroppedServer& server, const Observed& observed,
+                     const std::vector<Intent>& intents) {
+    // No rollout ends a reference that the spec itself has. A server with data must not run on
+    // without backups and checks, and then go at some unrelated moment.
+    const auto planned = secretsOfPrograms(intents);
+    if (const auto named = std::ranges::find_if(planned, server.isBoundBy);
+        named != planned.end() && !server.hasData) {
+        return "the spec no longer refers to the Secret " + *named;
+    }
+    const auto isLeftOver = [&](const std::string& secret) {
+        return server.isBoundBy(secret) && !planned.contains(secret);
+    };
+    std::vector<const Json*> programs;
+    for (const auto& child : observed.children) {
+        if (runsProgram(child)) {
+            programs.push_back(&child);
         }
     }
-    return ofPod;
+    for (const auto* object : programs) {
+        const auto* spec = runningPodSpecOf(*object, observed.now);
+        if (spec != nullptr && std::ranges::any_of(secretsOf(*spec), isLeftOver)) {
+            return "the pods that use its Secret have ended";
+        }
+    }
+    const auto rolling = std::ranges::find_if(
+        programs, [&](const Json* object) { return mayHaveUnseenOldPods(*object, programs); });
+    return rolling == programs.end()
+               ? ""
+               : "Deployment " + base::textAt(**rolling, "/metadata/name") + " has rolled out";
 }
 
 }  // namespace
 
-std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Observed& observed) {
+std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Observed& observed,
+                                             const std::vector<Intent>& intents) {
     std::vector<ServerInUse> out;
     for (auto& server : droppedServers(app, observed)) {
         // Deleting its workload is how a user removes a server sooner.
@@ -171,13 +198,16 @@ std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Obser
         if (workload == nullptr || hasNeverRun(server.objects)) {
             continue;
         }
-        if (const auto end = endOfUse(server, observed); !end.empty()) {
+        if (const auto end = endOfUse(server, observed, intents); !end.empty()) {
             const WorkloadOfPart kept{
                 .part = server.part,
                 .kind = viewAt(*workload, "/kind") == "Deployment" ? "deployment" : "statefulset",
                 .name = base::textAt(*workload, "/metadata/name")};
-            std::ranges::copy(server.alongside, std::back_inserter(server.objects));
-            out.push_back({std::move(server.objects), removalPending(app, kept, end)});
+            const bool deletesData =
+                viewAt(*workload, "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted") ==
+                "Delete";
+            append(server.alongside, server.objects);
+            out.push_back({std::move(server.objects), removalPending(app, kept, end, deletesData)});
         }
     }
     return out;

@@ -1,6 +1,6 @@
 // A server that is no longer planned stays while a pod of the application names its Secret.
 //
-//   for (const auto& server : plan::droppedServersInUse(app, observed)) { stay(server.objects); }
+//   for (const auto& server : plan::droppedServersInUse(app, observed, intents)) { ... }
 //
 // outgoing.h keeps planning what a stored release needs. This covers the pods that belong to no such
 // release: those of an earlier candidate, a running job, and the clients of a dropped pooler.
@@ -11,6 +11,7 @@
 
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "plan/plan.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -20,6 +21,8 @@ struct ServerInUse {
     Warning warning;
 };
 
-std::vector<ServerInUse> droppedServersInUse(const api::ScalableApp& app, const Observed& observed);
+// `intents`: what all tiers ask for.
+std::vector<ServerInUse> droppedServersInUse(const api::ScalableApp& app, const Observed& observed,
+                                             const std::vector<Intent>& intents);
 
 }  // namespace plan

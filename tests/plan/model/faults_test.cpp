@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "plan/common/children.h"
 #include "plan/model/walk.h"
 
 namespace model_test {
@@ -139,13 +140,68 @@ TEST(FaultsOfWalks, ADroppedPoolerSaysWhatItWaitsFor) {
     cluster.edit(R"({"web": {"image": "broken:1"}, "database": {"pooler": null}})");
     cluster.settle();
     EXPECT_EQ(removalsPendingIn(cluster),
-              "`database.pooler` is no longer in the spec, but keeps running until the pods of "
-              "`web` that use its Secret have ended; to remove it now: kubectl delete deployment "
+              "`database.pooler` is no longer in the spec, but keeps running until the pods that "
+              "use its Secret have ended; to remove it now: kubectl delete deployment "
               "shop-pooler -n ns");
     cluster.edit(kSecondImage);
     cluster.settle();
     EXPECT_EQ(cluster.find("Deployment", "shop-pooler"), nullptr);
     EXPECT_EQ(removalsPendingIn(cluster), "");
+}
+
+TEST(FaultsOfWalks, AReferenceInTheSpecKeepsADroppedPoolerButNoServerWithData) {
+    ModelCluster cluster(
+        R"({"database": {"replicas": 0, "pooler": {}}, "web": {"image": "shop:1", "env": [
+        {"name": "A", "valueFrom": {"secretKeyRef": {"name": "shop-pooler", "key": "uri"}}},
+        {"name": "B", "valueFrom": {"secretKeyRef": {"name": "shop-database", "key": "uri"}}}]}})");
+    cluster.settle();
+    cluster.edit(R"({"database": {"pooler": null}})");
+    cluster.settle();
+    EXPECT_THAT(removalsPendingIn(cluster),
+                testing::HasSubstr("until the spec no longer refers to the Secret shop-pooler"));
+    cluster.edit(R"({"database": null})");
+    cluster.settle();
+    EXPECT_EQ(cluster.find("StatefulSet", "shop-pg"), nullptr);
+    EXPECT_EQ(cluster.find("Deployment", "shop-pooler"), nullptr);
+}
+
+TEST(FaultsOfWalks, ADroppedPoolerOutlivesAMissingStatefulSet) {
+    ModelCluster cluster(
+        R"({"web": {"image": "shop:1"}, "database": {"replicas": 0, "pooler": {}}})");
+    cluster.settle();
+    cluster.edit(R"({"database": {"pooler": null}})");
+    auto observed = cluster.observe();
+    std::erase_if(observed.children,
+                  [](const Json& child) { return textAt(child, "/kind") == "StatefulSet"; });
+    const auto removals = plan::planApp(cluster.app(), observed).removals;
+    EXPECT_EQ(std::ranges::count(removals, "shop-pooler", &plan::Removal::name), 0);
+}
+
+TEST(FaultsOfWalks, AJobKeepsEveryClusterOfADroppedDatabase) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"replicas": 0}})");
+    cluster.settle();
+    auto observed = cluster.observe();
+    const auto addCopy = [&](const char* kind, const char* tier, const char* asTier) {
+        Json copy = *std::ranges::find_if(observed.children, [&](const Json& child) {
+            return textAt(child, "/kind") == kind && plan::tierOf(child) == tier;
+        });
+        copy["metadata"]["name"] = std::string("of-") + asTier;
+        copy["metadata"]["labels"]["scalableapp.dev/tier"] = asTier;
+        observed.children.push_back(std::move(copy));
+    };
+    addCopy("StatefulSet", "database", "sharding");
+    addCopy("Pod", "web", "jobs");
+    std::erase_if(observed.children, [](const Json& child) {
+        return plan::tierOf(child) == "web" || textAt(child, "/metadata/name") == "shop-release";
+    });
+    cluster.edit(R"({"database": null})");
+    const auto removedSets = [&] {
+        return std::ranges::count(plan::planApp(cluster.app(), observed).removals, "StatefulSet",
+                                  &plan::Removal::kind);
+    };
+    EXPECT_EQ(removedSets(), 0);
+    observed.children.back()["status"]["phase"] = "Succeeded";
+    EXPECT_EQ(removedSets(), 2);
 }
 
 TEST(FaultsOfWalks, APoolerOutlivesPodsThatTheOperatorHasNotSeenYet) {
