@@ -339,16 +339,21 @@ void Promises::checkReady() {
     }
     readyGeneration_ = app.generation;
     readyRevisions_ = revisions;
-    readyWithDroppedParts_ = std::ranges::any_of(
-        base::arrayAt(cluster_.status(), "/warnings"),
-        [](const Json& warning) { return base::viewAt(warning, "/reason") == "RemovalPending"; });
+    std::string removals;
+    for (const auto& warning : base::arrayAt(cluster_.status(), "/warnings")) {
+        removals +=
+            base::viewAt(warning, "/reason") == "RemovalPending" ? textAt(warning, "/message") : "";
+    }
+    readyWithDroppedParts_ = !removals.empty();
     for (const auto& [name, pod] : cluster_.all("Pod")) {
         const auto asked = revisions.find(pod.workload);
         // A new proxy becomes ready only once it reaches a web pod.
         const bool awaitsWebPods =
             app.web.leastReplicas() == 0 && (pod.tier() == "loadBalancer" || pod.tier() == "cdn");
+        const auto workload = pod.workload.substr(pod.workload.find('/') + 1);
+        const bool isDropped = removals.find(" " + workload + " -n ") != std::string::npos;
         if (pod.isReady() && asked != revisions.end() && asked->second != pod.revision &&
-            pod.tier() != "backup" && !awaitsWebPods) {
+            pod.tier() != "backup" && !awaitsWebPods && !isDropped) {
             throw Violation(rule::kReady, "a pod of " + pod.workload + " is outdated");
         }
     }
