@@ -81,7 +81,8 @@ void Promises::noteEdit() {
         since_.stoppable.insert("web");
     }
     for (const auto& worker : app.workers) {
-        if (worker.singleton || worker.fixedReplicas().value_or(0) == 0) {
+        if (worker.singleton || worker.fixedReplicas().value_or(0) == 0 ||
+            (app.maintenance.enabled && !worker.http)) {
             since_.stoppable.insert("Deployment/shop-worker-" + worker.name);
         }
     }
