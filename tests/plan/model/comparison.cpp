@@ -61,6 +61,12 @@ std::map<std::string, Json> objectsOfOperator(const ModelCluster& cluster) {
             }
         }
     }
+    // The API server's default, which the model does not fill in.
+    for (auto& [key, object] : out) {
+        if (key.starts_with("CronJob/")) {
+            object["spec"].emplace("suspend", false);
+        }
+    }
     if (cluster.app().database) {
         parseTextAt(out["Settings/shop-pg"] = cluster.databaseSettings(), "/scalableapp");
     }

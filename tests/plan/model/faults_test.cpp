@@ -58,6 +58,14 @@ TEST(FaultsOfWalks, MaintenanceThatBeginsAgainWaitsForTheBalancersOfItsPause) {
     }
 }
 
+TEST(FaultsOfWalks, MaintenanceLeavesJobsAndWorkersAsItFoundThem) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"jobs": [{"name": "a", "schedule": "@daily", "command": ["a"]}],
+                    "workers": [{"name": "a", "http": {"port": 80, "path": "/a"}}]})"),
+         stepOf(R"({"workers": [{"name": "a"}], "maintenance": {"enabled": true}})"),
+         stepOf(R"({"maintenance": null})")});
+}
+
 TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
     expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
 }
