@@ -86,7 +86,8 @@ bool isCountOfScaledWorker(const api::ScalableApp& app, const std::string& diffe
 bool isCountKeptInMaintenance(const api::ScalableApp& app, const std::string& difference) {
     return app.maintenance.enabled && app.web.autoscaling &&
            difference.find("/shop-web") != std::string::npos &&
-           (difference.ends_with("/spec/replicas") || difference.ends_with("/spec/minReplicas"));
+           (difference.ends_with("/spec/replicas") || difference.ends_with("/spec/minReplicas") ||
+            difference.ends_with("~1total-minimum"));
 }
 
 // Without web pods, the guard goes on protecting the release that ran last.
@@ -125,6 +126,12 @@ std::vector<std::string> claimsThatAreTooSmall(const ModelCluster& walked,
     return out;
 }
 
+// Also one in an annotation.
+std::optional<int64_t> numberAt(const Json& object, const std::string& pointer) {
+    const auto quoted = base::parseJson(base::viewAt(object, pointer));
+    return quoted ? base::intAt(*quoted, "") : base::intAt(object, pointer);
+}
+
 std::string excerptAt(const Json& object, const std::string& pointer) {
     constexpr size_t kLongest = 200;
     const auto* value = base::at(object, pointer);
@@ -152,8 +159,7 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
         }
         for (const auto& change : Json::diff(other->second, object)) {
             const auto pointer = base::textAt(change, "/path");
-            const bool isHigher =
-                base::intAt(object, pointer) > base::intAt(other->second, pointer);
+            const bool isHigher = numberAt(object, pointer) > numberAt(other->second, pointer);
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
                 !isCountOfScaledWorker(walked.app(), key + pointer) &&
                 !isLastGuardedRelease(walked.app(), key + pointer) &&

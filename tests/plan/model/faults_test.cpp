@@ -66,6 +66,15 @@ TEST(FaultsOfWalks, MaintenanceLeavesJobsAndWorkersAsItFoundThem) {
          stepOf(R"({"maintenance": null})")});
 }
 
+TEST(FaultsOfWalks, ALowerMinimumHoldsWithATargetForRequestsOnceMaintenanceHasEnded) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"web": {"autoscaling": {"maxReplicas": 5, "targetConcurrentRequests": 6}}})"),
+         stepOf(
+             R"({"web": {"autoscaling": {"minReplicas": 1}}, "maintenance": {"enabled": true}})"),
+         stepOf(R"({"maintenance": null})")},
+        1);
+}
+
 TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
     expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
 }

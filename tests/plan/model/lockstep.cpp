@@ -124,7 +124,9 @@ void ModelCluster::showAnswers(plan::Observed& seen) {
     for (const auto& id : std::exchange(shownAnswers_, {})) {
         byHand.erase(id);
     }
+    auto levels = seen.levels;  // the load is the test's alone
     addAnswers(seen);
+    seen.levels = std::move(levels);
     for (const auto& answer : seen.answers) {
         shownAnswers_.insert(answer.first);
     }

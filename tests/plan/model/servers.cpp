@@ -48,6 +48,9 @@ void ModelCluster::addAnswers(plan::Observed& observed) const {
         if (pod == nullptr || pod->state != PodState::Ready || pod->isInAnyOf(silent_)) {
             continue;
         }
+        if (poll.gauge) {
+            observed.levels.try_emplace(poll.gauge->name, plan::Level{.mean = 0, .peak = 0});
+        }
         if (auto given = answer(poll, *pod)) {
             observed.answers[poll.id] = std::move(*given);
         }
