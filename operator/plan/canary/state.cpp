@@ -161,6 +161,10 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
     if (out.doing.empty() && heldByCanary(app, observed)) {
         out.doing = "RollingOut";  // from the next plan on
     }
+    // Until the balancers end the share, visitors can reach a pod from before the last edit.
+    if (out.doing.empty() && record.step == kPromoted && !seen.onlyCurrentPods) {
+        out.doing = "PromotingRelease";
+    }
     out.settled = out.doing.empty();
     addStepEvent(record, before, out);
     if (!out.settled && record.step != kWithdrawn && record.step != kIdle) {
