@@ -267,7 +267,7 @@ Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
                     const std::vector<std::string>& addresses) {
     const auto& cache = *app.cache;
     Json out = templateInputs(cache.image, {}, cache.overrides);
-    out[kImageIsDefault] = hasDefaultImage(app, "cache");
+    out[kImageIsDefault] = imageIsDefaultInput(app, "cache", hasDefaultImage(app, "cache"));
     out["members"] = addresses;
     out["memoryMiB"] = set.memoryMiB;
     out["eviction"] = set.eviction;

@@ -327,7 +327,8 @@ Json memberInputs(const Cluster& db, const std::string& image) {
     const auto& database = db.spec;
     Json out = templateInputs(image, database.resources, database.overrides);
     // During a major upgrade the members have another image, and its last step must not wait.
-    out[kImageIsDefault] = hasDefaultImage(db.app, "database") && image == database.image;
+    out[kImageIsDefault] = imageIsDefaultInput(
+        db.app, "database", hasDefaultImage(db.app, "database") && image == database.image);
     for (const auto& mount : secretMounts(db)) {
         if (mount.optional) {  // those that the spec names
             out["secrets"][mount.name] = mount.secret;

@@ -168,7 +168,7 @@ base::Result<Json> brokerPod(const ScalableApp& app, const Observed& observed) {
 Json brokerPodInputs(const ScalableApp& app, const Observed& observed) {
     const auto& queue = *app.queue;
     Json out = templateInputs(queue.image, queue.resources, queue.overrides);
-    out[kImageIsDefault] = hasDefaultImage(app, "queue");
+    out[kImageIsDefault] = imageIsDefaultInput(app, "queue", hasDefaultImage(app, "queue"));
     out["replicas"] = queue.replicas;
     if (brokersUseIpv6(app, observed)) {
         out["ipv6"] = true;

@@ -150,6 +150,14 @@ bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier) {
     return app.rawSpec && !namesImage(*app.rawSpec, tier);
 }
 
+Json imageIsDefaultInput(const api::ScalableApp& app, const std::string& tier,
+                         bool imageIsDefault) {
+    const bool isDropped =
+        app.rawSpec && (!app.rawSpec->contains(tier) ||
+                        base::at(*app.rawSpec, "/" + tier + "/external") != nullptr);
+    return isDropped ? Json() : Json(imageIsDefault);
+}
+
 Json pairsAsInput(const std::vector<api::NameValue>& pairs) {
     auto out = Json::array();
     for (const auto& pair : pairs) {
@@ -174,8 +182,9 @@ bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition) {
 Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
                       std::optional<ProxyTemplate> proxy) {
     Json given = withoutEmpty(inputs);
-    const bool hasImage = given.contains(kImageIsDefault);
-    const bool imageIsDefault = hasImage && given.at(kImageIsDefault).get<bool>();
+    const bool hasImage = inputs.contains(kImageIsDefault);
+    const bool wasNamed = running != nullptr && !annotationOf(*running, kNamedImage).empty();
+    const bool imageIsDefault = hasImage && given.value(kImageIsDefault, !wasNamed);
     if (hasImage) {
         given.erase(kImageIsDefault);
     }

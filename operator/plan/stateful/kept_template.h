@@ -36,6 +36,11 @@ bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);
 // In the inputs, beside "image". If true, a new image is a change of the operator, and waits too.
 inline constexpr const char* kImageIsDefault = "imageIsDefault";
 
+// The value for a data tier. Null while it runs on from an earlier release, which the spec says
+// nothing about: then the workload's own mark holds.
+base::Json imageIsDefaultInput(const api::ScalableApp& app, const std::string& tier,
+                               bool imageIsDefault);
+
 base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
 
 // Up to 0.4, proxies recorded no inputs, so their tier has to judge such a template.

@@ -234,6 +234,17 @@ TEST(FaultsOfWalks, APoolerOutlivesPodsThatTheOperatorHasNotSeenYet) {
     EXPECT_EQ(std::ranges::count(removals, "shop-pooler", &plan::Removal::name), 0);
 }
 
+TEST(FaultsOfWalks, ATierThatReturnsBeforeItsRemovalLosesItsPinnedImage) {
+    for (const auto* tier :
+         {R"("queue": {"queues": [{"name": "a"}])", R"("cache": {"highlyAvailable": false)"}) {
+        const auto with = [&](const char* rest) { return "{" + (tier + std::string(rest)) + "}}"; };
+        expectEveryPromiseKept(
+            {stepOf(with(R"(, "image": "a")").c_str()),
+             stepOf(R"({"queue": null, "cache": null})", 4), stepOf(with("").c_str())},
+            1);
+    }
+}
+
 TEST(FaultsOfWalks, ARenamedQueueHasOnePolicy) {
     expectEveryPromiseKept(
         {stepOf(R"({"queue": {"queues": [{"name": "a"}]}})"),
@@ -308,6 +319,27 @@ TEST(FaultsOfWalks, ACanaryThatIsPromotedIsNotBoundToARefusedTier) {
     cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
     cluster.settle();
     EXPECT_TRUE(cluster.isReady()) << cluster.status();
+}
+
+TEST(FaultsOfWalks, APromotionIsNotDoneWhileACanaryPodLacksTheLastEdit) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1", "canary": {}}})");
+    cluster.settle();
+    cluster.edit(kSecondImage);
+    for (int i = 0; i < 100 && textAt(cluster.status(), "/canary/step") != "Promoted"; ++i) {
+        cluster.stepEverything();
+    }
+    ASSERT_EQ(textAt(cluster.status(), "/canary/step"), "Promoted");
+    auto observed = cluster.observe();
+    const auto ready = [&] {
+        return textAt(plan::planApp(cluster.app(), observed).status, "/conditions/0/status");
+    };
+    ASSERT_EQ(ready(), "True");
+    for (auto& child : observed.children) {
+        if (textAt(child, "/kind") == "Pod" && plan::tierOf(child) == "canary") {
+            child["metadata"]["ownerReferences"][0]["uid"] = "of an earlier ReplicaSet";
+        }
+    }
+    EXPECT_EQ(ready(), "False");
 }
 
 TEST(FaultsOfWalks, BackupsThatAreAddedLaterAwaitNoRestart) {
