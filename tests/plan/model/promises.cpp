@@ -7,6 +7,7 @@
 #include "api/object.h"
 #include "api/pod.h"
 #include "plan/common/annotations.h"
+#include "plan/release/stored.h"
 #include "plan/tier.h"
 
 namespace model_test {
@@ -69,8 +70,20 @@ Promises::Promises(ModelCluster& cluster) : cluster_(cluster) {
     noteEdit();
 }
 
+std::string Promises::storedRelease() const {
+    const auto* store = cluster_.find(plan::kReleaseStoreKind, "shop-release");
+    auto spec = base::parseJson(
+        store == nullptr ? "" : plan::annotationOf(store->object, plan::kServingAnnotation));
+    if (!spec) {
+        return "";
+    }
+    (*spec)["spec"].erase("database");  // it follows the present spec
+    return base::dumpJson(*spec);
+}
+
 void Promises::noteEdit() {
     const auto& app = cluster_.app();
+    storedAtLastEdit_ = storedRelease();
     closed_ = closed_ && app.maintenance.enabled;
     since_.maintenance = since_.maintenance || app.maintenance.enabled;
     since_.mayDeleteVolumes =
@@ -167,7 +180,13 @@ void Promises::checkServices() {
         // The model's proxies are ready even before the first web pod is.
         const bool isIdleEntry = (name == "shop" || name == "shop-origin") &&
                                  (since_.stoppable.contains("web") || !visitorsWereServed_);
-        if (workloads.empty() && !since_.podsFailed && !isIdleEntry &&
+        // A crash can come between the removal of a workload and that of its Service.
+        const bool isLeftOver =
+            since_.operatorCrashed &&
+            std::ranges::any_of(cluster_.lastPlan().removals, [&](const plan::Removal& one) {
+                return one.kind == "Service" && one.name == service.name();
+            });
+        if (workloads.empty() && !since_.podsFailed && !isIdleEntry && !isLeftOver &&
             !std::ranges::includes(since_.stoppable, before)) {
             throw Violation(rule::kServes,
                             "Service " + name + " has none, and had those of " + *before.begin());
@@ -301,6 +320,12 @@ void Promises::checkReleases() {
             }
             if (earlier == before.end() ? isWeb && releasedProcesses_.contains(process)
                                         : earlier->second == process) {
+                continue;
+            }
+            // A release that was stored just before a crash had nothing to wait for.
+            if (since_.operatorCrashed && workload.tier() != "canary" &&
+                storedRelease() == storedAtLastEdit_) {
+                releasedProcesses_.insert(process);
                 continue;
             }
             if (app.migration && workload.tier() != "canary" &&

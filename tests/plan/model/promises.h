@@ -45,6 +45,7 @@ class Promises {
 
     void noteEdit();
     void noteFailedPods() { since_.podsFailed = true; }
+    void noteCrash() { since_.operatorCrashed = true; }
     // What earlier specs asked for excuses nothing from here on.
     void noteRest();
 
@@ -52,6 +53,7 @@ class Promises {
     // What was asked for or has happened since the cluster was last at rest.
     struct SinceRest {
         bool podsFailed = false;
+        bool operatorCrashed = false;
         bool webHadNoPod = false;
         bool maintenance = false;
         bool mayDeleteVolumes = false;
@@ -59,6 +61,7 @@ class Promises {
         std::set<std::string> stoppable;  // workloads that may be without a pod
     };
 
+    std::string storedRelease() const;
     void noteSingleMembers();
     void checkPods();
     void checkServices();
@@ -74,6 +77,7 @@ class Promises {
 
     ModelCluster& cluster_;
     SinceRest since_;
+    std::string storedAtLastEdit_;
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
     bool visitorsWereServed_ = false;
     bool closed_ = false;
