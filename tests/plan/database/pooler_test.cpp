@@ -49,7 +49,8 @@ TEST(Pooler, ARunningApplicationChangesOverOnceOneIsReadyAndKeepsItUntilItHasLef
 
     const auto without = app(R"({"replicas": 0})");
     EXPECT_EQ(plan::planApp(without, seen).removals.size(), 5U);
-    seen.children.push_back(*base::parseJson(R"({"kind": "Pod", "metadata": {"name": "old"},
+    seen.children.push_back(*base::parseJson(R"({"kind": "Pod",
+        "metadata": {"name": "old", "labels": {"scalableapp.dev/tier": "web"}},
         "spec": {"containers": [{"env": [{"valueFrom": {"secretKeyRef": {"name": "shop-pooler"}}}]}]}})"));
     EXPECT_EQ(plan::planApp(without, seen).removals.size(), 0U);
 }
