@@ -31,6 +31,14 @@ bool hasNewProgram(const api::ScalableApp& app, const Observed& observed) {
     return stored ? programId(*stored) != programId(app) : liveWebDeployments(observed).empty();
 }
 
+// differs() overlooks what only the running item has, because the API server adds defaults.
+// Of the fields that a spec can remove from an item, `prefix` is the only one without a successor.
+bool haveSamePrefixes(const Json& asked, const Json& found) {
+    return std::ranges::equal(asked, found, [](const Json& one, const Json& other) {
+        return base::viewAt(one, "/prefix") == base::viewAt(other, "/prefix");
+    });
+}
+
 bool startsSameProgram(const Json& wanted, const Json& running) {
     const auto same = [&](const char* name) {
         const auto field = std::string("/spec/containers/0/") + name;
@@ -39,7 +47,8 @@ bool startsSameProgram(const Json& wanted, const Json& running) {
         if (asked == nullptr || found == nullptr) {
             return asked == found;
         }
-        return asked->size() == found->size() && !differs({{name, *asked}}, {{name, *found}});
+        return asked->size() == found->size() && !differs({{name, *asked}}, {{name, *found}}) &&
+               haveSamePrefixes(*asked, *found);
     };
     return same("image") && same("command") && same("args") && same("env") && same("envFrom");
 }

@@ -79,6 +79,16 @@ TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
     expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
 }
 
+TEST(FaultsOfWalks, ARemovedPrefixOrValueGetsItsCanary) {
+    for (const auto& [before, after] :
+         {std::pair(R"({"envFrom": [{"secretRef": {"name": "a"}, "prefix": "A"}]})",
+                    R"({"envFrom": [{"secretRef": {"name": "a"}}]})"),
+          std::pair(R"({"env": [{"name": "A", "value": "a"}]})",
+                    R"({"env": [{"name": "A", "value": ""}]})")}) {
+        expectEveryPromiseKept({stepOf(kWithCanary, 0), stepOf(before), stepOf(after)}, 1);
+    }
+}
+
 TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
     expectEveryPromiseKept({stepOf(R"({"database": {"replicas": 1}})"),
                             stepOf(R"({"database": {"resources": {"requests": {"cpu": "2"}}}})")});
