@@ -1,4 +1,4 @@
-#include "plan/release/servers_in_use.h"
+#include "plan/servers_in_use.h"
 
 #include <algorithm>
 #include <functional>

@@ -2,7 +2,7 @@
 //
 //   for (const auto& server : plan::droppedServersInUse(app, observed, intents)) { ... }
 //
-// outgoing.h keeps planning what a stored release needs. This covers the pods that belong to no such
+// release/outgoing.h keeps planning what a stored release needs. This covers the pods that belong to no such
 // release: those of an earlier candidate, a running job, and the clients of a dropped pooler.
 // Thread safety: a pure function.
 #pragma once
