@@ -75,7 +75,7 @@ std::vector<DroppedServer> droppedServers(const ScalableApp& app, const Observed
     if (!app.database) {
         auto alongside = childrenOf(observed, kShardingTier);
         append(childrenOf(observed, kBackupTier), alongside);
-        out.push_back({"`database`", database,
+        out.push_back({part_name::kDatabase, database,
                        isOneOf({databaseBindingName(app), poolerName(app), guardedSecretName(app)}),
                        std::move(alongside)});
     }
@@ -86,19 +86,19 @@ std::vector<DroppedServer> droppedServers(const ScalableApp& app, const Observed
                        .hasData = false});
     }
     if (!app.cache || app.cache->purpose == api::CachePurpose::Session) {
-        out.push_back({"the Redis for the cache", cacheObjectsExcept(kSessions, observed),
+        out.push_back({part_name::kCacheRedis, cacheObjectsExcept(kSessions, observed),
                        isOneOf({app.name + "-cache"})});
     }
     if (!app.cache || app.cache->purpose == api::CachePurpose::Cache) {
-        out.push_back({"the Redis for sessions", cacheObjectsExcept("cache", observed),
+        out.push_back({part_name::kSessionRedis, cacheObjectsExcept("cache", observed),
                        isOneOf({app.name + "-sessions"})});
     }
     if (!app.queue) {
-        out.push_back(
-            {"`queue`", childrenOf(observed, kQueueTier), isOneOf({queueServiceName(app)})});
+        out.push_back({part_name::kQueue, childrenOf(observed, kQueueTier),
+                       isOneOf({queueServiceName(app)})});
     }
     if (!hasOwnBucket(app)) {
-        out.push_back({"`bucket`", childrenOf(observed, kBucketTier),
+        out.push_back({part_name::kBucket, childrenOf(observed, kBucketTier),
                        [&](const auto& secret) { return isBindingOfOwnBucket(app, secret); }});
     }
     return out;
@@ -120,13 +120,6 @@ std::set<std::string> secretsOfPrograms(const std::vector<Intent>& intents) {
         }
     }
     return out;
-}
-
-// A pod on a lost node stays after its grace period, and holds nothing back.
-bool mayRun(const Json& pod, base::WallTime now) {
-    base::WallTime due;
-    return isActivePod(pod) &&
-           !(base::parseTime(viewAt(pod, "/metadata/deletionTimestamp"), due) && due <= now);
 }
 
 // Null: it neither runs nor starts a pod.

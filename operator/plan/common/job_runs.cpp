@@ -74,6 +74,12 @@ bool isActivePod(const Json& pod) {
     return phase != "Succeeded" && phase != "Failed";
 }
 
+bool mayRun(const Json& pod, base::WallTime now) {
+    base::WallTime due;
+    return isActivePod(pod) &&
+           !(base::parseTime(base::viewAt(pod, "/metadata/deletionTimestamp"), due) && due <= now);
+}
+
 std::optional<Cause> whyNotStarted(const Json& job, const Observed& observed) {
     Workload run;
     run.deployment = &job;

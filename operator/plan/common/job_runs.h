@@ -29,6 +29,8 @@ const base::Json* endedAs(const base::Json& job, const char* how);
 bool isFinished(const base::Json& job);
 // The pod has not reached the phase Succeeded or Failed.
 bool isActivePod(const base::Json& pod);
+// It is active, and not past its grace period. A pod on a lost node stays listed after that.
+bool mayRun(const base::Json& pod, base::WallTime now);
 
 // Why the program of an unfinished Job has not started. Empty once it has.
 std::optional<Cause> whyNotStarted(const base::Json& job, const Observed& observed);

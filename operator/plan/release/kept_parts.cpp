@@ -18,15 +18,15 @@ std::vector<WorkloadOfPart> workloadsOfParts(const ScalableApp& app, const std::
         }
     };
     if (tier == "database") {
-        addSet(app.database.has_value(), "`database`", "-pg");
+        addSet(app.database.has_value(), part_name::kDatabase, "-pg");
     } else if (tier == "queue") {
-        addSet(app.queue.has_value(), "`queue`", "-rabbitmq");
+        addSet(app.queue.has_value(), part_name::kQueue, "-rabbitmq");
     } else if (tier == "bucket") {
-        addSet(app.bucket && app.bucket->isOwn(), "`bucket`", "-bucket");
+        addSet(app.bucket && app.bucket->isOwn(), part_name::kBucket, "-bucket");
     } else if (tier == "cache" && app.cache) {
         const auto purpose = app.cache->purpose;
-        addSet(purpose != api::CachePurpose::Session, "the Redis for the cache", "-redis");
-        addSet(purpose != api::CachePurpose::Cache, "the Redis for sessions", "-sessions");
+        addSet(purpose != api::CachePurpose::Session, part_name::kCacheRedis, "-redis");
+        addSet(purpose != api::CachePurpose::Cache, part_name::kSessionRedis, "-sessions");
     } else if (tier == "workers") {
         for (const auto& worker : app.workers) {
             out.push_back(

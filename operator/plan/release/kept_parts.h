@@ -13,6 +13,15 @@
 
 namespace plan {
 
+// The data tiers, as warnings name them.
+namespace part_name {
+inline constexpr const char* kDatabase = "`database`";
+inline constexpr const char* kQueue = "`queue`";
+inline constexpr const char* kBucket = "`bucket`";
+inline constexpr const char* kCacheRedis = "the Redis for the cache";
+inline constexpr const char* kSessionRedis = "the Redis for sessions";
+}  // namespace part_name
+
 struct WorkloadOfPart {
     std::string part;  // as people know it from the spec
     std::string kind;  // as kubectl takes it

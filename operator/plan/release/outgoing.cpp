@@ -180,10 +180,8 @@ std::string unfinishedRolloutOf(const Tier& tier, const ScalableApp& app,
 
 bool webPodsAreDraining(const Observed& observed) {
     return std::ranges::any_of(childrenOf(observed, "web"), [&](const Json* child) {
-        base::WallTime due;
-        return base::viewAt(*child, "/kind") == "Pod" && isActivePod(*child) &&
-               base::parseTime(base::viewAt(*child, "/metadata/deletionTimestamp"), due) &&
-               observed.now < due;
+        return base::viewAt(*child, "/kind") == "Pod" && api::isDeleting(*child) &&
+               mayRun(*child, observed.now);
     });
 }
 
