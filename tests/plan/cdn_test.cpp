@@ -310,6 +310,17 @@ TEST(CdnEpoch, WaitsForTheLastPodOfTheOldContent) {
     EXPECT_EQ(condition(cluster.last, "CDNReady")->status, "True");
 }
 
+TEST(CdnEpoch, WaitsForAReleaseThatOnlyRemovesAVariable) {
+    Simulation cluster(app(R"({"image":"shop:1","env":[{"name":"A","value":"a"}]})", kCdn));
+    cluster.settle();
+    const auto before = epochIn(cluster.last);
+    cluster.spec(app(R"({"image":"shop:1"})", kCdn));
+    cluster.step();
+    EXPECT_EQ(epochIn(cluster.last), before);
+    cluster.settle();
+    EXPECT_NE(epochIn(cluster.last), before);
+}
+
 TEST(CdnEpoch, APodOfALostNodeHoldsNothingUp) {
     Simulation cluster(app(kWeb, kCdn));
     cluster.settle();

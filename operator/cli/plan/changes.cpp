@@ -8,6 +8,7 @@
 #include "cli/common/shown_value.h"
 #include "plan/common/children.h"
 #include "plan/diff.h"
+#include "plan/pod/pod_resources.h"
 #include "plan/web/resize.h"
 
 namespace cli {

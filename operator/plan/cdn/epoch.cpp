@@ -91,7 +91,10 @@ class Content {
         if (first) {
             auto pod = webTemplate(app_, zoneOf(deployment));
             const auto* there = base::at(deployment, "/spec/template");
-            answer->second = pod && there != nullptr && !differs(*pod, *there);
+            // Only the digest shows that the spec has removed something from the template.
+            const auto digest = annotationOf(deployment, kDigestAnnotation);
+            answer->second = pod && there != nullptr && !differs(*pod, *there) &&
+                             (digest.empty() || digest == digestWithoutResources(*pod));
         }
         return answer->second;
     }

@@ -15,6 +15,9 @@
 
 namespace plan {
 
+// On a web Deployment: digestWithoutResources() of its template.
+inline constexpr const char* kDigestAnnotation = "scalableapp.dev/template-digest";
+
 // Of everything in a template but its containers' requests and limits: templates of one digest
 // differ in nothing else.
 std::string digestWithoutResources(const base::Json& podTemplate);

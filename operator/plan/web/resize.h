@@ -27,8 +27,6 @@
 
 namespace plan {
 
-// Of everything in the template but what containers may use.
-inline constexpr const char* kDigestAnnotation = "scalableapp.dev/template-digest";
 // Where a resize in place is: "InPlace DIGEST TIME" (of what is asked for, since when), "Abandoned"
 // (it rolls, and pods may still be asked for what they cannot have); absent: there is none.
 inline constexpr const char* kResizeAnnotation = "scalableapp.dev/resize";
