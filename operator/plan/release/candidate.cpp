@@ -31,14 +31,18 @@ bool hasNewProgram(const api::ScalableApp& app, const Observed& observed) {
     return stored ? programId(*stored) != programId(app) : liveWebDeployments(observed).empty();
 }
 
-// differs() overlooks what only the running item has, because the API server adds defaults.
-// Of the fields that a spec can remove from an item, `prefix` is the only one without a successor.
-bool haveSamePrefixes(const Json& asked, const Json& found) {
-    return std::ranges::equal(asked, found, [](const Json& one, const Json& other) {
-        return base::viewAt(one, "/prefix") == base::viewAt(other, "/prefix");
-    });
+// differs() overlooks a field that only the running item has, such as a removed `prefix`, `value` or
+// `valueFrom`. The API server adds defaults only below those.
+bool isSameItem(const Json& asked, const Json& found) {
+    for (auto field = found.begin(); found.is_object() && field != found.end(); ++field) {
+        if (!asked.contains(field.key())) {
+            return false;
+        }
+    }
+    return !differs(asked, found);
 }
 
+// The order counts, because a variable can refer to earlier ones.
 bool startsSameProgram(const Json& wanted, const Json& running) {
     const auto same = [&](const char* name) {
         const auto field = std::string("/spec/containers/0/") + name;
@@ -47,8 +51,8 @@ bool startsSameProgram(const Json& wanted, const Json& running) {
         if (asked == nullptr || found == nullptr) {
             return asked == found;
         }
-        return asked->size() == found->size() && !differs({{name, *asked}}, {{name, *found}}) &&
-               haveSamePrefixes(*asked, *found);
+        return asked->is_array() ? std::ranges::equal(*asked, *found, isSameItem)
+                                 : *asked == *found;
     };
     return same("image") && same("command") && same("args") && same("env") && same("envFrom");
 }
