@@ -350,6 +350,9 @@ class Planner {
                 plan_.removals.push_back(removalOf(child));
             }
         }
+        // A crash between two removals must leave no Service without its pods.
+        std::ranges::stable_partition(plan_.removals,
+                                      [](const Removal& one) { return one.kind == "Service"; });
     }
 
     const Releases& releases_;

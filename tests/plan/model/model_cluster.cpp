@@ -210,7 +210,8 @@ bool ModelCluster::reconcile() {
     distortPlan(lastPlan_);
     hasNews_ = std::exchange(hasJustStarted_, false);  // the answers arrive
     const auto unseen = std::exchange(unseenKinds_, {});
-    if (carryOut(lastPlan_) && !writesUntilCrash_) {
+    crashedInLastPlan_ = !carryOut(lastPlan_) || writesUntilCrash_.has_value();
+    if (!crashedInLastPlan_) {
         setStatus(lastPlan_.status);
     } else {
         writesUntilCrash_.reset();

@@ -93,6 +93,7 @@ class ModelCluster {
     const api::ScalableApp& app() const { return app_; }
     const base::Json& status() const { return status_; }
     const plan::Plan& lastPlan() const { return lastPlan_; }
+    bool crashedInLastPlan() const { return crashedInLastPlan_; }
     bool isReady() const { return isTrue("Ready"); }
     // For the present generation.
     bool isTrue(const std::string& condition) const;
@@ -190,6 +191,7 @@ class ModelCluster {
     std::set<std::string> silent_;
     std::set<std::string> shownAnswers_;  // the ids that follow() has last put into `seen`
     std::optional<int> writesUntilCrash_;
+    bool crashedInLastPlan_ = false;
     bool hasJustStarted_ = false;
     bool hasNews_ = true;  // for the operator, since its last plan
     bool podsChanged_ = false;

@@ -83,7 +83,6 @@ std::string Promises::storedRelease() const {
 
 void Promises::noteEdit() {
     const auto& app = cluster_.app();
-    storedAtLastEdit_ = storedRelease();
     closed_ = closed_ && app.maintenance.enabled;
     since_.maintenance = since_.maintenance || app.maintenance.enabled;
     since_.mayDeleteVolumes =
@@ -180,13 +179,7 @@ void Promises::checkServices() {
         // The model's proxies are ready even before the first web pod is.
         const bool isIdleEntry = (name == "shop" || name == "shop-origin") &&
                                  (since_.stoppable.contains("web") || !visitorsWereServed_);
-        // A crash can come between the removal of a workload and that of its Service.
-        const bool isLeftOver =
-            since_.operatorCrashed &&
-            std::ranges::any_of(cluster_.lastPlan().removals, [&](const plan::Removal& one) {
-                return one.kind == "Service" && one.name == service.name();
-            });
-        if (workloads.empty() && !since_.podsFailed && !isIdleEntry && !isLeftOver &&
+        if (workloads.empty() && !since_.podsFailed && !isIdleEntry &&
             !std::ranges::includes(since_.stoppable, before)) {
             throw Violation(rule::kServes,
                             "Service " + name + " has none, and had those of " + *before.begin());
@@ -293,16 +286,27 @@ std::string Promises::processOf(const Json& pod) const {
 }
 
 // The exceptions are those of docs/releases.md.
-void Promises::checkWebRelease(const std::string& process) const {
-    const bool excepted = releasedProcesses_.empty() || releasedProcesses_.contains(process) ||
-                          since_.webHadNoPod || since_.maintenance;
-    if (cluster_.app().web.canary && !excepted && !testedProcesses_.contains(process)) {
-        throw Violation(rule::kRelease, "no canary has run " + process);
+Promises::Holds Promises::holdsOfSpec() const {
+    const auto& app = cluster_.app();
+    return {.migration =
+                app.migration && !migrations_.contains(migrationKey(
+                                     app.web.image, app.migration->command, app.migration->args)),
+            .canary = app.web.canary && !releasedProcesses_.empty() && !since_.webHadNoPod &&
+                      !since_.maintenance};
+}
+
+// A release that was stored just before a crash waits for nothing that a later edit adds.
+Promises::Holds Promises::holdsOfRelease() {
+    const auto now = holdsOfSpec();
+    if (const auto stored = storedRelease(); stored != std::exchange(storedRelease_, stored)) {
+        holdsAtCrash_ = cluster_.crashedInLastPlan() ? std::optional(now) : std::nullopt;
     }
+    const auto then = holdsAtCrash_.value_or(now);
+    return {.migration = now.migration && then.migration, .canary = now.canary && then.canary};
 }
 
 void Promises::checkReleases() {
-    const auto& app = cluster_.app();
+    const auto holds = holdsOfRelease();
     const auto before = std::exchange(processes_, {});
     for (const char* kind : {"Deployment", "CronJob"}) {
         for (const auto& [name, workload] : cluster_.all(kind)) {
@@ -322,21 +326,13 @@ void Promises::checkReleases() {
                                         : earlier->second == process) {
                 continue;
             }
-            // A release that was stored just before a crash had nothing to wait for.
-            if (since_.operatorCrashed && workload.tier() != "canary" &&
-                storedRelease() == storedAtLastEdit_) {
-                releasedProcesses_.insert(process);
-                continue;
-            }
-            if (app.migration && workload.tier() != "canary" &&
-                (isWeb || earlier != before.end()) &&
-                !migrations_.contains(
-                    migrationKey(app.web.image, app.migration->command, app.migration->args))) {
+            if (holds.migration && workload.tier() != "canary" &&
+                (isWeb || earlier != before.end())) {
                 throw Violation(rule::kRelease, name + " got " + process + " before the migration");
             }
-            if (isWeb) {
-                checkWebRelease(process);
-                releasedProcesses_.insert(process);
+            if (isWeb && releasedProcesses_.insert(process).second && holds.canary &&
+                !testedProcesses_.contains(process)) {
+                throw Violation(rule::kRelease, "no canary has run " + process);
             }
         }
     }

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <stdexcept>
 #include <string>
@@ -45,7 +46,6 @@ class Promises {
 
     void noteEdit();
     void noteFailedPods() { since_.podsFailed = true; }
-    void noteCrash() { since_.operatorCrashed = true; }
     // What earlier specs asked for excuses nothing from here on.
     void noteRest();
 
@@ -53,7 +53,6 @@ class Promises {
     // What was asked for or has happened since the cluster was last at rest.
     struct SinceRest {
         bool podsFailed = false;
-        bool operatorCrashed = false;
         bool webHadNoPod = false;
         bool maintenance = false;
         bool mayDeleteVolumes = false;
@@ -61,6 +60,14 @@ class Promises {
         std::set<std::string> stoppable;  // workloads that may be without a pod
     };
 
+    // What a release that no web pod has had must still wait for.
+    struct Holds {
+        bool migration = false;
+        bool canary = false;
+    };
+
+    Holds holdsOfSpec() const;
+    Holds holdsOfRelease();
     std::string storedRelease() const;
     void noteSingleMembers();
     void checkPods();
@@ -68,7 +75,6 @@ class Promises {
     void checkVisitors();
     void checkData();
     void checkReleases();
-    void checkWebRelease(const std::string& process) const;
     void checkReady();
     std::vector<const Stored*> podsBehind(const std::string& service) const;
     void follow(const std::string& service, std::set<std::string>& ends) const;
@@ -77,7 +83,8 @@ class Promises {
 
     ModelCluster& cluster_;
     SinceRest since_;
-    std::string storedAtLastEdit_;
+    std::string storedRelease_;
+    std::optional<Holds> holdsAtCrash_;  // set if the plan that stored that release crashed
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
     bool visitorsWereServed_ = false;
     bool closed_ = false;

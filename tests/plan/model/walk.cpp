@@ -186,7 +186,6 @@ class Walker {
         runRounds(static_cast<int>(random() % 8), random);
         if (mishap == Mishap::OperatorCrashes) {
             result_.story += "# The operator crashes.\n";
-            promises_.noteCrash();
             cluster_.crashOperatorAfter(static_cast<int>(random() % 4));
         } else if (mishap == Mishap::StatusIsLost) {
             result_.story += "# The status is lost.\n";
