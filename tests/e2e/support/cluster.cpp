@@ -133,7 +133,9 @@ void ClusterTest::saveEvidence() const {
     for (const auto& args : std::vector<std::vector<std::string>>{
              {"get", "scalableapps,chaosexperiments,chaosruns,all,hpa,pdb", "-o", "wide"},
              {"get", "scalableapps,chaosruns,pods", "-o", "yaml"},
-             {"get", "events", "--sort-by=.lastTimestamp"}}) {
+             {"get", "events", "--sort-by=.lastTimestamp"},
+             {"logs", "--prefix", "--tail=60", "--all-containers", "--ignore-errors", "-l",
+              "scalableapp.dev/tier"}}) {
         out << "=== kubectl";
         for (const auto& arg : args) {
             out << " " << arg;
