@@ -60,6 +60,15 @@ TEST(Config, OfTheWholeApplicationIsFollowedToo) {
     EXPECT_EQ(cluster.look().patches.size(), 1U) << "at once, because the template changes anyway";
 }
 
+TEST(Config, AChangeJoinsTheRolloutOfARemovedVariable) {
+    ConfiguredCluster cluster;
+    cluster.seen.environment.configVersions = {{"Secret/keys", "1"}};
+    cluster.look();
+    cluster.seen.environment.configVersions = {{"Secret/keys", "2"}};
+    cluster.shop = app(R"({"image":"shop:1","envFrom":[{"secretRef":{"name":"keys"}}]})");
+    EXPECT_EQ(cluster.look().patches.size(), 1U);
+}
+
 TEST(Config, WhatWasNeverLookedAtStartsNothing) {
     ConfiguredCluster cluster;
     EXPECT_THAT(cluster.look().annotations, IsEmpty());

@@ -85,12 +85,13 @@ Patch rolloutOf(const Json& deployment, const std::string& versions) {
                    {note, podAnnotationOperation(deployment, kConfigAnnotation, versions)});
 }
 
-bool getsNewTemplate(const Json& deployment, const TierIntents& planned) {
+// Only the hash shows an edit that removes something.
+bool isEditedToo(const Json& deployment, const TierIntents& planned) {
     return std::ranges::any_of(planned.objects, [&](const Json& object) {
         return base::viewAt(object, "/kind") == "Deployment" &&
                base::viewAt(object, "/metadata/name") ==
                    base::viewAt(deployment, "/metadata/name") &&
-               differs(object.at("spec").at("template"), deployment.at("spec").at("template"));
+               intentHash(object) != annotationOf(deployment, kHashAnnotation);
     });
 }
 
@@ -162,7 +163,7 @@ void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses
     if (!hasChanged(versionsIn(before), now)) {
         out.annotations.push_back(annotationPatch(*deployment, kConfigAnnotation, text));
     } else if (!observed.refusedPatches.contains(tierOf(*deployment)) &&
-               (getsNewTemplate(*deployment, out) ||
+               (isEditedToo(*deployment, out) ||
                 hasWaitedForRelease(*deployment, observed.now, out))) {
         out.patches.push_back(rolloutOf(*deployment, text));
     }
