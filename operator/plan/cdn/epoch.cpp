@@ -60,6 +60,11 @@ class Content {
                });
     }
 
+    bool hasPods() const {
+        return std::ranges::any_of(
+            children_, [](const Json* child) { return base::viewAt(*child, "/kind") == "Pod"; });
+    }
+
     std::string digest() const {
         auto pod = webTemplate(app_, "");
         Json content = pod ? withoutResources(*pod).at("spec") : Json();
@@ -160,6 +165,10 @@ Epoch epochOf(const ScalableApp& app, const Observed& observed) {
     const bool held = app.hold.unrecorded;
     Epoch out{.value = "", .settled = observed.assumeServing || held || content.settled()};
     std::string before = out.settled && !held ? "" : contentBefore(observed);
+    // Edges that are added during a rollout fill from old pods, so its end has to purge them too.
+    if (before.empty() && !out.settled && content.hasPods()) {
+        before = digestOf({{"before", content.digest()}});
+    }
     out.value = (before.empty() ? content.digest() : before) + "-" +
                 digestOf({{"purge", (app.cdn ? app.cdn->purgeToken : "") + purgeOfRegions(app)}});
     return out;
