@@ -6,6 +6,7 @@
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/loadbalancer/canary_share.h"
 #include "plan/release/refused_tiers.h"
 #include "plan/stateful/operation.h"
 
@@ -161,9 +162,12 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
     if (out.doing.empty() && heldByCanary(app, observed)) {
         out.doing = "RollingOut";  // from the next plan on
     }
-    // Until the balancers end the share, visitors can reach a pod from before the last edit.
-    if (out.doing.empty() && record.step == kPromoted && !seen.onlyCurrentPods) {
-        out.doing = "PromotingRelease";
+    // After a promotion or a revert, the balancers need a moment to end the share.
+    if (out.doing.empty() && !seen.onlyCurrentPods &&
+        (seen.shareInForce() || terminatingBalancerHasShare(observed))) {
+        out.doing = kWaitingForBalancers;
+        out.progress = "waiting until no visitor is sent to a canary pod of an earlier release";
+        sooner(out.requeueAfter, kShareRenewal);
     }
     out.settled = out.doing.empty();
     addStepEvent(record, before, out);

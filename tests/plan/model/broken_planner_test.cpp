@@ -100,13 +100,18 @@ TEST(BrokenPlanner, ThatHoldsNoReleaseIsFound) {
     }
 }
 
-TEST(BrokenPlanner, ThatHoldsNoReleaseAfterACrashIsFound) {
-    for (const char* holder : {kWithCanary, R"({"migration": {"command": ["migrate"]}})"}) {
-        EXPECT_EQ(ruleBrokenBy({stepOf(holder), stepOf("{}", 2, Mishap::OperatorCrashes),
-                                stepOf(kSecondImage)},
-                               rollOutAtOnce),
-                  rule::kRelease);
-    }
+TEST(BrokenPlanner, ThatHoldsNoReleaseAfterAnEarlierCrashIsFound) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}})");
+    Promises promises(cluster);
+    cluster.settle();
+    promises.noteRest();
+    cluster.edit(R"({"web": {"args": ["stored"]}})");
+    cluster.crashOperatorAfter(1);
+    cluster.settle();
+    cluster.distortPlan = [&](plan::Plan& planned) { rollOutAtOnce(cluster, planned); };
+    cluster.edit(R"({"web": {"image": "shop:2", "canary": {}}})");
+    EXPECT_THAT([&] { cluster.settle(); },
+                testing::ThrowsMessage<Violation>(testing::HasSubstr(rule::kRelease)));
 }
 
 TEST(BrokenPlanner, ThatIsReadyTooEarlyIsFound) {

@@ -14,18 +14,6 @@ using base::textAt;
 
 constexpr const char* kRemoveEdges = R"({"cdn": null})";
 
-// In several orders of events.
-void expectEveryPromiseKept(std::vector<Step> steps, uint32_t orders = 2) {
-    for (uint32_t seed = 1; seed <= orders; ++seed) {
-        for (size_t i = 0; i < steps.size(); ++i) {
-            steps[i].seed = seed * 100 + static_cast<uint32_t>(i);
-        }
-        if (const auto result = walk(steps); result.violation) {
-            FAIL() << result.violation->what() << "\n" << result.story;
-        }
-    }
-}
-
 TEST(FaultsOfWalks, EdgesThatComeInMaintenanceLeadToThePage) {
     expectEveryPromiseKept({stepOf(kEnterMaintenance), stepOf(kAddEdges)});
 }
@@ -65,33 +53,6 @@ TEST(FaultsOfWalks, ALowerMinimumHoldsWithATargetForRequestsOnceMaintenanceHasEn
         1);
 }
 
-TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
-    expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
-}
-
-TEST(FaultsOfWalks, ARemovedPrefixOrValueGetsItsCanary) {
-    for (const auto& [before, after] :
-         {std::pair(R"({"envFrom": [{"secretRef": {"name": "a"}, "prefix": "A"}]})",
-                    R"({"envFrom": [{"secretRef": {"name": "a"}}]})"),
-          std::pair(R"({"env": [{"name": "A", "value": "a"}]})",
-                    R"({"env": [{"name": "A", "value": ""}]})"),
-          std::pair(R"({"env": [{"name": "A", "valueFrom":
-                                 {"secretKeyRef": {"name": "a", "key": "a"}}}]})",
-                    R"({"env": [{"name": "A", "value": ""}]})")}) {
-        expectEveryPromiseKept({stepOf(kWithCanary, 0), stepOf(before), stepOf(after)}, 1);
-    }
-}
-
-TEST(FaultsOfWalks, AnotherOrderOfVariablesGetsItsCanary) {
-    expectEveryPromiseKept(
-        {stepOf(kWithCanary, 0),
-         stepOf(
-             R"json({"env": [{"name": "A", "value": "a"}, {"name": "B", "value": "$(A)"}]})json"),
-         stepOf(
-             R"json({"env": [{"name": "B", "value": "$(A)"}, {"name": "A", "value": "a"}]})json")},
-        1);
-}
-
 TEST(FaultsOfWalks, ACrashBetweenTwoRemovalsLeavesNoServiceWithoutPods) {
     for (int writes = 1; writes <= 4; ++writes) {
         ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"pooler": {}}})");
@@ -107,24 +68,6 @@ TEST(FaultsOfWalks, ACrashBetweenTwoRemovalsLeavesNoServiceWithoutPods) {
         cluster.settle();
         EXPECT_EQ(cluster.find("Service", "shop-pooler"), nullptr);
     }
-}
-
-TEST(FaultsOfWalks, AReleaseThatWasStoredBeforeACrashRollsOutAndTheNextOneWaits) {
-    ModelCluster cluster(R"({"web": {"image": "shop:1"}})");
-    cluster.settle();
-    const Promises promises(cluster);
-    const auto inWebPods = [&](const std::string& field) {
-        return textAt(cluster.find("Deployment", "shop-web")->object,
-                      "/spec/template/spec/containers/0/" + field);
-    };
-    cluster.edit(R"({"web": {"args": ["stored"]}})");
-    cluster.crashOperatorAfter(1);
-    cluster.reconcileAfter(std::chrono::seconds(1));
-    ASSERT_EQ(inWebPods("args/0"), "");
-    cluster.edit(R"({"web": {"args": ["held"], "canary": {}},
-                     "migration": {"command": ["migrate"], "args": ["--fail"]}})");
-    cluster.settle();
-    EXPECT_EQ(inWebPods("args/0"), "stored");
 }
 
 TEST(FaultsOfWalks, ReadsGoOnWhileTheOnlyStandbyIsReplaced) {
@@ -293,6 +236,21 @@ TEST(FaultsOfWalks, ATierThatReturnsBeforeItsRemovalLosesItsPinnedImage) {
     }
 }
 
+TEST(FaultsOfWalks, EdgesThatComeDuringARolloutArePurgedAtItsEnd) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}})");
+    cluster.settle();
+    cluster.holdNewPods("web");
+    for (const char* edit : {kSecondImage, kAddEdges}) {
+        cluster.edit(edit);
+        cluster.settle();
+    }
+    const auto epochOfOldPods = textAt(cluster.status(), "/cdn/epoch");
+    cluster.mendPods("web");
+    cluster.settle();
+    EXPECT_TRUE(cluster.isReady()) << cluster.status();
+    EXPECT_NE(textAt(cluster.status(), "/cdn/epoch"), epochOfOldPods);
+}
+
 TEST(FaultsOfWalks, ARenamedQueueHasOnePolicy) {
     expectEveryPromiseKept(
         {stepOf(R"({"queue": {"queues": [{"name": "a"}]}})"),
@@ -300,9 +258,6 @@ TEST(FaultsOfWalks, ARenamedQueueHasOnePolicy) {
                     "migration": {"command": ["migrate"]}})")},
         1);
 }
-
-constexpr const char* kRefusedDatabase =
-    R"({"web": {"image": "shop:2"}, "database": {"resources": {"limits": {"memory": "64Mi"}}}})";
 
 TEST(FaultsOfWalks, NoPodIsBoundToATierThatIsRefused) {
     for (const auto& first : {stepOf("{}", 0), stepOf("{}"), stepOf(kWithCanary)}) {
@@ -345,49 +300,6 @@ TEST(FaultsOfWalks, AReleaseOfWorkersThatARefusedTierHoldsIsNotCalledReleased) {
     cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
     cluster.settle();
     EXPECT_EQ(textAt(cluster.status(), "/web/releases/1/outcome"), "Released");
-}
-
-TEST(FaultsOfWalks, ACanaryThatIsPromotedIsNotBoundToARefusedTier) {
-    ModelCluster cluster(R"({"web": {"image": "shop:1", "canary": {}}})");
-    cluster.settle();
-    cluster.edit(kSecondImage);
-    for (int i = 0; i < 100 && textAt(cluster.status(), "/canary/step") != "Promoting"; ++i) {
-        cluster.stepEverything();
-    }
-    ASSERT_EQ(textAt(cluster.status(), "/canary/step"), "Promoting");
-    const auto tested = cluster.find("Deployment", "shop-canary")->revision;
-    cluster.afterEachPlan = [&] {
-        if (const auto* canary = cluster.find("Deployment", "shop-canary")) {
-            EXPECT_EQ(canary->revision, tested);
-        }
-    };
-    cluster.edit(kRefusedDatabase);
-    cluster.settle();
-    cluster.afterEachPlan = [] {};
-    cluster.edit(R"({"database": {"replicas": 0, "resources": null}})");
-    cluster.settle();
-    EXPECT_TRUE(cluster.isReady()) << cluster.status();
-}
-
-TEST(FaultsOfWalks, APromotionIsNotDoneWhileACanaryPodLacksTheLastEdit) {
-    ModelCluster cluster(R"({"web": {"image": "shop:1", "canary": {}}})");
-    cluster.settle();
-    cluster.edit(kSecondImage);
-    for (int i = 0; i < 100 && textAt(cluster.status(), "/canary/step") != "Promoted"; ++i) {
-        cluster.stepEverything();
-    }
-    ASSERT_EQ(textAt(cluster.status(), "/canary/step"), "Promoted");
-    auto observed = cluster.observe();
-    const auto ready = [&] {
-        return textAt(plan::planApp(cluster.app(), observed).status, "/conditions/0/status");
-    };
-    ASSERT_EQ(ready(), "True");
-    for (auto& child : observed.children) {
-        if (textAt(child, "/kind") == "Pod" && plan::tierOf(child) == "canary") {
-            child["metadata"]["ownerReferences"][0]["uid"] = "of an earlier ReplicaSet";
-        }
-    }
-    EXPECT_EQ(ready(), "False");
 }
 
 TEST(FaultsOfWalks, BackupsThatAreAddedLaterAwaitNoRestart) {

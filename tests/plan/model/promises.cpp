@@ -299,9 +299,12 @@ Promises::Holds Promises::holdsOfSpec() const {
 Promises::Holds Promises::holdsOfRelease() {
     const auto now = holdsOfSpec();
     if (const auto stored = storedRelease(); stored != std::exchange(storedRelease_, stored)) {
-        holdsAtCrash_ = cluster_.crashedInLastPlan() ? std::optional(now) : std::nullopt;
+        holdsAtCrash_ = now;
     }
     const auto then = holdsAtCrash_.value_or(now);
+    if (!cluster_.crashedInLastPlan()) {
+        holdsAtCrash_.reset();
+    }
     return {.migration = now.migration && then.migration, .canary = now.canary && then.canary};
 }
 

@@ -84,7 +84,7 @@ class Promises {
     ModelCluster& cluster_;
     SinceRest since_;
     std::string storedRelease_;
-    std::optional<Holds> holdsAtCrash_;  // set if the plan that stored that release crashed
+    std::optional<Holds> holdsAtCrash_;  // from storing that release until a plan completes
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
     bool visitorsWereServed_ = false;
     bool closed_ = false;
