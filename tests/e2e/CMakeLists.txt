@@ -18,8 +18,8 @@ file(GLOB shared CONFIGURE_DEPENDS shared/*_test.cpp)
 file(GLOB alone CONFIGURE_DEPENDS alone/*_test.cpp)
 list(REMOVE_ITEM shared ${CMAKE_CURRENT_SOURCE_DIR}/shared/fields_test.cpp ${CMAKE_CURRENT_SOURCE_DIR}/shared/chaos_test.cpp)
 sa_test(e2e_shared LABEL e2e SOURCES ${shared} LINK e2e_support sa_cli PROPERTIES TIMEOUT 420)
-# The longest begins first: the others run beside it.
-sa_test(e2e_fields LABEL e2e SOURCES shared/fields_test.cpp LINK e2e_support spec_fields PROPERTIES TIMEOUT 900 COST 100)
+# It edits over 200 applications at once, which takes both CPUs. Beside servers that start, neither finishes.
+sa_test(e2e_fields LABEL e2e SOURCES shared/fields_test.cpp LINK e2e_support spec_fields PROPERTIES TIMEOUT 900 RUN_SERIAL TRUE)
 sa_test(e2e_alone LABEL e2e SOURCES ${alone} LINK e2e_support PROPERTIES TIMEOUT 600 RUN_SERIAL TRUE)
 target_compile_definitions(e2e_shared PRIVATE E2E_CASES="${PROJECT_SOURCE_DIR}/tests/api/cases")
 target_compile_definitions(e2e_fields PRIVATE E2E_CRDS="${PROJECT_SOURCE_DIR}/crds")
