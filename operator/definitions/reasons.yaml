@@ -274,7 +274,7 @@ sections:
       WaitingForPrimaryRegion: "The primary region has to take this step first."
       WaitingForSplit: "The migration waits until the database is split into shards."
       StartingCanary: "The canary pods start."
-      WaitingForBalancers: "The canary waits until the load balancers can route visitors to it."
+      WaitingForBalancers: "The canary waits until the load balancers can route visitors to it, or until they no longer do."
       TestingRelease: "A share of the visitors tries the new release."
       AwaitingPromotion: "The canary waits for `release promote`."
       PromotingRelease: "Web pods, workers and jobs get the tested release."
