@@ -161,6 +161,11 @@ std::optional<base::WallTime> webAskedUntil(const ScalableApp& app, const Observ
     return balancersAskUntil(app, observed);
 }
 
+bool balancersAreReplaced(const ScalableApp& app, const Observed& observed) {
+    return webAskedUntil(app, observed) ||
+           (app.hasLoadBalancerTier() && balancersRollOut(app, observed));
+}
+
 bool mayLeave(const ScalableApp& app, const Observed& observed, const Handover& handover) {
     if (!handover.covered || webAskedUntil(app, observed)) {
         return false;

@@ -56,6 +56,9 @@ base::Json originService(const api::ScalableApp& app, const Observed& observed);
 // empty: there are none.
 std::optional<base::WallTime> webAskedUntil(const api::ScalableApp& app, const Observed& observed);
 
+// Whether a balancer is terminating, or will be once the balancers' rollout gets to it.
+bool balancersAreReplaced(const api::ScalableApp& app, const Observed& observed);
+
 // Whether nothing leads to the leaving Deployments of the web tier any more, nor asks them.
 bool mayLeave(const api::ScalableApp& app, const Observed& observed, const Handover& handover);
 

@@ -306,6 +306,97 @@ TEST(LoadBalancer, WithTheTierItselfTheZoneLeavesAfterItsBalancersToo) {
     EXPECT_FALSE(cluster.has("Deployment", "shop-web-z2"));
 }
 
+// --- a release while balancers are replaced
+
+api::ScalableApp nextRelease(const std::string& spec = kBalanced) {
+    return app(R"({"image":"shop:2","replicas":4})", spec);
+}
+
+int64_t webDelay(Simulation& cluster) {
+    return base::intAt(*cluster.find("Deployment", "shop-web"), "/spec/minReadySeconds")
+        .value_or(0);
+}
+
+TEST(LoadBalancer, OldWebPodsOutlastABalancerThatIsReplacedInTheSameEdit) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    cluster.spec(nextRelease(R"({"loadBalancer":{"algorithm":"RoundRobin"}})"));
+    cluster.step();
+    EXPECT_EQ(webDelay(cluster), 12) << "with the template, before a balancer terminates";
+    bool wasReady = false;
+    for (int i = 0; cluster.step(); ++i) {
+        ASSERT_LT(i, 30) << "still changing";
+        const bool isReady = condition(cluster.last, "Ready")->status == api::kTrue;
+        EXPECT_TRUE(isReady || !wasReady) << "step " << i;
+        wasReady = isReady;
+    }
+    EXPECT_EQ(webDelay(cluster), 0);
+}
+
+TEST(LoadBalancer, OldWebPodsOutlastATerminatingBalancerUntilDnsHasTheNewOnes) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    auto pod = goingBalancer(cluster, 90s);
+    pod["spec"] =
+        Json::parse(R"({"containers":[{"lifecycle":{"preStop":{"sleep":{"seconds":60}}}}]})");
+    cluster.seen.children.push_back(pod);
+    cluster.settle();
+    EXPECT_EQ(webDelay(cluster), 0) << "no web pod is replaced";
+    cluster.holdNewPods("web");
+    cluster.spec(nextRelease());
+    cluster.settle();
+    EXPECT_EQ(webDelay(cluster), 32);
+    end(cluster);
+    cluster.settle();
+    EXPECT_EQ(webDelay(cluster), 0);
+}
+
+TEST(LoadBalancer, AReleaseIsNotDelayedWhileNoBalancerIsReplaced) {
+    for (const auto& before : {balanced(), plain()}) {
+        Simulation cluster(before);
+        cluster.settle();
+        cluster.spec(nextRelease());
+        cluster.step();
+        EXPECT_EQ(webDelay(cluster), 0);
+    }
+}
+
+TEST(LoadBalancer, AnUnreadyBalancerDelaysNoRelease) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    cluster.breakPods("loadBalancer");
+    cluster.settle();
+    cluster.spec(nextRelease());
+    cluster.step();
+    EXPECT_EQ(webDelay(cluster), 0);
+}
+
+TEST(LoadBalancer, TheDelayOfAReleaseLeavesTimeForItsDeadline) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    cluster.spec(
+        nextRelease(R"({"progressDeadlineSeconds":60,"loadBalancer":{"algorithm":"RoundRobin"}})"));
+    cluster.step();
+    EXPECT_EQ(webDelay(cluster), 7);
+}
+
+TEST(LoadBalancer, NewResourcesAloneDelayNoWebPod) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    cluster.spec(app(R"({"image":"shop:1","replicas":4,"resources":{"requests":{"cpu":"300m"}}})",
+                     R"({"loadBalancer":{"algorithm":"RoundRobin"}})"));
+    cluster.step();
+    EXPECT_EQ(webDelay(cluster), 0);
+}
+
+TEST(LoadBalancer, WebPodsThatWaitForTheDelayCountAsServing) {
+    Simulation cluster(balanced());
+    cluster.settle();
+    (*cluster.find("Deployment", "shop-web"))["status"]["availableReplicas"] = 2;
+    cluster.step();
+    EXPECT_EQ(condition(cluster.last, "WebReady")->status, api::kTrue);
+}
+
 // --- what a person may say of its pods
 
 Json podOf(const std::string& loadBalancer) {

@@ -362,6 +362,15 @@ bool balancerCurrent(const ScalableApp& app, const Observed& observed) {
            hasRolledOutTo(*deployment, app.loadBalancer.replicas);
 }
 
+bool balancersRollOut(const ScalableApp& app, const Observed& observed) {
+    const auto* deployment = findChild(observed, "Deployment", balancerName(app));
+    if (deployment == nullptr) {
+        return false;
+    }
+    const auto wanted = deploymentOf(app, observed, handoverOf(app, observed));
+    return !hasOnlyCurrentPods(*deployment) || (wanted && differs(*wanted, *deployment));
+}
+
 std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Observed& observed) {
     std::optional<base::WallTime> out;
     for (const auto* child : childrenOf(observed, kBalancerTier)) {

@@ -29,6 +29,9 @@ std::string balancerName(const api::ScalableApp& app);
 // Rolled out as the spec (and what is there) asks for, with all pods ready.
 bool balancerCurrent(const api::ScalableApp& app, const Observed& observed);
 
+// Whether existing balancers have an outdated template. An unready or missing pod does not count.
+bool balancersRollOut(const api::ScalableApp& app, const Observed& observed);
+
 // Until when balancers that are on their way out may ask web pods; empty: there are none.
 std::optional<base::WallTime> balancersAskUntil(const api::ScalableApp& app,
                                                 const Observed& observed);

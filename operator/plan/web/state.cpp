@@ -75,7 +75,9 @@ Part partOf(const ScalableApp& app, const WebGroup& group,
                      : base::intAt(*deployment, "/spec/replicas").value_or(group.least);
     out.replicas = countAt(deployment, "/status/replicas");
     out.ready = countAt(deployment, "/status/readyReplicas");
-    out.available = countAt(deployment, "/status/availableReplicas");
+    // A pod that waits for `minReadySeconds` already serves.
+    out.available = std::max(countAt(deployment, "/status/availableReplicas"),
+                             countAt(deployment, "/status/readyReplicas"));
     out.doing = unfinished(workload, out.wanted, out.available, group.least);
     out.cause = rootCause(workload);
     if (out.cause) {

@@ -20,6 +20,7 @@
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
 #include "plan/routing.h"
+#include "plan/web/balancer_rollout.h"
 #include "plan/web/connections.h"
 #include "plan/web/floor.h"
 #include "plan/web/pooler_rollout.h"
@@ -264,6 +265,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         const bool keepsCount = freeSlotsForPooler(app, group, observed, *deployment, out) ||
                                 canaryTakesVisitors(app) ||
                                 maintenanceKeepsVisitorsAway(app, observed);
+        outlastOldBalancers(app, observed, *deployment);
         putDeployment(app, std::move(*deployment), children, observed, out);
         followConfig(app, config, findChild(observed, "Deployment", group.name), observed, out);
         putCount(app, group, handover, floor, keepsCount, observed, out);

@@ -84,6 +84,18 @@ TEST_F(Traffic, TheLoadBalancerComesAndGoesAndFailsNobody) {
     expectNobodyFailed("load balancer removed");
 }
 
+// The visitors keep their connections to the terminating balancer, which follows only DNS.
+TEST_F(Traffic, AReleaseWhileABalancerTerminatesFailsNobody) {
+    apply(appYaml("shop", "replicas: 1, drainSeconds: 0") +
+          "  loadBalancer: {algorithm: RoundRobin, drainSeconds: 30}\n");
+    ASSERT_TRUE(becomesReady("shop"));
+    sendVisitors({.requestsPerSecond = 50});
+    becomes(R"({"spec":{"loadBalancer":{"algorithm":"LeastConnections"}}})");
+    ASSERT_EQ(list("pods", "scalableapp.dev/app=shop,scalableapp.dev/tier=loadBalancer").size(), 4);
+    becomes(version(2));
+    expectNobodyFailed("rollout behind a terminating balancer");
+}
+
 TEST_F(Traffic, AWrongHealthPathStallsAndANewPathAndPortFailNobody) {
     // The shop has /counts only with ALLOW_TROUBLE, so the last release answers it with 404.
     apply(appYaml(

@@ -1,0 +1,21 @@
+// A rollout of the web pods while load balancers are being replaced. The kubelet updates no volume of
+// a terminating pod, so such a balancer learns of new web pods only from DNS, which may be cached.
+// Without a delay, every web pod that it knows could stop while it still has clients.
+//
+//   plan::outlastOldBalancers(app, observed, deployment);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include "api/scalable_app.h"
+#include "base/json.h"
+#include "plan/types.h"
+
+namespace plan {
+
+// Sets `minReadySeconds` of the planned Deployment for as long as both rollouts last. An old web pod
+// then stays until a balancer that missed its successor has drained, or has found that one in DNS.
+void outlastOldBalancers(const api::ScalableApp& app, const Observed& observed,
+                         base::Json& deployment);
+
+}  // namespace plan
