@@ -108,6 +108,14 @@ class ServingRelease : public testing::TestWithParam<std::string> {
         return out;
     }
 
+    // A canary with another health check replaces the balancers, which slows a rollout of the web
+    // pods. The plan without a candidate has to see that replacement too.
+    void replaceBalancersForACanary() {
+        if (byCanary()) {
+            (*cluster_.find("Deployment", "shop-lb"))["status"]["updatedReplicas"] = 0;
+        }
+    }
+
     void deleteAll(const std::string& kind) {
         std::erase_if(cluster_.seen.children,
                       [&](const Json& child) { return textAt(child, "/kind") == kind; });
@@ -152,6 +160,7 @@ TEST_P(ServingRelease, IsPlannedAsWithoutACandidateAfterEveryEvent) {
         tiers.emplace_back("loadBalancer");
     }
     serve();
+    replaceBalancersForACanary();
     const auto before = cluster_.seen;
     for (const auto& event : events) {
         SCOPED_TRACE(event.name);
@@ -167,9 +176,21 @@ TEST_P(ServingRelease, IsPlannedAsWithoutACandidateAfterEveryEvent) {
     }
 }
 
+TEST_P(ServingRelease, RollsOutMoreSlowlyOnlyIfTheCandidateReplacesTheBalancers) {
+    serve();
+    const auto isSlowed = [&](const char* candidate) {
+        auto app = held({candidate, R"({"database":{"pooler":{}}})"});
+        app.remembered.poolerBound = true;
+        return effects(app).at("Deployment/shop-web").at("spec").contains("minReadySeconds");
+    };
+    EXPECT_FALSE(isSlowed(kNewImage));
+    EXPECT_EQ(isSlowed(kCandidate), byCanary());
+}
+
 TEST_P(ServingRelease, FollowsACutover) {
     const char* importing = R"({"database":{"import":{"secretName":"source"}}})";
     serve(importing);
+    replaceBalancersForACanary();
     auto without = parsed({importing});
     auto with = held({importing, kCandidate});
     EXPECT_THAT(base::dumpJson(effects(with)), HasSubstr("\"source\""));
