@@ -79,7 +79,7 @@ sections:
   - title: Migrations and releases
     reasons:
       MigrationFailed: "The [migration](migrations.md) failed, and the previous release keeps serving."
-      MigrationBlocked: "The migration waited for a lock, and other sessions waited behind it for more than `maxBlockSeconds`. It is tried again three times."
+      MigrationBlocked: "The migration waited for a lock, and other sessions waited behind it for more than `maxBlockSeconds` or in a deadlock. It is tried again three times."
       MigrationBlocks: "The migration held a lock for which another session waited more than `maxBlockSeconds`. It is not tried again."
       MigrationBreaksRelease: "A statement of the running release would not fit the new schema, so the transaction was rolled back."
       ReleaseWithdrawn: "The [canary](#canaries) failed, and the previous release keeps serving."

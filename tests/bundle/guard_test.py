@@ -6,7 +6,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from guard_lab import APPLICATION, MIGRATION, GuardLab, Member
+from guard_lab import APPLICATION, COLLECTS, MIGRATION, GuardLab, Member
 from lab import eventually
 from scalableapp import contract, http_api
 from scalableapp.guard import texts
@@ -94,6 +94,81 @@ class Locks(WithUsers):
             self.assertEqual((index.wait(), second.wait()), (0, 0))
             self.assertEqual(self.primary.sql("SELECT indisvalid FROM pg_index WHERE indexrelid = 'by_name'::regclass"), "t")
             self.succeed(MIGRATION, "DROP INDEX CONCURRENTLY by_name")
+        self.assertEqual(findings, [])
+
+
+class Deadlocks(WithUsers):
+    # PostgreSQL's own check comes late, so that the result does not depend on the machine's speed.
+    settings = (COLLECTS, "deadlock_timeout=10s")
+    FOUND = 'it was in a deadlock with another session, while it blocked "users"'
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.succeed(APPLICATION, "CREATE TABLE teams (id int); CREATE TABLE sites (id int)")
+
+    def await_waiters(self, count: int) -> None:
+        eventually("they wait", lambda: self.primary.sql("SELECT count(*) FROM pg_locks WHERE NOT granted") == str(count))
+
+    def holding(self, url: str, statement: str) -> "subprocess.Popen[bytes]":
+        return self.primary.session(url, f"\\set ON_ERROR_STOP 1\nBEGIN; {statement};")
+
+    def finish(self, session: "subprocess.Popen[bytes]", statement: str) -> None:
+        assert session.stdin
+        session.stdin.write(f"{statement}; COMMIT;\n".encode())
+        session.stdin.close()
+
+    def deadlock(self) -> list["subprocess.Popen[bytes]"]:
+        """The application waits first, so PostgreSQL would fail its query."""
+        migration = self.holding(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+        reader = self.client(APPLICATION, "SELECT * FROM teams, users")
+        self.await_waiters(1)
+        self.finish(migration, "ALTER TABLE teams ADD COLUMN note text")
+        return [migration, reader]
+
+    def test_the_migration_gives_way(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration, reader = self.deadlock()
+            self.assertEqual(reader.wait(), 0)
+            self.assertNotEqual(migration.wait(), 0)
+        self.assertEqual(findings, [contract.GuardFinding("app", "MigrationBlocked", self.FOUND, False)])
+
+    def test_through_a_third_session(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration = self.holding(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+            first, second = self.holding(APPLICATION, "LOCK sites"), self.holding(APPLICATION, "SELECT FROM teams")
+            self.finish(first, "SELECT FROM users")
+            self.finish(second, "SELECT FROM sites")
+            self.await_waiters(2)
+            self.finish(migration, "ALTER TABLE teams ADD COLUMN note text")
+            self.assertEqual((first.wait(), second.wait()), (0, 0))
+        self.assertEqual([one.message for one in findings], [self.FOUND])
+
+    def test_over_rows(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration = self.holding(MIGRATION, "UPDATE users SET email = ''")
+            writer = self.holding(APPLICATION, "SELECT FROM users")
+            self.finish(writer, "UPDATE users SET name = 'b'")
+            self.await_waiters(1)
+            self.finish(migration, "ALTER TABLE users ALTER email SET NOT NULL")
+            self.assertEqual(writer.wait(), 0)
+        self.assertEqual([one.message for one in findings], [self.FOUND])
+
+    def test_accept_ends_nothing(self) -> None:
+        with self.guarded(accept=True, seconds=OBSTACLE_SECONDS):
+            migration, _ = self.deadlock()
+            self.await_waiters(2)
+            time.sleep(1)  # several polls of the guard
+            self.primary.sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE usename = 'app'")
+            self.assertEqual(migration.wait(), 0)
+
+    def test_a_cycle_through_the_order_of_a_queue_is_left_to_postgresql(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            first, second = self.holding(APPLICATION, "SELECT FROM users"), self.holding(APPLICATION, "LOCK teams")
+            migration = self.client(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+            self.await_waiters(1)
+            self.finish(second, "SELECT FROM users")
+            self.finish(first, "SELECT FROM teams")
+            self.assertEqual((migration.wait(), first.wait(), second.wait()), (0, 0, 0))
         self.assertEqual(findings, [])
 
 

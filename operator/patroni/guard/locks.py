@@ -1,4 +1,4 @@
-"""Ends the sessions of a migration that make another session wait too long.
+"""Ends the sessions of a migration that make another session wait too long, or that are in a deadlock with one.
 
 A lock_timeout would miss a migration that holds its lock, and would fail a concurrent index that blocks nobody. Cancelling would miss
 a session that is idle in its transaction."""
@@ -11,9 +11,10 @@ from typing import Any
 import psycopg2
 
 from .. import contract, logins, sql
-from . import BLOCKED, BLOCKS, LONGEST_MESSAGE
+from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, deadlocks
 
 EVERY_SECONDS = 0.25
+DEADLOCK = "it was in a deadlock"  # the operator chooses its remedy by these first words
 # Each session of the migration that others wait for: the longest wait, and what it waits for itself.
 OBSTACLES = """
     WITH locks AS MATERIALIZED (SELECT * FROM pg_locks WHERE locktype <> 'advisory'),
@@ -61,13 +62,17 @@ class Watch:
         self._waited: dict[int, tuple[float, str]] = {}  # by process: when it was last seen waiting, and for what
         self._reported: set[int] = set()
 
-    def look(self, cursor: Any, run: contract.GuardedRun) -> None:
+    def poll(self, cursor: Any, run: contract.GuardedRun) -> None:
+        """Waits first, for EVERY_SECONDS or until a deadlock forms."""
+        if run.accept:
+            time.sleep(EVERY_SECONDS)
+        in_deadlock = set() if run.accept else deadlocks.wait_for_one(cursor, EVERY_SECONDS)
         cursor.execute(OBSTACLES, {"user": logins.MIGRATION})
         now, limit, findings = time.monotonic(), run.max_block_seconds, []
         for pid, database, seconds, sessions, relation, mode, blocker in cursor.fetchall():
             if blocker:
                 self._waited[pid] = (now, blocker)
-            if seconds <= limit or (run.accept and pid in self._reported):
+            if (seconds <= limit and pid not in in_deadlock) or (run.accept and pid in self._reported):
                 continue
             self._reported.add(pid)
             if not run.accept:
@@ -77,8 +82,10 @@ class Watch:
         for pid, database, sessions, relation, mode in findings:
             table = table_name(database, relation)
             others = f"{sessions} session{'' if sessions == 1 else 's'} waited for up to {limit} s"
+            if pid in in_deadlock:
+                reason, message = BLOCKED, f"{DEADLOCK} with another session, while it blocked {table}"
             # One that has only just got its lock has spent most of the limit in the queue.
-            if pid in self._waited and now - self._waited[pid][0] < limit / 2:
+            elif pid in self._waited and now - self._waited[pid][0] < limit / 2:
                 reason, message = BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}"
             else:
                 reason, message = BLOCKS, f"it held {mode or 'row locks'} on {table}, and {others}"

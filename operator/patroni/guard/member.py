@@ -187,8 +187,7 @@ class Guard:
         watch, first = locks.Watch(self._note), run.id
         with sql.superuser() as cursor:
             while (run := self._watched) and run.id == first:
-                watch.look(cursor, run)
-                time.sleep(locks.EVERY_SECONDS)
+                watch.poll(cursor, run)
 
     def set_password(self, password: str) -> bool:
         """False: no run waits for it. The migration can log in from then on."""

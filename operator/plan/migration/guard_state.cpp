@@ -17,6 +17,7 @@ using base::Json;
 // The primaries' answers would otherwise be read only every five seconds, at each step.
 constexpr std::chrono::seconds kBetweenGuardSteps{1};
 constexpr size_t kLongestObstacle = 200;
+constexpr const char* kDeadlock = "it was in a deadlock";  // DEADLOCK in patroni/guard/locks.py
 
 std::string periodText(int64_t seconds) {
     constexpr int64_t kMinute = 60;
@@ -108,9 +109,12 @@ void explainByGuard(const ScalableApp& app, const GuardRecord& record, const Jso
         cause.detail = "the guard ended it: " + findingText(*stop) +
                        "; shorten its locks, raise `migration.guard.maxBlockSeconds`, or " + accept;
     } else {
-        cause.detail = "the guard ended it, and no retry is left: " + findingText(*stop) +
-                       "; end that transaction, then: kubectl delete job -n " + app.namespace_ +
-                       " " + cause.subject;
+        const char* first = stop->message.starts_with(kDeadlock)
+                                ? "wait until there is less traffic"
+                                : "end that transaction";
+        cause.detail = "the guard ended it, and no retry is left: " + findingText(*stop) + "; " +
+                       first + ", then: kubectl delete job -n " + app.namespace_ + " " +
+                       cause.subject;
     }
 }
 

@@ -212,8 +212,8 @@ Tier migrationTier() {
              "fix the error in its log; to run it again unchanged, delete only the Job that "
              "the message names"},
             {kMigrationBlocked,
-             "end the transaction that the message names, and then delete only the Job that it "
-             "names"},
+             "end the transaction that the message names, or after a deadlock wait for less "
+             "traffic; then delete only the Job that it names"},
             {kMigrationBlocks,
              "change the migration so that it holds its locks for less time, raise "
              "`migration.guard.maxBlockSeconds`, or set `migration.guard.accept` to the image"},

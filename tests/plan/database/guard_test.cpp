@@ -195,6 +195,21 @@ TEST_F(Guard, OneThatWaitedIsRetriedThreeTimes) {
     EXPECT_EQ(app_.remembered.migration.retries, 0);
 }
 
+TEST_F(Guard, ALastDeadlockHasARemedyWithoutATransactionToEnd) {
+    ASSERT_NO_FATAL_FAILURE(start());
+    for (int retry = 1; retry <= 3; ++retry) {
+        stop("MigrationBlocked");
+        answer("Ready");
+    }
+    auto findings = finding("MigrationBlocked");
+    findings[0]["message"] = "it was in a deadlock with another session, while it blocked users";
+    fail(job());
+    answer("Disarmed", {{"findings", findings}});
+    EXPECT_EQ(migrated("reason"), "MigrationBlocked");
+    EXPECT_THAT(migrated("message"), HasSubstr("less traffic, then: kubectl delete job"));
+    EXPECT_THAT(migrated("message"), testing::Not(HasSubstr("end that transaction")));
+}
+
 TEST_F(Guard, OneThatHeldItsLockIsNotRetriedAlthoughItLostItsConnection) {
     ASSERT_NO_FATAL_FAILURE(start());
     const Json terminated{
