@@ -204,7 +204,10 @@ class Statements(WithUsers):
         before = self.dump()
         with self.guarded() as findings:
             self.assertEqual((self.basis.statements, self.basis.unchecked, self.basis.unenforced), (6, 1, None))
-            self.assertEqual(self.refused("ALTER TABLE users DROP COLUMN email"), 'column "email" does not exist (3 calls)')
+            first = self.refused("ALTER TABLE users DROP COLUMN email")
+            self.assertEqual(first, 'column "email" does not exist (3 calls)')
+            # A migration tool stops at its first refusal, so the guard keeps only the one that it polls first.
+            eventually("it is reported", lambda: self.primary.tag().findings)
             self.refused("BEGIN", "SET CONSTRAINTS ALL IMMEDIATE", "SET search_path = pg_catalog", "ALTER TABLE shop.orders DROP at",
                          "COMMIT")
             self.assertIn('"email" does not exist (3 calls), and these are gone too: orders.at',
@@ -214,9 +217,7 @@ class Statements(WithUsers):
             self.refused("ALTER SCHEMA shop RENAME TO store")
             self.assertIn('column "age" is required', self.refused("ALTER TABLE users ADD age int NOT NULL DEFAULT 0; "
                                                                    "ALTER TABLE users ALTER age DROP DEFAULT"))
-        self.assertEqual([(one.reason, one.accepted) for one in findings], [("MigrationBreaksRelease", False)])
-        # A migration tool stops at its first refusal. Of these six, the guard keeps the one that it polls first.
-        self.assertRegex(findings[0].message, r"^(column|relation|function) .* \(\d calls?\)$")
+        self.assertEqual(findings, [contract.GuardFinding("app", "MigrationBreaksRelease", first, False)])
         self.assertEqual(self.dump(), before)
         self.assertIn("app-migration", self.psql(MIGRATION, "SELECT").stderr)  # the login is closed
 
