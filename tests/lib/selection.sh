@@ -39,7 +39,7 @@ choice() {
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
     elif [ -n "${stalest:-}" ]; then
-        printf '%s\n' -R "$(patternOf tests/long)"
+        [[ $1 =~ ^(soak|cluster)$ ]] || printf '%s\n' -R "$(patternOf tests/long)"
     elif [ -z "${long:-}" ]; then
         printf '%s\n' -E "$(patternOf tests/long)"
     fi

@@ -125,6 +125,10 @@ class Stalest(unittest.TestCase):
         self.assertEqual(entries, {"e2e.Slow.A": stalest.Entry("now", "passed", 62), "e2e.Slow.D": stalest.Entry("now", "skipped", 0)})
         self.assertEqual(stalest.parse(stalest.render(entries)), entries)
 
+    def test_every_test_of_the_stages_soak_and_cluster_is_recorded(self) -> None:
+        cases = "".join(f'<testcase name="{stage}.a" time="1" status="run"/>' for stage in ("soak", "cluster", "lint"))
+        self.assertEqual(set(stalest.entries_in(f"<testsuite>{cases}</testsuite>", "Slow.*\n", "now")), {"soak.a", "cluster.a"})
+
 
 class OfThisTree(unittest.TestCase):
     found = areas.Areas(TOP)

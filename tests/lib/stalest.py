@@ -14,6 +14,7 @@ from areas import any_of
 FILE = pathlib.Path("tests/last-passed")
 HEAD = "# When each long test last passed or was skipped, and its seconds. tests/run --stalest and --long write this file: commit it.\n"
 UNIT_GUESS = 20
+LONG_STAGES = ("soak", "cluster")  # all their tests are long, although tests/long does not name them
 
 
 @dataclasses.dataclass(frozen=True)
@@ -51,7 +52,8 @@ def entries_in(results: str, long_tests: str, now: str) -> dict[str, Entry]:
     for case in ElementTree.fromstring(results).iterfind("testcase"):
         name = case.attrib["name"].split()[0]
         is_skipped = any(one.get("message", "").startswith("SKIP_") for one in case.iterfind("skipped"))
-        if is_long.fullmatch(name.partition(".")[2]) and (is_skipped or case.get("status") == "run"):
+        stage, _, test = name.partition(".")
+        if (stage in LONG_STAGES or is_long.fullmatch(test)) and (is_skipped or case.get("status") == "run"):
             out[name] = Entry(now, "skipped" if is_skipped else "passed", round(float(case.attrib["time"])))
     return out
 
