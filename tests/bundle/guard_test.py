@@ -153,11 +153,44 @@ class Deadlocks(WithUsers):
             self.assertEqual(writer.wait(), 0)
         self.assertEqual([one.message for one in findings], [self.FOUND])
 
+    def test_over_an_advisory_lock(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration = self.holding(MIGRATION, "SELECT pg_advisory_xact_lock(1)")
+            reader = self.holding(APPLICATION, "SELECT FROM users")
+            self.finish(reader, "SELECT pg_advisory_xact_lock(1)")
+            self.await_waiters(1)
+            self.finish(migration, "ALTER TABLE users ADD COLUMN note text")
+            self.assertEqual(reader.wait(), 0)
+        self.assertEqual([one.message for one in findings], ["it was in a deadlock with another session"])
+
+    def test_with_a_parallel_worker(self) -> None:
+        self.succeed(APPLICATION, "INSERT INTO teams VALUES (1); CREATE FUNCTION members() RETURNS bigint LANGUAGE plpgsql PARALLEL SAFE "
+                                  "AS 'BEGIN RETURN (SELECT count(*) FROM users); END'")
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration = self.holding(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
+            reader = self.holding(APPLICATION, "SET parallel_setup_cost = 0; SET parallel_tuple_cost = 0; "
+                                               "SET min_parallel_table_scan_size = 0; SET parallel_leader_participation = off")
+            self.finish(reader, "SELECT FROM teams WHERE members() > id")
+            eventually("a worker waits", lambda: self.primary.sql(
+                "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'parallel worker' AND wait_event_type = 'Lock'") == "1")
+            self.finish(migration, "ALTER TABLE teams ADD COLUMN note text")
+            self.assertEqual(reader.wait(), 0)
+        self.assertEqual([one.message for one in findings], [self.FOUND])
+
+    def test_a_migration_with_a_short_lock_timeout_gives_way_by_itself(self) -> None:
+        with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
+            migration = self.holding(MIGRATION, "ALTER TABLE users ADD COLUMN note text; SET lock_timeout = '2s'")
+            reader = self.client(APPLICATION, "SELECT * FROM teams, users")
+            self.await_waiters(1)
+            self.finish(migration, "DO $$BEGIN LOCK teams; EXCEPTION WHEN lock_not_available THEN NULL; END$$")
+            self.assertEqual((migration.wait(), reader.wait()), (0, 0))
+        self.assertEqual(findings, [])
+
     def test_accept_ends_nothing(self) -> None:
         with self.guarded(accept=True, seconds=OBSTACLE_SECONDS):
             migration, _ = self.deadlock()
             self.await_waiters(2)
-            time.sleep(1)  # several polls of the guard
+            time.sleep(6)  # more than half of deadlock_timeout
             self.primary.sql("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE usename = 'app'")
             self.assertEqual(migration.wait(), 0)
 

@@ -1,11 +1,13 @@
 """Finds the sessions of a migration that are in a deadlock.
 
 PostgreSQL checks a session when it has waited for deadlock_timeout, and fails that session. That is usually the application's, so the
-guard has to find the deadlock first."""
+guard has to act first. It waits for half of that time, in which a migration with a short lock_timeout gives way by itself."""
+import dataclasses
 import time
 from typing import Any
 
 from .. import logins, sql
+from . import OWN_SESSIONS
 
 EVERY_SECONDS = 0.025
 MODES = ["AccessShareLock", "RowShareLock", "RowExclusiveLock", "ShareUpdateExclusiveLock", "ShareLock", "ShareRowExclusiveLock",
@@ -24,27 +26,41 @@ BOTH_WAIT = "SELECT count(DISTINCT usename = %s) = 2 FROM pg_stat_activity WHERE
 # Not pg_blocking_pids(), which also lists who is ahead in a queue: PostgreSQL resolves such a cycle by reordering, and fails nobody.
 CYCLES = """
     WITH RECURSIVE locks AS MATERIALIZED (
-        SELECT pid, granted, array_position(%s, mode) AS mode,
+        SELECT pid, granted, waitstart, locktype, relation, array_position(%(modes)s, mode) AS mode,
                (locktype, database, relation, page, tuple, virtualxid, transactionid, classid, objid, objsubid)::text AS object
         FROM pg_locks),
+    rows_awaited AS MATERIALIZED (SELECT pid, min(relation) AS relation FROM locks WHERE locktype = 'tuple' GROUP BY pid),
     waits AS MATERIALIZED (
-        SELECT w.pid AS waiter, h.pid AS holder FROM locks w JOIN locks h USING (object)
-        WHERE NOT w.granted AND h.granted AND h.pid <> w.pid AND substr((%s::text[])[w.mode], h.mode, 1) = 'X'),
+        SELECT w.pid AS waiter, h.pid AS holder, usename, datname, coalesce(w.relation, r.relation) AS relation,
+               w.waitstart < statement_timestamp() - current_setting('deadlock_timeout')::interval / 2 AS overdue,
+               usename <> %(user)s AND application_name <> ALL(%(own)s) AS application
+        FROM locks w JOIN locks h USING (object) JOIN pg_stat_activity a ON a.pid = w.pid LEFT JOIN rows_awaited r ON r.pid = w.pid
+        WHERE NOT w.granted AND h.granted AND h.pid <> w.pid AND substr((%(conflicts)s::text[])[w.mode], h.mode, 1) = 'X'),
     paths AS (
-        SELECT waiter, holder FROM waits JOIN pg_stat_activity ON pid = waiter WHERE usename = %s
-        UNION SELECT paths.waiter, waits.holder FROM paths JOIN waits ON waits.waiter = paths.holder)
-    SELECT waiter FROM paths WHERE holder = waiter"""
+        SELECT waiter, holder, datname, relation, overdue, application FROM waits WHERE usename = %(user)s
+        UNION
+        SELECT p.waiter, w.holder, p.datname, w.relation, p.overdue OR w.overdue, p.application OR w.application
+        FROM paths p JOIN waits w ON w.waiter = p.holder WHERE p.holder <> p.waiter)
+    SELECT DISTINCT ON (waiter) waiter, datname, relation FROM paths WHERE holder = waiter AND overdue AND application
+    ORDER BY waiter, relation"""
 
 
-def find(cursor: Any) -> set[int]:
-    """Their process IDs."""
+@dataclasses.dataclass(frozen=True)
+class Deadlock:
+    pid: int  # of the migration's session
+    database: str
+    relation: int | None  # the table that it blocks; None for an advisory lock
+
+
+def find(cursor: Any) -> list[Deadlock]:
     if not sql.rows(cursor, BOTH_WAIT, logins.MIGRATION)[0][0]:
-        return set()
-    return {pid for pid, in sql.rows(cursor, CYCLES, MODES, CONFLICTS, logins.MIGRATION)}
+        return []
+    cursor.execute(CYCLES, {"modes": MODES, "conflicts": CONFLICTS, "user": logins.MIGRATION, "own": OWN_SESSIONS})
+    return [Deadlock(*row) for row in cursor.fetchall()]
 
 
-def wait_for_one(cursor: Any, seconds: float) -> set[int]:
-    """Empty if none has formed in that time."""
+def wait_for_one(cursor: Any, seconds: float) -> list[Deadlock]:
+    """Empty if there is none in that time."""
     end = time.monotonic() + seconds
     while True:
         time.sleep(EVERY_SECONDS)

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg2
 
 from .. import contract, logins, sql
-from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, deadlocks
+from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, OWN_SESSIONS, deadlocks
 
 EVERY_SECONDS = 0.25
 DEADLOCK = "it was in a deadlock"  # the operator chooses its remedy by these first words
@@ -23,7 +23,7 @@ OBSTACLES = """
                coalesce(relation, (SELECT min(relation) FROM locks WHERE pid = l.pid AND locktype = 'tuple')) AS relation
         FROM locks l JOIN pg_stat_activity a ON a.pid = l.pid
         WHERE NOT granted AND waitstart IS NOT NULL AND backend_type = 'client backend' AND usename <> %(user)s
-          AND application_name NOT IN ('scalableapp-agent', 'scalableapp-mover'))
+          AND application_name <> ALL(%(own)s))
     SELECT DISTINCT ON (m.pid) m.pid, m.datname, extract(epoch FROM clock_timestamp() - w.waitstart)::float8,
            count(*) OVER (PARTITION BY m.pid), w.relation,
            (SELECT mode FROM locks WHERE pid = m.pid AND relation = w.relation AND mode !~ '^(AccessShare|Row)'
@@ -56,6 +56,12 @@ def table_name(database: str, relation: int | None) -> str:
     return "a table"
 
 
+def end_session(cursor: Any, pid: int) -> bool:
+    """False if it has already ended."""
+    return bool(sql.rows(cursor, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = %s AND usename = %s",
+                         pid, logins.MIGRATION))
+
+
 class Watch:
     def __init__(self, report: Callable[[contract.GuardFinding], None]) -> None:
         self._report = report
@@ -63,31 +69,41 @@ class Watch:
         self._reported: set[int] = set()
 
     def poll(self, cursor: Any, run: contract.GuardedRun) -> None:
-        """Waits first, for EVERY_SECONDS or until a deadlock forms."""
+        """Waits first, for EVERY_SECONDS or until it finds a deadlock."""
         if run.accept:
             time.sleep(EVERY_SECONDS)
-        in_deadlock = set() if run.accept else deadlocks.wait_for_one(cursor, EVERY_SECONDS)
-        cursor.execute(OBSTACLES, {"user": logins.MIGRATION})
+        else:
+            self._end_deadlocks(cursor, run)
+        self._check_waits(cursor, run)
+
+    def _end_deadlocks(self, cursor: Any, run: contract.GuardedRun) -> None:
+        found = deadlocks.wait_for_one(cursor, EVERY_SECONDS)
+        for one in [one for one in found if one.pid not in self._reported and end_session(cursor, one.pid)]:
+            self._reported.add(one.pid)
+            blocked = f", while it blocked {table_name(one.database, one.relation)}" if one.relation else ""
+            self._tell(run, one.database, BLOCKED, f"{DEADLOCK} with another session{blocked}")
+
+    def _check_waits(self, cursor: Any, run: contract.GuardedRun) -> None:
+        cursor.execute(OBSTACLES, {"user": logins.MIGRATION, "own": OWN_SESSIONS})
         now, limit, findings = time.monotonic(), run.max_block_seconds, []
         for pid, database, seconds, sessions, relation, mode, blocker in cursor.fetchall():
             if blocker:
                 self._waited[pid] = (now, blocker)
-            if (seconds <= limit and pid not in in_deadlock) or (run.accept and pid in self._reported):
+            if seconds <= limit or pid in self._reported:
                 continue
             self._reported.add(pid)
             if not run.accept:
-                sql.rows(cursor, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = %s AND usename = %s",
-                         pid, logins.MIGRATION)
+                end_session(cursor, pid)
             findings.append((pid, database, sessions, relation, mode))
         for pid, database, sessions, relation, mode in findings:
             table = table_name(database, relation)
             others = f"{sessions} session{'' if sessions == 1 else 's'} waited for up to {limit} s"
-            if pid in in_deadlock:
-                reason, message = BLOCKED, f"{DEADLOCK} with another session, while it blocked {table}"
             # One that has only just got its lock has spent most of the limit in the queue.
-            elif pid in self._waited and now - self._waited[pid][0] < limit / 2:
-                reason, message = BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}"
+            if pid in self._waited and now - self._waited[pid][0] < limit / 2:
+                self._tell(run, database, BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}")
             else:
-                reason, message = BLOCKS, f"it held {mode or 'row locks'} on {table}, and {others}"
-            logger.warning("%s the migration in %s: %s", "accepted" if run.accept else "ended", database, message)
-            self._report(contract.GuardFinding(database, reason, message[:LONGEST_MESSAGE], accepted=run.accept))
+                self._tell(run, database, BLOCKS, f"it held {mode or 'row locks'} on {table}, and {others}")
+
+    def _tell(self, run: contract.GuardedRun, database: str, reason: str, message: str) -> None:
+        logger.warning("%s the migration in %s: %s", "accepted" if run.accept else "ended", database, message)
+        self._report(contract.GuardFinding(database, reason, message[:LONGEST_MESSAGE], accepted=run.accept))
