@@ -17,6 +17,14 @@ if values[2] == 'killed':
 one = importer.Importer()
 one.follow(contract.Import(id=values[1], request=values[0]), True)
 result = one.tag()"""
+REPUBLISH = """
+from scalableapp.mover import importer, move, source
+mover = move.Move(importer.source_of_secret(), 'scalableapp_test', None)
+with mover.source.connect() as cursor:
+    for _ in range(100):
+        source.publish(cursor, mover.name, dict.fromkeys(values, 'true'))
+        mover.clean_source()
+result = None"""
 SCHEMA = ('CREATE SCHEMA "a b"', 'CREATE TABLE "a b"."{0}%s" (id serial PRIMARY KEY, name citext)',
           """INSERT INTO "a b"."{0}%s" (name) VALUES ('Ünï')""", "CREATE TABLE orders (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY)",
           "CREATE TABLE log (day int PRIMARY KEY) PARTITION BY RANGE (day)", "CREATE TABLE log_1 PARTITION OF log DEFAULT",
@@ -69,6 +77,24 @@ class Import(ImportLab):
         with self.assertRaisesRegex(AssertionError, "not currently accepting connections"):
             self.at_source("SELECT", user="postgres")
         self.assertEqual(self.leftovers(), "00")
+
+    def test_dropping_the_publication_fails_no_write(self) -> None:
+        tables = [f"public.t{n}" for n in range(4)]
+        self.at_source(*(f"CREATE TABLE {one} (id int PRIMARY KEY)" for one in tables))
+        # After each GRANT, the writer looks up the table's publications again.
+        loop = ("DO $$BEGIN WHILE NOT EXISTS (SELECT FROM orders) LOOP "
+                "GRANT SELECT ON {0} TO public; DELETE FROM {0}; COMMIT; END LOOP; END$$")
+        writers = [self.start("psql", URI, "-qc", loop.format(one), **self.source.options()) for one in tables]
+        self.target.evaluate(REPUBLISH, *tables)
+        self.at_source("INSERT INTO orders DEFAULT VALUES")
+        self.assertEqual([one.wait() for one in writers], [0] * len(writers))
+
+    def test_a_locked_table_and_an_open_transaction_do_not_keep_the_publication(self) -> None:
+        self.until_following()
+        self.source.session(URI, "BEGIN; LOCK orders; INSERT INTO log VALUES (2);")
+        tag = self.follow("CancelImport 1")
+        self.assertEqual((tag["step"], tag.get("refusal")), ("Cancelled", None))
+        self.assertEqual(self.at_source("SELECT count(*) FROM pg_publication"), "0")
 
     def test_the_extensions_of_a_cloud_provider_stay_behind(self) -> None:
         self.add_extension("google_vacuum_mgmt", "CREATE TABLE runs (id serial PRIMARY KEY); INSERT INTO runs DEFAULT VALUES;")

@@ -194,4 +194,4 @@ class Move:
     def clean_source(self) -> None:
         self.drop_slots()
         with self.source.connect() as cursor:
-            sql.run(cursor, "DROP PUBLICATION IF EXISTS {}", self.name)
+            source.unpublish(cursor, self.name)

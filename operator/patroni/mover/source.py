@@ -16,6 +16,7 @@ PROVIDERS_USERS = ["rdsadmin", "cloudsqladmin", "cloudsqlagent", "azuresu", "azu
 SESSIONS_END_SECONDS = 5
 SLOT_SECONDS = 60
 FENCE_SECONDS = 30
+UNPUBLISH_SECONDS = 5
 # Most of them make rows print alike on every server.
 SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
            "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
@@ -119,6 +120,31 @@ def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
         raise Unfit(f"replicating {table} would break its updates: {error.diag.message_detail or first_line(error)} Give it a primary "
                     "key without generated columns, and REPLICA IDENTITY DEFAULT") from None
     cursor.execute("COMMIT")
+
+
+def unpublish(cursor: Any, name: str) -> None:
+    """Drops a publication of tables that are in use. PostgreSQL fails an UPDATE or DELETE with "cache lookup failed for publication" if
+    it has found the publication through its table just before. So the tables leave it first, and their writers get time to finish."""
+    tables = sql.rows(cursor, "SELECT prrelid::regclass::text FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid "
+                              "WHERE pubname = %s", name)
+    deadline = time.monotonic() + UNPUBLISH_SECONDS
+    for table, in tables:
+        # One lock at a time cannot deadlock with a migration. An autovacuum gives way within the timeout.
+        with contextlib.suppress(errors.LockNotAvailable, errors.UndefinedTable, errors.UndefinedObject):
+            cursor.execute(f"SET LOCAL lock_timeout = '2s'; ALTER PUBLICATION {name} DROP TABLE ONLY {table}")
+        if time.monotonic() > deadline:
+            break
+    waiting, deadline = writers(cursor) if tables else set(), time.monotonic() + UNPUBLISH_SECONDS
+    while waiting and time.monotonic() < deadline:
+        time.sleep(0.05)
+        waiting &= writers(cursor)
+    cursor.execute(f"SET LOCAL client_min_messages = warning; DROP PUBLICATION IF EXISTS {name}")
+
+
+def writers(cursor: Any) -> set[str]:
+    """The open transactions that have begun to write in this database."""
+    return {one for one, in sql.rows(cursor, "SELECT virtualtransaction FROM pg_locks JOIN pg_database d ON d.oid = database "
+                                             "WHERE datname = current_database() AND mode = 'RowExclusiveLock' AND pid IS NOT NULL")}
 
 
 def create_slot(cursor: Any, name: str) -> None:

@@ -82,7 +82,8 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
     if sql.rows(origin.cursor, "SELECT FROM pg_database WHERE datname = %s AND datallowconn", database):
         try:
             with origin.connect_as_superuser(database) as cursor:  # earlier releases created it as a superuser
-                sql.run(cursor, "SET session_replication_role = replica; DROP PUBLICATION IF EXISTS {}", MOVE)
+                cursor.execute("SET session_replication_role = replica")
+                source.unpublish(cursor, MOVE)
         except psycopg2.Error as error:
             raise Problem(f"cannot drop the publication in {database}: {source.text_of(error)}") from None
 

@@ -141,7 +141,7 @@ class Transfer:
             self._split.prepare_target(new.cursor, self._shard)
         self._baseline = schema.Baseline.of(stored, copied, new.database.as_superuser)
         contents.carried_extension_tables(old.cursor, new.cursor, whole=not self._split)  # refuses what the copy lacks
-        old.superuser.execute(f"SET client_min_messages = warning; DROP PUBLICATION IF EXISTS {MOVE}")
+        source.unpublish(old.superuser, MOVE)
         source.publish(old.cursor, MOVE, filters)
         access.ensure_replicator(self._origin.cursor, old.database.owner)
         source.create_slot(old.superuser, MOVE)
