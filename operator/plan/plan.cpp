@@ -351,8 +351,8 @@ class Planner {
             }
         }
         // A crash between two removals must leave no Service without its pods.
-        std::ranges::stable_partition(plan_.removals,
-                                      [](const Removal& one) { return one.kind == "Service"; });
+        std::stable_partition(plan_.removals.begin(), plan_.removals.end(),
+                              [](const Removal& one) { return one.kind == "Service"; });
     }
 
     const Releases& releases_;

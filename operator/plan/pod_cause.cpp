@@ -355,7 +355,7 @@ std::vector<const Json*> statusesByImportance(const Json& pod, bool withInitCont
         out.push_back(&container);
     }
     const auto* main = api::mainContainerStatusEntry(pod);
-    std::ranges::stable_partition(out, [&](const Json* one) { return one == main; });
+    std::stable_partition(out.begin(), out.end(), [&](const Json* one) { return one == main; });
     if (withInitContainers) {
         auto next = out.begin();
         for (const auto& container : base::arrayAt(pod, "/status/initContainerStatuses")) {

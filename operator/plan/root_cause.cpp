@@ -14,6 +14,7 @@
 #include "base/clock.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/names.h"
 #include "plan/failures.h"
 #include "plan/pod/web_pods.h"
 #include "plan/pod_cause.h"
