@@ -29,11 +29,15 @@ foreach(folder operator/base operator/kube operator/runtime operator/api operato
   get_filename_component(layer ${folder} NAME)
   file(GLOB_RECURSE sources RELATIVE ${root} ${root}/${folder}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/main.cpp|^chaos/(ledger|freeze|probe)/|kube/(cpprest_)?transport")
-  list(FILTER sources EXCLUDE REGEX "runtime/(boot_clock|heap|manager|metrics|process|time_zones)")
+  list(FILTER sources EXCLUDE REGEX "runtime/(boot_clock|heap|manager|metrics|process|time_zones|wakeup)")
   list(TRANSFORM sources PREPEND ${root}/)
   add_library(sa_${layer} OBJECT ${sources})
   set_target_properties(sa_${layer} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
   target_link_libraries(kubectl-scalableapp PRIVATE sa_${layer})
+endforeach()
+# The faults judge the probe's samples with these.
+foreach(name histogram ramp samples)
+  target_sources(kubectl-scalableapp PRIVATE ${root}/chaos/probe/${name}.cpp)
 endforeach()
 # The tiers use the same local names, so each folder is a unit of its own.
 set_target_properties(sa_plan PROPERTIES UNITY_BUILD_MODE GROUP)
