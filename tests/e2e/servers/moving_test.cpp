@@ -174,7 +174,7 @@ TEST_F(Moving, AnUpgradeWithStandbysIsCheckedAndSurvivesAKilledJob) {
                   "from pg_database where datname = 'app'"),
               "t\n");
     const auto backup = plugin({"backup", "now", "shop"});
-    EXPECT_TRUE(backup.ok()) << backup.err;
+    ASSERT_TRUE(backup.ok()) << backup.err;
     ASSERT_TRUE(plugin({"switchover", "shop"}).ok());
 
     apply(version(15, 2, icu + ", upgradeTo: 15"));
