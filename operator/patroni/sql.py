@@ -8,6 +8,8 @@ from psycopg2 import extensions, sql
 
 from . import paths
 
+AGENT_SESSION, MOVER_SESSION = "scalableapp-agent", "scalableapp-mover"
+OWN_SESSIONS = [AGENT_SESSION, MOVER_SESSION]  # by application_name; no visitor waits for them
 # The application owns its database, so its settings and objects must not affect these sessions. Their changes are repeated after
 # a failover, and need not wait for a standby.
 OPTIONS = ("-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=5s "
@@ -18,7 +20,7 @@ OPTIONS = ("-c search_path=pg_catalog -c synchronous_commit=local -c statement_t
 def superuser(database: str = "postgres") -> Iterator[Any]:
     """Yields a cursor in autocommit mode."""
     with contextlib.closing(psycopg2.connect(host=paths.SOCKETS, user="postgres", dbname=database, connect_timeout=5,
-                                             application_name="scalableapp-agent", options=OPTIONS)) as connection:
+                                             application_name=AGENT_SESSION, options=OPTIONS)) as connection:
         connection.autocommit = True
         yield connection.cursor()
 

@@ -50,7 +50,7 @@ TABLES = ("SELECT oid, regexp_replace(oid::regclass::text, '^public[.]', '') FRO
 HELD = """
     SELECT virtualtransaction, relation, mode FROM pg_locks JOIN pg_stat_activity USING (pid)
     WHERE granted AND relation >= 16384 AND database = datid AND datname = current_database() AND backend_type = 'client backend'
-      AND application_name NOT IN ('scalableapp-agent', 'scalableapp-mover')"""
+      AND application_name <> ALL(%s)"""
 
 logger = logging.getLogger(__name__)
 
@@ -67,7 +67,7 @@ class Watch:
             self._longest[relation, mode] = max(self._longest.get((relation, mode), 0), seconds)
 
     def look(self) -> None:
-        held, now = sql.rows(self.cursor, HELD), time.time()
+        held, now = sql.rows(self.cursor, HELD, sql.OWN_SESSIONS), time.time()
         self._since = {lock: self._since.get(lock, now) for lock in held}
         for (_, relation, mode), since in self._since.items():
             self._note(relation, mode, now - since)

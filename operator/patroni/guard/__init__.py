@@ -6,7 +6,6 @@ from .. import shards
 SCHEMA = "scalableapp_guard"
 BLOCKED, BLOCKS, BREAKS = "MigrationBlocked", "MigrationBlocks", "MigrationBreaksRelease"
 LONGEST_MESSAGE = 300
-OWN_SESSIONS = ["scalableapp-agent", "scalableapp-mover"]  # by application_name; no visitor waits for them
 
 
 def group_of(database: str) -> str | None:

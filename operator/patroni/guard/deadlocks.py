@@ -7,7 +7,6 @@ import time
 from typing import Any
 
 from .. import logins, sql
-from . import OWN_SESSIONS
 
 EVERY_SECONDS = 0.025
 MODES = ["AccessShareLock", "RowShareLock", "RowExclusiveLock", "ShareUpdateExclusiveLock", "ShareLock", "ShareRowExclusiveLock",
@@ -55,7 +54,7 @@ class Deadlock:
 def find(cursor: Any) -> list[Deadlock]:
     if not sql.rows(cursor, BOTH_WAIT, logins.MIGRATION)[0][0]:
         return []
-    cursor.execute(CYCLES, {"modes": MODES, "conflicts": CONFLICTS, "user": logins.MIGRATION, "own": OWN_SESSIONS})
+    cursor.execute(CYCLES, {"modes": MODES, "conflicts": CONFLICTS, "user": logins.MIGRATION, "own": sql.OWN_SESSIONS})
     return [Deadlock(*row) for row in cursor.fetchall()]
 
 

@@ -11,7 +11,7 @@ from typing import Any
 import psycopg2
 
 from .. import contract, logins, sql
-from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, OWN_SESSIONS, deadlocks
+from . import BLOCKED, BLOCKS, LONGEST_MESSAGE, deadlocks
 
 EVERY_SECONDS = 0.25
 DEADLOCK = "it was in a deadlock"  # the operator chooses its remedy by these first words
@@ -77,14 +77,17 @@ class Watch:
         self._check_waits(cursor, run)
 
     def _end_deadlocks(self, cursor: Any, run: contract.GuardedRun) -> None:
-        found = deadlocks.wait_for_one(cursor, EVERY_SECONDS)
-        for one in [one for one in found if one.pid not in self._reported and end_session(cursor, one.pid)]:
-            self._reported.add(one.pid)
+        ended = []
+        for one in deadlocks.wait_for_one(cursor, EVERY_SECONDS):
+            if one.pid not in self._reported and end_session(cursor, one.pid):
+                self._reported.add(one.pid)
+                ended.append(one)
+        for one in ended:  # afterwards, because table_name connects, and PostgreSQL may fail the application meanwhile
             blocked = f", while it blocked {table_name(one.database, one.relation)}" if one.relation else ""
             self._tell(run, one.database, BLOCKED, f"{DEADLOCK} with another session{blocked}")
 
     def _check_waits(self, cursor: Any, run: contract.GuardedRun) -> None:
-        cursor.execute(OBSTACLES, {"user": logins.MIGRATION, "own": OWN_SESSIONS})
+        cursor.execute(OBSTACLES, {"user": logins.MIGRATION, "own": sql.OWN_SESSIONS})
         now, limit, findings = time.monotonic(), run.max_block_seconds, []
         for pid, database, seconds, sessions, relation, mode, blocker in cursor.fetchall():
             if blocker:

@@ -51,7 +51,7 @@ class Source:
         self.database, self._called = address["dbname"], called
         self._address = {"connect_timeout": "10", "keepalives_idle": "10", "keepalives_interval": "5", "keepalives_count": "3",
                          **{key: value for key, value in address.items() if key != "password"},
-                         "passfile": f"{paths.WORK}/{name}.pgpass", "application_name": "scalableapp-mover"}
+                         "passfile": f"{paths.WORK}/{name}.pgpass", "application_name": sql.MOVER_SESSION}
 
     def conninfo(self, **changes: str) -> str:
         return str(extensions.make_dsn(**{**self._address, **changes}))
