@@ -3,6 +3,7 @@ import os
 import shutil
 import subprocess
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from lab import HOSTS, USER, Lab, Pod, eventually
@@ -95,6 +96,39 @@ class Import(ImportLab):
         tag = self.follow("CancelImport 1")
         self.assertEqual((tag["step"], tag.get("refusal")), ("Cancelled", None))
         self.assertEqual(self.at_source("SELECT count(*) FROM pg_publication"), "0")
+
+    def test_locked_tables_leave_the_publication_last(self) -> None:
+        self.until_following()
+        holder = self.source.session(URI, "BEGIN; LOCK orders;")
+        with ThreadPoolExecutor() as pool:
+            cancel = pool.submit(self.follow, "CancelImport 1")
+            self.await_lock_wait_of_publication()
+            published = self.at_source("SELECT prrelid::regclass FROM pg_publication_rel")
+            self.end(holder)
+        self.assertEqual((published, cancel.result()["step"]), ("orders", "Cancelled"))
+
+    def test_a_concurrent_index_build_does_not_keep_the_publication(self) -> None:
+        self.until_following()
+        writer = self.source.session(URI, "BEGIN; INSERT INTO orders DEFAULT VALUES;")
+        index = self.start("psql", URI, "-qc", "CREATE INDEX CONCURRENTLY ON orders (id)", **self.source.options())
+        eventually("the index waits", lambda: self.source.sql("SELECT count(*) FROM pg_locks WHERE NOT granted") == "1")
+        with ThreadPoolExecutor() as pool:
+            cancel = pool.submit(self.follow, "CancelImport 1")
+            self.await_lock_wait_of_publication()
+            self.end(writer)  # the index then waits for the snapshot of ALTER PUBLICATION, which waits for the index
+        self.assertEqual((cancel.result().get("refusal"), index.wait()), (None, 0))
+        self.assertEqual(self.at_source("SELECT count(*) FROM pg_publication"), "0")
+
+    def test_a_schema_that_the_login_may_not_use_does_not_keep_the_publication(self) -> None:
+        self.until_following()
+        self.at_source('ALTER SCHEMA "a b" OWNER TO postgres', user="postgres")
+        self.assertIsNone(self.follow("CancelImport 1").get("refusal"))
+        self.assertEqual(self.at_source("SELECT count(*) FROM pg_publication"), "0")
+
+    def await_lock_wait_of_publication(self) -> None:
+        eventually("ALTER PUBLICATION waits", lambda: self.source.sql(
+            "SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE query ~ 'ALTER PUBLICATION' "
+            "AND waitstart < now() - interval '100ms'") == "1")
 
     def test_the_extensions_of_a_cloud_provider_stay_behind(self) -> None:
         self.add_extension("google_vacuum_mgmt", "CREATE TABLE runs (id serial PRIMARY KEY); INSERT INTO runs DEFAULT VALUES;")

@@ -127,18 +127,26 @@ def unpublish(cursor: Any, name: str) -> None:
     it has found the publication through its table just before. So the tables leave it first, and their writers get time to finish."""
     tables = sql.rows(cursor, "SELECT prrelid::regclass::text FROM pg_publication_rel JOIN pg_publication p ON p.oid = prpubid "
                               "WHERE pubname = %s", name)
+    locked = [table for table, in tables if not take_out(cursor, name, table, "10ms")]
     deadline = time.monotonic() + UNPUBLISH_SECONDS
-    for table, in tables:
-        # One lock at a time cannot deadlock with a migration. An autovacuum gives way within the timeout.
-        with contextlib.suppress(errors.LockNotAvailable, errors.UndefinedTable, errors.UndefinedObject):
-            cursor.execute(f"SET LOCAL lock_timeout = '2s'; ALTER PUBLICATION {name} DROP TABLE ONLY {table}")
-        if time.monotonic() > deadline:
-            break
+    while locked and time.monotonic() < deadline:
+        take_out(cursor, name, locked.pop(), "2s")  # an autovacuum gives way within this time
     waiting, deadline = writers(cursor) if tables else set(), time.monotonic() + UNPUBLISH_SECONDS
     while waiting and time.monotonic() < deadline:
         time.sleep(0.05)
         waiting &= writers(cursor)
     cursor.execute(f"SET LOCAL client_min_messages = warning; DROP PUBLICATION IF EXISTS {name}")
+
+
+def take_out(cursor: Any, name: str, table: str, lock_timeout: str) -> bool:
+    """False if the table is locked. Whatever stays in the publication goes with DROP PUBLICATION."""
+    try:
+        cursor.execute(f"SET LOCAL lock_timeout = '{lock_timeout}'; ALTER PUBLICATION {name} DROP TABLE ONLY {table}")
+    except (errors.LockNotAvailable, errors.DeadlockDetected):  # CREATE INDEX CONCURRENTLY waits for this statement's snapshot
+        return False
+    except psycopg2.ProgrammingError:  # the table was renamed or dropped, or the login may not use its schema
+        pass
+    return True
 
 
 def writers(cursor: Any) -> set[str]:
