@@ -38,7 +38,7 @@ def supersede(clusters: Clusters, record: Record, newer: Record) -> None:
                 rows.fence(split.departed(origin))
     copies.note_location(clusters[0], record.name, newer.cluster)
     copies.end_replication(origin, record.database, clusters[newer.cluster])
-    copies.retire(origin, record, records.KEPT, "the move was interrupted before the comparison")
+    copies.retire(origin, record, records.KEPT, "the move was interrupted before it had recorded a comparison")
 
 
 def release(clusters: Clusters, record: Record) -> None:
