@@ -164,16 +164,22 @@ class Deadlocks(WithUsers):
         self.assertEqual([one.message for one in findings], ["it was in a deadlock with another session"])
 
     def test_with_a_parallel_worker(self) -> None:
+        self.check_parallel_query("teams")
+
+    def test_with_a_parallel_worker_and_a_table_that_only_its_leader_holds(self) -> None:
+        self.check_parallel_query("sites")
+
+    def check_parallel_query(self, altered: str) -> None:
         self.succeed(APPLICATION, "INSERT INTO teams VALUES (1); CREATE FUNCTION members() RETURNS bigint LANGUAGE plpgsql PARALLEL SAFE "
                                   "AS 'BEGIN RETURN (SELECT count(*) FROM users); END'")
         with self.guarded(seconds=OBSTACLE_SECONDS) as findings:
             migration = self.holding(MIGRATION, "ALTER TABLE users ADD COLUMN note text")
-            reader = self.holding(APPLICATION, "SET parallel_setup_cost = 0; SET parallel_tuple_cost = 0; "
+            reader = self.holding(APPLICATION, "SELECT FROM sites; SET parallel_setup_cost = 0; SET parallel_tuple_cost = 0; "
                                                "SET min_parallel_table_scan_size = 0; SET parallel_leader_participation = off")
             self.finish(reader, "SELECT FROM teams WHERE members() > id")
             eventually("a worker waits", lambda: self.primary.sql(
                 "SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'parallel worker' AND wait_event_type = 'Lock'") == "1")
-            self.finish(migration, "ALTER TABLE teams ADD COLUMN note text")
+            self.finish(migration, f"ALTER TABLE {altered} ADD COLUMN note text")
             self.assertEqual(reader.wait(), 0)
         self.assertEqual([one.message for one in findings], [self.FOUND])
 

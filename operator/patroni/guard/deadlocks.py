@@ -1,7 +1,8 @@
 """Finds the sessions of a migration that are in a deadlock.
 
 PostgreSQL checks a session when it has waited for deadlock_timeout, and fails that session. That is usually the application's, so the
-guard has to act first. It waits for half of that time, in which a migration with a short lock_timeout gives way by itself."""
+guard has to act first. It acts when any session in the cycle has waited for half of that time. Until then, a migration with a short
+lock_timeout can give way by itself."""
 import dataclasses
 import time
 from typing import Any
@@ -23,17 +24,19 @@ CONFLICTS = [".......X",
 # Unlike pg_locks, this view does not hold up the lock manager.
 BOTH_WAIT = "SELECT count(DISTINCT usename = %s) = 2 FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
 # Not pg_blocking_pids(), which also lists who is ahead in a queue: PostgreSQL resolves such a cycle by reordering, and fails nobody.
+# A parallel query counts as its leader, which waits for the workers without a lock.
 CYCLES = """
     WITH RECURSIVE locks AS MATERIALIZED (
-        SELECT pid, granted, waitstart, locktype, relation, array_position(%(modes)s, mode) AS mode,
+        SELECT coalesce(leader_pid, pid) AS pid, usename, datname, application_name, granted, waitstart, locktype, relation,
+               array_position(%(modes)s, mode) AS mode,
                (locktype, database, relation, page, tuple, virtualxid, transactionid, classid, objid, objsubid)::text AS object
-        FROM pg_locks),
+        FROM pg_locks JOIN pg_stat_activity USING (pid)),
     rows_awaited AS MATERIALIZED (SELECT pid, min(relation) AS relation FROM locks WHERE locktype = 'tuple' GROUP BY pid),
     waits AS MATERIALIZED (
-        SELECT w.pid AS waiter, h.pid AS holder, usename, datname, coalesce(w.relation, r.relation) AS relation,
+        SELECT w.pid AS waiter, h.pid AS holder, w.usename, w.datname, coalesce(w.relation, r.relation) AS relation,
                w.waitstart < statement_timestamp() - current_setting('deadlock_timeout')::interval / 2 AS overdue,
-               usename <> %(user)s AND application_name <> ALL(%(own)s) AS application
-        FROM locks w JOIN locks h USING (object) JOIN pg_stat_activity a ON a.pid = w.pid LEFT JOIN rows_awaited r ON r.pid = w.pid
+               w.usename <> %(user)s AND w.application_name <> ALL(%(own)s) AS application
+        FROM locks w JOIN locks h USING (object) LEFT JOIN rows_awaited r ON r.pid = w.pid
         WHERE NOT w.granted AND h.granted AND h.pid <> w.pid AND substr((%(conflicts)s::text[])[w.mode], h.mode, 1) = 'X'),
     paths AS (
         SELECT waiter, holder, datname, relation, overdue, application FROM waits WHERE usename = %(user)s
