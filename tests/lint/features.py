@@ -4,6 +4,10 @@ import re
 import sys
 from pathlib import Path
 
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "lib"))
+from stalest import LONG_STAGES  # noqa: E402
+
 PAGE = "docs/limits.md"
 HEADING = "## How each feature is tested\n"
 NEVER_PASSED = "long, no recorded pass"
@@ -14,16 +18,17 @@ def lines_of(path: Path) -> list[str]:
     return [line for line in path.read_text(encoding="utf-8").splitlines() if line and not line.startswith("#")]
 
 
-def defined_tests(tree: Path) -> set[str]:
-    """Names without their stage. They come from the sources, so that this needs no build. Names that a loop makes are missing."""
-    names: set[str] = set()
+def defined_tests(tree: Path) -> dict[str, str]:
+    """Each name, and its stage if add_test names one. They come from the sources, so that this needs no build. Names that a loop makes
+    are missing."""
+    names: dict[str, str] = {}
     for source in tree.glob("tests/**/*_test.cpp"):
         found = re.findall(r"^TEST(?:_F)?\(\s*(\w+),\s*(\w+)\)", source.read_text(encoding="utf-8"), re.MULTILINE)
-        names.update(f"{suite}.{name}" for suite, name in found)
+        names.update((f"{suite}.{name}", "") for suite, name in found)
     for listing in tree.glob("tests/**/CMakeLists.txt"):
         text = listing.read_text(encoding="utf-8")
-        names.update(re.findall(r"^ *add_test\(NAME \w+\.([\w.]+)\s", text, re.MULTILINE))
-        names.update(f"Bundle.{name}" for name in re.findall(r"^ *bundle_test\(([\w.]+)\s", text, re.MULTILINE))
+        names.update((name, stage) for stage, name in re.findall(r"^ *add_test\(NAME (\w+)\.([\w.]+)\s", text, re.MULTILINE))
+        names.update((f"Bundle.{name}", "") for name in re.findall(r"^ *bundle_test\(([\w.]+)\s", text, re.MULTILINE))
     return names
 
 
@@ -46,9 +51,9 @@ class Records:
             return f"the level \"{level}\" is not one of: {'; '.join(LEVELS)}"
         if test not in self.defined:
             return f"there is no test {test}"
-        is_long = any(re.fullmatch(pattern, test) for pattern in self.long)
+        is_long = self.defined[test] in LONG_STAGES or any(re.fullmatch(pattern, test) for pattern in self.long)
         if level == "CI" and is_long:
-            return f"CI does not run {test}, because tests/long lists it"
+            return f"CI does not run {test}, because it is a long test"
         if level == "CI" and any(re.fullmatch(pattern, test) for pattern in self.may_skip):
             return f"CI may skip {test}, because tests/may-skip lists it"
         if level in ("long", NEVER_PASSED) and not is_long:
