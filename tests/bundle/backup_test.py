@@ -176,6 +176,19 @@ class OnAVolume(VolumeBackups):
             self.assertFalse(get("backup", "/status")["running"])
 
 
+class BesideAnUpload(VolumeBackups):
+    def test_the_stanza_is_checked_while_wal_is_uploaded(self) -> None:
+        # The upload of a named pipe lasts while the test keeps it open.
+        pipe = self.primary.data + "/pg_wal/00000009.history"
+        os.mkfifo(pipe)
+        os.chmod(pipe, 0o666)
+        self.primary.write("pgdata/pg_wal/archive_status/00000009.history.ready", "")
+        self.primary.sql("INSERT INTO orders VALUES (2)", "SELECT pg_switch_wal()")
+        self.addCleanup(os.close, eventually("the upload has begun", lambda: os.open(pipe, os.O_WRONLY | os.O_NONBLOCK)))
+        for command in ("stanza-create", "stanza-upgrade"):
+            self.backup.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('repository').run(*values)", command)
+
+
 class Stalled(VolumeBackups):
     def waiting(self) -> int:
         return len(glob.glob(self.primary.data + "/pg_wal/archive_status/*.ready"))

@@ -14,6 +14,9 @@ STANZA = "app"
 PORT = 8432
 PROCESSES = int(os.environ.get("SCALABLEAPP_BACKUP_PROCESSES", "2"))  # the operator derives it from the resources
 SPOOL = os.path.join(paths.WORK, "spool")
+# stanza-create and an upload of WAL each take the archive's lock in both pods. In one folder, the upload would fail the other command,
+# or lose the lock and exit silently, for which archive_command waits a minute.
+SERVER_LOCKS = os.path.join(paths.WORK, "server-lock")
 SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token", "repo1-azure-key")
 CRYPTO_ERROR, FORMAT_ERROR = 95, 29
 LONGEST_MESSAGE = 300
@@ -121,7 +124,8 @@ class Server:
     def start(self) -> None:
         if self._process is None or self._process.poll() is not None:
             # By the environment, because the processes that serve a client read the configuration again.
-            self._process = subprocess.Popen([PROGRAM, "server"], env={**os.environ, "PGBACKREST_CONFIG": self._configuration.path})
+            options = {"PGBACKREST_CONFIG": self._configuration.path, "PGBACKREST_LOCK_PATH": SERVER_LOCKS}
+            self._process = subprocess.Popen([PROGRAM, "server"], env={**os.environ, **options})
 
     def reload(self) -> None:
         if self._process is not None:
