@@ -13,7 +13,8 @@ ENV NODE_EXTRA_CA_CERTS=$SSL_CERT_FILE
 
 # With Debian's gems and a frozen lock file for them, `bundle install` needs no gem server.
 FROM base AS rails
-RUN apt-get install -qq --no-install-recommends puma ruby ruby-activerecord ruby-bundler ruby-pg ruby-railties ruby-sidekiq tzdata >/dev/null
+RUN apt-get install -qq --no-install-recommends puma ruby ruby-activerecord ruby-bcrypt ruby-bundler ruby-pg ruby-railties ruby-sidekiq \
+    tzdata >/dev/null
 COPY Gemfile /app/
 RUN cd /app && bundle lock --local && mkdir -p vendor/cache
 ENV BUNDLE_FROZEN=true
