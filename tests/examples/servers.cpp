@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
@@ -31,7 +32,19 @@
 namespace test {
 namespace {
 
-const std::string kPostgres = "/usr/lib/postgresql/15/bin/";
+// Of the newest version that is installed.
+std::string postgresPrograms() {
+    std::string newest;
+    std::error_code none;
+    for (const auto& version : std::filesystem::directory_iterator("/usr/lib/postgresql", none)) {
+        if (std::filesystem::exists(version.path() / "bin/postgres")) {
+            newest = std::max(newest, version.path().string());
+        }
+    }
+    return newest + "/bin/";
+}
+
+const std::string kPostgres = postgresPrograms();
 const std::string kRabbit = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 
 // RabbitMQ needs 7 s of CPU time to start, and may get a tenth of a CPU beside the bundle tests.
