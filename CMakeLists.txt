@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(scalableapp VERSION 0.7.0 LANGUAGES CXX
+project(scalableapp VERSION 0.8.0 LANGUAGES CXX
         DESCRIPTION "One resource for an application that grows from one server to millions of users")
 
 set(CMAKE_CXX_STANDARD 20)

@@ -20,7 +20,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   maxUnavailable: 1
@@ -40,7 +40,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -53,7 +53,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -67,7 +67,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -88,7 +88,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -103,7 +103,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -149,7 +149,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -254,7 +254,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -273,7 +273,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -292,7 +292,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -312,7 +312,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -332,7 +332,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -352,7 +352,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -372,7 +372,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -392,7 +392,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -412,7 +412,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -432,7 +432,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -451,7 +451,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -470,7 +470,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 1
@@ -486,7 +486,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: chaos
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: chaos
@@ -502,12 +502,12 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: chaos
-          image: scalableapp-operator:0.7.0
+          image: scalableapp-operator:0.8.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-chaos]
           terminationMessagePolicy: FallbackToLogsOnError
           args:
-            - --probe-image=scalableapp-operator:0.7.0
+            - --probe-image=scalableapp-operator:0.8.0
             - --log-format=json
             - --log-level=info
             - --listen=:8080
@@ -567,7 +567,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 2
@@ -583,7 +583,7 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.7.0"
+        app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
         kubectl.kubernetes.io/default-container: operator
@@ -599,7 +599,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: scalableapp-operator:0.7.0
+          image: scalableapp-operator:0.8.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-operator]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -608,8 +608,8 @@ spec:
             - --replicas=2
             - --gateway-http-port=80
             - --gateway-https-port=443
-            - --patroni-image=scalableapp-patroni:0.7.0
-            - --bucket-image=scalableapp-bucket:0.7.0
+            - --patroni-image=scalableapp-patroni:0.8.0
+            - --bucket-image=scalableapp-bucket:0.8.0
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json
@@ -670,7 +670,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -762,7 +762,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -789,7 +789,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -880,7 +880,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
@@ -894,7 +894,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-databases
@@ -908,7 +908,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.7.0"
+    app.kubernetes.io/version: "0.8.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-chaos

@@ -514,4 +514,13 @@ TEST_F(SixthRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
     upgradeEveryTier();
 }
 
+class SeventhRelease : public ReleaseWithEveryTier {
+  protected:
+    SeventhRelease() : ReleaseWithEveryTier("757b0fa6") {}
+};
+
+TEST_F(SeventhRelease, EveryTierKeepsItsPodsAndItsDataThroughAnUpgrade) {
+    upgradeEveryTier();
+}
+
 }  // namespace

@@ -59,8 +59,6 @@ class RecordedApp {
         while (std::getline(in, line)) {
             seen_.children.push_back(running(base::parseJson(line).value()));
         }
-        // A new default image is the one documented cause of a restart.
-        images_ = plan::imagesSeen(resource, seen_.children);
         seen_.environment.patroniImage = "scalableapp-patroni:next";
         seen_.environment.bucketImage = "scalableapp-bucket:next";
     }
@@ -68,7 +66,8 @@ class RecordedApp {
     // Applies one plan, and returns the workloads that it changes, adds or no longer wants.
     std::set<std::string> reconcile() {
         auto app = api::parseScalableApp(resource).value();
-        plan::useDefaultImages(app, resource, images_);
+        plan::useDefaultImages(app, resource, {});
+        plan::useFullImageNames(app, resource, seen_.children);
         std::set<std::string> changed;
         for (const auto& child : seen_.children) {
             if (hasPods(child) && child["kind"] != "Job") {
@@ -108,7 +107,6 @@ class RecordedApp {
 
   private:
     plan::Observed seen_{.children = {}, .now = {}, .assumeServing = true};
-    plan::DefaultImages images_;
 };
 
 TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
@@ -122,7 +120,7 @@ TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path();
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path() << ", second reconcile";
     }
-    EXPECT_GE(examples, 74);
+    EXPECT_GE(examples, 99);
 }
 
 TEST(OperatorUpgrade, RestartsProxiesOnlyForANewRequest) {
