@@ -6,7 +6,7 @@ import threading
 import time
 import unittest
 
-from scene import PLUGIN, Origin, Proxy, Scene, haproxy_version, wait_for
+from scene import PLUGIN, Origin, Proxy, Scene, wait_for
 from planned_proxies import ask, get, statuses
 
 BALANCER = {"algorithm": "RoundRobin"}
@@ -120,10 +120,12 @@ class Connections(Scene):
 
 class Newer(Scene):
     def setUp(self):
-        self.assertGreaterEqual(haproxy_version(), (3, 0))
+        self.needs_haproxy(3, 0)
         super().setUp()
 
     def test_a_get_shares_an_idle_pod_connection_and_a_post_never_fails_by_one(self):
+        self.needs_haproxy(3, 2)
+
         def close_at_the_second_request(request):
             """As a pod whose idle timeout ends just then."""
             request.close_connection = hasattr(request, "was_used")
@@ -147,6 +149,8 @@ class Newer(Scene):
 
     def test_a_get_is_sent_again_on_a_new_connection(self):
         """Some servers close every connection soon after its response, and do not announce that."""
+        self.needs_haproxy(3, 2)
+
         def close_at_the_second_request(request):
             request.close_connection = hasattr(request, "was_used")
             request.was_used = True

@@ -5,7 +5,7 @@ import socket
 import time
 import unittest
 
-from scene import Scene, haproxy_version, wait_for
+from scene import Scene, wait_for
 from planned_proxies import UPGRADE, ask, get, send
 
 LAYOUTS = ({}, {"retry": {"attempts": 1}})
@@ -149,7 +149,7 @@ class RequestLog(Balancer):
 
 class Newer(Balancer):
     def setUp(self):
-        self.assertGreaterEqual(haproxy_version(), (3, 3))
+        self.needs_haproxy(3, 3)
         super().setUp()
 
     def test_the_log_has_the_pod_that_a_client_left_and_a_response_that_was_cut(self):

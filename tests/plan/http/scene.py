@@ -70,6 +70,10 @@ class Scene(unittest.TestCase):
     def setUp(self):
         self.origin = self.enterContext(Origin())
 
+    def needs_haproxy(self, *series):
+        if haproxy_version() < series:
+            self.skipTest("needs HAProxy %d.%d" % series)
+
     def start(self, spec, ports=None, **options):
         """The load balancer if the spec has one, and the edge in front of it."""
         ports = ports or [self.origin.server_port]

@@ -397,8 +397,9 @@ std::string reuseRules(const HaproxyModel& model) {
 std::string backendSection(const HaproxyModel& model, const std::string& name,
                            const std::vector<HaproxyPool>& pools) {
     const auto& resilience = model.resilience;
+    // junk-response: the previous response on that connection had more bytes than it announced.
     std::string out = "backend " + name + "\n" + balanceOf(model.algorithm) + checkRules(model) +
-                      "    retry-on conn-failure empty-response" +
+                      "    retry-on conn-failure empty-response junk-response" +
                       (resilience.retry ? " 500 502 503 504\n" : "\n");
     if (waitsToRetry(resilience)) {
         out += waitRules(*resilience.retry, name);
