@@ -44,6 +44,12 @@ std::string postgresPrograms() {
     return newest + "/bin/";
 }
 
+// tests/servers/with puts the default series first in the PATH.
+std::string redisProgram() {
+    const auto found = e2e::run({"sh", "-c", "command -v redis-server"}).out;
+    return found.substr(0, found.find('\n'));
+}
+
 const std::string kPostgres = postgresPrograms();
 const std::string kRabbit = "/usr/lib/rabbitmq/bin/rabbitmq-server";
 
@@ -164,7 +170,7 @@ Servers::~Servers() {
 bool Servers::areInstalled() {
     const std::vector<std::pair<std::string, std::string>> programs = {
         {kPostgres + "postgres", "postgresql"},
-        {"/usr/bin/redis-server", "redis-server"},
+        {redisProgram(), "redis-server"},
         {kRabbit, "rabbitmq-server"}};
     for (const auto& [program, package] : programs) {
         if (access(program.c_str(), X_OK) != 0) {
@@ -210,8 +216,8 @@ void Servers::startDatabase() {
 
 void Servers::startRedis() {
     redisPort_ = support::freePort();
-    start({"/usr/bin/redis-server", "--port", std::to_string(redisPort_), "--bind", "127.0.0.1",
-           "--save", "", "--dir", folder_, "--requirepass", "secret"},
+    start({redisProgram(), "--port", std::to_string(redisPort_), "--bind", "127.0.0.1", "--save",
+           "", "--dir", folder_, "--requirepass", "secret"},
           "");
 }
 

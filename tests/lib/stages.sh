@@ -38,6 +38,7 @@ prepare() {
     beginSelection "$preset ${kubeconfig:-$("$cluster" version)}" || exit 2
     must "Configure ($preset)" cmake --preset "$preset" || return
     beginBundleBuild
+    [ -n "$list" ] || ! wants unit bundle component || fetchServers || return
     mapfile -t targets < <(buildTargets)
     [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target "${targets[@]}"
 }
@@ -181,7 +182,7 @@ testsOf() {
     shift 3
     mapfile -t chosen < <(ctestArguments "$stage")
     mapfile -t environment < <(testEnvironment)
-    env "${environment[@]}" ctest --test-dir "$folder" "${chosen[@]}" -j "$parallel" \
+    withServersOf "$stage" env "${environment[@]}" ctest --test-dir "$folder" "${chosen[@]}" -j "$parallel" \
         --no-tests=error --test-output-size-passed 100000 --test-output-size-failed 1000000 \
         --output-junit "$LOGS/results/$stage.xml" "$@"
 }
@@ -207,6 +208,7 @@ runTests() {
     mkdir -p "$LOGS/e2e"
     STEP_TAIL=0 step "Tests: $stage" testsOf "$stage" "$build" "$(jobsOf "$stage")"
     resultsIn "$stage"
+    recordVersions "$stage"
 }
 
 resultsIn() {

@@ -19,33 +19,28 @@ add_test(NAME unit.Outliers.WithManySeeds
          COMMAND lua5.3 ${CMAKE_CURRENT_SOURCE_DIR}/haproxy_outliers_test.lua ${PROJECT_SOURCE_DIR}/operator/plan/loadbalancer/haproxy 30)
 set_tests_properties(unit.Outliers.OnASimulatedClock unit.Outliers.WithManySeeds PROPERTIES LABELS unit TIMEOUT 900)
 
-# People's images have newer proxies than Debian 12.
-add_test(NAME unit.Proxies.OfTheNewestVersionsDoTheSame
-         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies $<TARGET_FILE:plan_test> --gtest_brief=1
-                 --gtest_filter=*Haproxy*:*Edge*:*Nginx*:*Patience*:*Balanc*:*Famil*:*Overhead*:*Disk*)
-set_tests_properties(unit.Proxies.OfTheNewestVersionsDoTheSame PROPERTIES LABELS unit TIMEOUT 1800 RUN_SERIAL TRUE)
-
 set(proxies python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/overload/proxies_test.py $<TARGET_FILE:kubectl-scalableapp>)
 foreach(class Full ShortWait)
   add_test(NAME unit.ProxyOverload.${class} COMMAND ${proxies} ${class})
   set_tests_properties(unit.ProxyOverload.${class} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
-foreach(class Full FullTable ShortWait Abandoned Surge)
-  add_test(NAME unit.Proxies.${class} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies ${proxies} ${class})
+set(with ${PROJECT_SOURCE_DIR}/tests/servers/with)
+foreach(class FullTable Abandoned Surge)
+  add_test(NAME unit.Proxies.${class} COMMAND ${with} haproxy nginx -- ${proxies} ${class})
   set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
 
 foreach(test cache.Sharing cache.Lifetimes cache.Passing client.Addresses client.RateLimits client.Connections
-             response.SlowResponses response.StaticResponses response.RequestLog)
+             response.SlowResponses response.StaticResponses response.RequestLog reuse.IdleConnections reuse.KeptClients reuse.StrayBytes)
   string(REGEX MATCH "(.*)[.](.*)" _ ${test})
   add_test(NAME unit.Http.${CMAKE_MATCH_2}
            COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
   set_tests_properties(unit.Http.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()
-foreach(file cache client response)
-  add_test(NAME unit.Proxies.Http.${file} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies
-                                                  python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
-  set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)
+foreach(file client response)
+  add_test(NAME unit.Http.Newer.${file}
+           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp> Newer)
+  set_tests_properties(unit.Http.Newer.${file} PROPERTIES LABELS unit TIMEOUT 300 SKIP_REGULAR_EXPRESSION "OK .skipped=")
 endforeach()
 foreach(test whole_site.AnyHeaders whole_site.Steps whole_site.Browsers whole_site.Rushes kept.Kept
              sites.Django sites.Rails sites.SocketIo sites.Next)
@@ -54,11 +49,32 @@ foreach(test whole_site.AnyHeaders whole_site.Steps whole_site.Browsers whole_si
            COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
   set_tests_properties(unit.Http.Edge.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 900 SKIP_REGULAR_EXPRESSION "OK .skipped=")
 endforeach()
-foreach(file whole_site kept)
-  add_test(NAME unit.Proxies.Http.${file} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/newest-proxies
-                                                  python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp>)
-  set_tests_properties(unit.Proxies.Http.${file} PROPERTIES LABELS unit TIMEOUT 900 RUN_SERIAL TRUE)
+
+# The tests above run on the default series, which are the last of these lists. The long ones below repeat them on each earlier series.
+set(tested_series ${PROJECT_SOURCE_DIR}/operator/plan/common/tested_series.h)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tested_series})
+foreach(program Haproxy Nginx)
+  file(STRINGS ${tested_series} line REGEX "k${program}Series")
+  string(REGEX MATCHALL "[0-9]+[.][0-9]+" ${program} "${line}")
+  list(POP_BACK ${program})
 endforeach()
+foreach(haproxy nginx IN ZIP_LISTS Haproxy Nginx)
+  set(name unit.Proxies.OnHaproxy-${haproxy})
+  set(servers haproxy-${haproxy} nginx)
+  if(nginx)
+    string(APPEND name .AndNginx-${nginx})
+    string(APPEND servers -${nginx})
+  endif()
+  add_test(NAME ${name} COMMAND ${with} ${servers} -- ${CMAKE_CTEST_COMMAND} --test-dir ${CMAKE_CURRENT_BINARY_DIR} -j 4 --no-tests=error
+           --output-on-failure -L unit -R "Haproxy|Edge|Nginx|Patience|Balanc|Famil|Overhead|Disk|Http|ProxyOverload|CacheClients"
+           -E "Proxies[.]O|Django|Rails|SocketIo|Next")
+  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1800 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+endforeach()
+list(GET Haproxy 0 haproxy)
+list(GET Nginx 0 nginx)
+add_test(NAME unit.OldestSeries.OfTheProxies COMMAND ${with} haproxy-${haproxy} nginx-${nginx} --
+                                                     python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/reuse_test.py $<TARGET_FILE:kubectl-scalableapp>)
+set_tests_properties(unit.OldestSeries.OfTheProxies PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 
 add_test(NAME unit.ServerStart.OnAnyCluster COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyCluster)
 add_test(NAME unit.ServerStart.OnAnyVolume COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/server_start_test.py AnyVolume)

@@ -5,7 +5,7 @@ DOCKER_WAY='"docker build -t scalableapp-test --target test . && docker run scal
 
 images_key() { content_key images/build images/layers.sh images/oci.py images/pause.c images/web.c; }
 images_folder() { echo "$CACHE/images-$(images_key)"; }
-servers_key() { content_key images/servers images/debian.sh images/oci.py images/rabbitmq-defaults.escript; }
+servers_key() { echo "$(content_key images/servers images/debian.sh images/oci.py images/rabbitmq-defaults.escript)$(! have_micromamba || echo c)"; }
 servers_folder() { echo "$CACHE/servers-$(servers_key)"; }
 
 # debian_mirror: the mirror this machine already uses for its Debian release, whichever that is, as apt itself

@@ -8,3 +8,8 @@ target_link_libraries(cache_writer PRIVATE Threads::Threads)
 add_test(NAME unit.Valkey.DoesWhatRedisDoes
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/valkey $<TARGET_FILE:cache_test> --gtest_filter=CacheMembers.*:CacheClients.*:CacheRepair.*)
 set_tests_properties(unit.Valkey.DoesWhatRedisDoes PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)
+
+set(on_oldest ${PROJECT_SOURCE_DIR}/tests/servers/with redis-7.0 -- $<TARGET_FILE:cache_test>)
+add_test(NAME unit.OldestSeries.OfRedis COMMAND ${on_oldest} --gtest_filter=CacheMembers.PrimaryThatIsToldToGoHandsOver)
+add_test(NAME unit.Redis.On-7.0 COMMAND ${on_oldest} --gtest_filter=CacheMembers.*:CacheClients.*:CacheRepair.*)
+set_tests_properties(unit.OldestSeries.OfRedis unit.Redis.On-7.0 PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)

@@ -124,7 +124,9 @@ void Members::startProxy(size_t place) {
     argv.emplace_back(settings_.separateLogins ? "CHECK_USER=replication" : "CHECK_USER=default");
     argv.push_back(std::string("CHECK_PASSWORD=") +
                    (settings_.separateLogins ? "secret0of0replication" : kPassword));
-    argv.insert(argv.end(), {"/usr/sbin/haproxy", "-db", "-f", root_ + "/haproxy.cfg"});
+    const char* chosen = std::getenv("SCALABLEAPP_HAPROXY");
+    argv.insert(argv.end(), {chosen != nullptr ? chosen : "/usr/sbin/haproxy", "-db", "-f",
+                             root_ + "/haproxy.cfg"});
     proxy_ = std::make_unique<e2e::Background>(argv, folder(place) + "/proxy.log");
 }
 
