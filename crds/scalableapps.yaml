@@ -1356,7 +1356,7 @@ spec:
                   message: "`service.type` may only be `NodePort` when `exposure` is `Ingress` or `Gateway`"
                 properties:
                   image:
-                    description: "Container image with HAProxy 2.6 or later and a shell. Default: `haproxy:3.4.3`."
+                    description: "Container image with HAProxy 2.6, 3.0, 3.2 or 3.4 and a shell. Default: `haproxy:3.4.7`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -1810,7 +1810,7 @@ spec:
                 - paths
                 properties:
                   image:
-                    description: "Container image with nginx 1.22 or later, the standard modules and a shell. Default: `nginx:1.30.4`."
+                    description: "Container image with nginx 1.22, 1.26 or 1.30, the standard modules and a shell. Default: `nginx:1.30.6`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -2369,7 +2369,7 @@ spec:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "Container image with the binaries of PostgreSQL 14 or later. Default: `postgres:17.11`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. Default: `postgres:17.12`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -3655,7 +3655,7 @@ spec:
                     - Redis
                     default: Redis
                   image:
-                    description: "Container image with Redis 7 or later and a shell. Default: `redis:7.4.11`."
+                    description: "Container image with Redis 7 or later and a shell. Default: `redis:7.4.12`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -3899,7 +3899,7 @@ spec:
                     - RabbitMQ
                     default: RabbitMQ
                   image:
-                    description: "Container image with RabbitMQ 3.10 or later. Default: `rabbitmq:4.3.5`."
+                    description: "Container image with RabbitMQ 3.10 or later. Default: `rabbitmq:4.3.6`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -6412,6 +6412,9 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  keptImage:
+                    type: string
+                    maxLength: 1024
                   failedUpgrade:
                     type: object
                     properties:
@@ -6934,6 +6937,9 @@ spec:
                               type: integer
                               format: int64
                               minimum: 0
+                            keptImage:
+                              type: string
+                              maxLength: 1024
                             failedUpgrade:
                               type: object
                               properties:

@@ -281,7 +281,7 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
             auto& cdn = out.emplace();
             from.text(
                 "image", cdn.image, {1, 512},
-                "Container image with nginx 1.22 or later, the standard modules and a shell.");
+                "Container image with nginx 1.22, 1.26 or 1.30, the standard modules and a shell.");
             if (cdn.image == kFormerNginxImage) {
                 cdn.image = kNginxImage;
             }

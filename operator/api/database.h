@@ -66,6 +66,8 @@ struct Database {
     std::optional<Import> import;
     std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
     std::optional<Sharding> sharding;
+    // Not part of the spec. The planner has put the data's image in place of a default that does not fit.
+    bool keepsImage = false;
     bool operator==(const Database&) const = default;
 };
 

@@ -4,18 +4,18 @@
 //
 //   std::string image = api::kRedisImage;
 //
-// A newer one has to be listed in docker-library/official-images (library/redis). What it finds on
-// its volumes it has to read: PostgreSQL keeps its major version; RabbitMQ goes up by one minor
-// version at a time, and never down.
+// Each is a version in tests/tested-versions, and a published tag of the official image. A tier
+// whose data it cannot use keeps its image (plan/stateful/data_image.h). That is judged by the tag,
+// so if PostgreSQL's image moves on from Debian 13, name the system here, as in 17.20-forky.
 #pragma once
 
 namespace api {
 
-inline constexpr const char* kHaproxyImage = "haproxy:3.4.3";
-inline constexpr const char* kNginxImage = "nginx:1.30.4";
-inline constexpr const char* kPostgresImage = "postgres:17.11";
-inline constexpr const char* kRedisImage = "redis:7.4.11";
-inline constexpr const char* kRabbitmqImage = "rabbitmq:4.3.5";
+inline constexpr const char* kHaproxyImage = "haproxy:3.4.7";
+inline constexpr const char* kNginxImage = "nginx:1.30.6";
+inline constexpr const char* kPostgresImage = "postgres:17.12";
+inline constexpr const char* kRedisImage = "redis:7.4.12";
+inline constexpr const char* kRabbitmqImage = "rabbitmq:4.3.6";
 
 // What Docker and containerd put in front of a short name.
 inline constexpr const char* kDefaultImageDomain = "docker.io/";

@@ -228,9 +228,10 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
         "How requests reach the web tier. By default, a plain Service routes them. Setting "
         "`algorithm` or a field of `resilience` puts HAProxy pods in front of the web pods.",
         [&](Fields& from) {
-            from.text("image", out.image, {1, 512},
-                      "Container image with HAProxy 2.6 or later and a shell. It must run as a "
-                      "non-root user, on a port above 1023.");
+            from.text(
+                "image", out.image, {1, 512},
+                "Container image with HAProxy 2.6, 3.0, 3.2 or 3.4 and a shell. It must run as a "
+                "non-root user, on a port above 1023.");
             if (out.image == kFormerHaproxyImage) {
                 out.image = kHaproxyImage;
             }

@@ -308,6 +308,7 @@ spec:
                         request: {description: "The last cutover or cancellation that was answered.", type: string, maxLength: 64}
                     majorVersion: {<<: *count, description: "Major version of the data. Present with `upgradeTo`, `sharding` or `keptMajorVersion`."}
                     keptMajorVersion: {<<: *count, description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."}
+                    keptImage: {description: "The image that the members keep, because the default image does not fit their data.", type: string, maxLength: 1024}
                     failedUpgrade:
                       description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
                       type: object

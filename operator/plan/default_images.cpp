@@ -147,6 +147,31 @@ void useFullImageNames(api::ScalableApp& app, const base::Json& object,
     }
 }
 
+KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observed) {
+    KeptImages out;
+    for (const auto& tier : tiers()) {
+        if (tier.keptImage == nullptr || !tier.wanted(app) || !hasDefaultImage(app, tier.name)) {
+            continue;
+        }
+        const auto kept = tier.keptImage(app, observed);
+        if (!kept) {
+            continue;
+        }
+        auto& fitted = out.app ? *out.app : out.app.emplace(app);
+        auto& image = *imageOf(fitted, tier.name);
+        out.warnings[tier.name] = {.reason = "DefaultImageNotApplied",
+                                   .message = "the default image " + image +
+                                              " does not fit the stored data, and the pods keep " +
+                                              kept->image +
+                                              " without further fixes: " + kept->step};
+        image = kept->image;
+        if (fitted.database && &image == &fitted.database->image) {
+            fitted.database->keepsImage = true;
+        }
+    }
+    return out;
+}
+
 std::string proxyImage(const api::ScalableApp& app) {
     return app.cache ? app.cache->proxyImage : api::kHaproxyImage;
 }

@@ -9,11 +9,13 @@
 
 #include <array>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "api/scalable_app.h"
 #include "base/json_fwd.h"
+#include "plan/tier.h"
 
 namespace plan {
 
@@ -43,6 +45,14 @@ void useDefaultImages(api::ScalableApp& app, const base::Json& object, const Def
 // would restart its servers.
 void useFullImageNames(api::ScalableApp& app, const base::Json& object,
                        const std::vector<base::Json>& children, const std::string& registry = "");
+
+struct KeptImages {
+    std::optional<api::ScalableApp> app;      // with the images that fit; empty: all defaults do
+    std::map<std::string, Warning> warnings;  // by tier
+};
+
+// For the tiers whose default image cannot use their stored data.
+KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observed);
 
 // HAProxy beside other programs, whose configuration is written for the default version.
 std::string proxyImage(const api::ScalableApp& app);

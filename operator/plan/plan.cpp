@@ -13,6 +13,7 @@
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
+#include "plan/default_images.h"
 #include "plan/diff.h"
 #include "plan/release/candidate.h"
 #include "plan/release/kept_parts.h"
@@ -20,6 +21,7 @@
 #include "plan/release/releases.h"
 #include "plan/release/unrecorded.h"
 #include "plan/servers_in_use.h"
+#include "plan/stateful/data_image.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/retention.h"
 #include "plan/stateful/scratch_volumes.h"
@@ -136,8 +138,13 @@ Removal removalOf(const Json& child) {
 
 class Planner {
   public:
-    Planner(const Releases& releases, const Observed& observed, CopyGate gate)
-        : releases_(releases), app_(releases.serving()), observed_(observed), gate_(gate) {}
+    Planner(const Releases& releases, const Observed& observed, CopyGate gate,
+            const KeptImages& keptImages)
+        : releases_(releases),
+          app_(releases.serving()),
+          observed_(observed),
+          gate_(gate),
+          keptImages_(keptImages) {}
 
     Plan plan() {
         storeReleases();
@@ -194,6 +201,14 @@ class Planner {
         warnOfStuckResizes(tier.name, observed_, report.state);
         std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
                           std::back_inserter(report.state.warnings));
+        if (const auto kept = keptImages_.warnings.find(tier.name);
+            kept != keptImages_.warnings.end()) {
+            report.state.warnings.push_back(kept->second);
+        }
+        if (tier.keptImage != nullptr) {
+            std::ranges::move(dataImageAnnotations(observed_, tier.name),
+                              std::back_inserter(plan_.annotations));
+        }
         if (report.state.pollEvery) {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
         }
@@ -359,6 +374,7 @@ class Planner {
     const ScalableApp& app_;
     const Observed& observed_;
     CopyGate gate_;
+    const KeptImages& keptImages_;
     Plan plan_;
     std::string undone_;  // of what is asked for, where the operator only observes
     std::set<const Json*> staying_;
@@ -385,8 +401,9 @@ std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observ
 }
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
-    const Releases releases(app, observed);
-    return Planner(releases, observed, gateOf(app, observed)).plan();
+    const auto kept = keepImagesOfData(app, observed);
+    const Releases releases(kept.app ? *kept.app : app, observed);
+    return Planner(releases, observed, gateOf(app, observed), kept).plan();
 }
 
 Objects objectsOf(const ScalableApp& whole) {

@@ -59,6 +59,12 @@ struct Warning {
     std::string message;  // with the remedy
 };
 
+// What a tier runs instead of a default image that cannot use its data.
+struct KeptImage {
+    std::string image;
+    std::string step;  // what the user can do
+};
+
 struct Endpoint {
     std::string name;
     std::string address;
@@ -200,6 +206,9 @@ struct Tier {
     // What of a tier that is wanted no longer has to stay for now; null: nothing ever.
     std::vector<const base::Json*> (*lingering)(const api::ScalableApp& app,
                                                 const Observed& observed) = nullptr;
+    // Asked while the spec names no image (stateful/data_image.h); null: the tier has no data.
+    std::optional<KeptImage> (*keptImage)(const api::ScalableApp& app,
+                                          const Observed& observed) = nullptr;
     // Null, or no answer: requests do not come by it.
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
     bool outside = false;  // requests come by it before they come to the application's Service

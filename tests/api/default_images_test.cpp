@@ -1,8 +1,7 @@
-// An image that nobody named has to be there when a node pulls it, and to get its security fixes.
-#include <gtest/gtest.h>
+// The images of tiers that name none.
+#include <gmock/gmock.h>
 
 #include <map>
-#include <set>
 #include <string>
 
 #include "api/scalable_app.h"
@@ -11,15 +10,6 @@
 namespace {
 
 using base::Json;
-
-// The full versions that Docker's official images keep up: library/ in docker-library/official-images,
-// August 2026.
-const std::set<std::string> kPublished{
-    "haproxy:2.6.32", "haproxy:2.8.27", "haproxy:3.0.26", "haproxy:3.2.22", "haproxy:3.3.13",
-    "haproxy:3.4.3",  "nginx:1.30.4",   "nginx:1.31.4",   "postgres:14.24", "postgres:15.19",
-    "postgres:16.15", "postgres:17.11", "postgres:18.6",  "rabbitmq:4.0.9", "rabbitmq:4.1.8",
-    "rabbitmq:4.2.9", "rabbitmq:4.3.5", "redis:6.2.24",   "redis:7.2.16",   "redis:7.4.11",
-    "redis:8.2.9",    "redis:8.4.6",    "redis:8.6.6",    "redis:8.8.2",    "redis:8.10.1"};
 
 // By the field.
 std::map<std::string, std::string> defaultImages() {
@@ -36,12 +26,14 @@ std::map<std::string, std::string> defaultImages() {
     return out;
 }
 
-TEST(DefaultImages, ArePublishedFullVersions) {
+// tests/servers/record.py compares them with the versions on which the tests have passed.
+TEST(DefaultImages, AreFullVersions) {
     auto images = defaultImages();
     EXPECT_EQ(images.size(), 5U);
     for (const auto& [tier, image] : images) {
-        EXPECT_TRUE(kPublished.contains(image))
-            << tier << ": " << image << " is no full version that gets updates";
+        const std::string numbers = tier == "database" ? "1" : "2";
+        EXPECT_THAT(image,
+                    testing::MatchesRegex("[a-z]+:[0-9]+([.][0-9]+){" + numbers + "}(-[a-z]+)?"));
     }
 }
 

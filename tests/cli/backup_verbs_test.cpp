@@ -119,6 +119,16 @@ api::ScalableApp withFiles(Json& object, const char* bucket = "{}") {
     return *api::parseScalableApp(object, api::UnknownFields::Ignore);
 }
 
+TEST(Restore, GetsTheImageThatTheOriginalKeepsForItsData) {
+    Json object = *base::parseJson(kBackedUpApp);
+    object["spec"]["database"].erase("image");
+    object["status"]["database"]["keptImage"] = "postgres:16.9";
+    const auto manifest =
+        cli::restoreManifest(object, *api::parseScalableApp(object, api::UnknownFields::Ignore),
+                             {.name = "shop", .file = "", .time = "", .newName = ""});
+    EXPECT_EQ(base::textAt(manifest.value(), "/spec/database/image"), "postgres:16.9");
+}
+
 TEST(Restore, AnOwnBucketComesAlongWithItsPassphrase) {
     const cli::RestoreFlags flags{.name = "shop", .file = "", .time = "", .newName = ""};
     Json object;

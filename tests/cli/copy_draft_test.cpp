@@ -103,6 +103,17 @@ Json variableIn(const Draft& copy, const std::string& name) {
     return nullptr;
 }
 
+TEST(CopyDraft, HasTheImageThatTheSourceKeepsForItsData) {
+    const auto object = Json::parse(R"({"apiVersion": "scalableapp.dev/v1alpha1",
+        "kind": "ScalableApp", "metadata": {"name": "shop", "namespace": "prod"},
+        "spec": {"web": {"image": "shop:1"}, "database": {}},
+        "status": {"database": {"keptImage": "postgres:16.9"}}})");
+    const auto copy = cli::copying::draftOf(
+        {.object = object, .app = api::parseScalableApp(object).value()}, {.name = "pr-12"}, {});
+    ASSERT_TRUE(copy.ok()) << copy.error().message;
+    EXPECT_EQ(textAt(copy->manifest, "/spec/database/image"), "postgres:16.9");
+}
+
 TEST(CopyDraft, HasOneMemberOfEachTier) {
     const auto app =
         api::parseScalableApp(

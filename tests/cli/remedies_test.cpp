@@ -181,6 +181,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "EarlierRepository",
                                 "EdgeConfigOutdated",
                                 "BalancerConfigOutdated",
+                                "BalancerLosesRequests",
+                                "DefaultImageNotApplied",
                                 "BalancerNearlyFull",
                                 "RateLimitShadowed",
                                 "EdgeNearlyFull",

@@ -53,6 +53,7 @@ void shrinkDatabase(const Source& source, const Flags& flags, Json& database, Dr
         database.erase(field);
     }
     database["replicas"] = 0;
+    keepImageOfData(source.app, database);
     if (database.contains("pooler")) {
         database["pooler"]["replicas"] = 1;
     }

@@ -355,6 +355,13 @@ int printFromFile(const Globals& globals, const RestoreFlags& flags) {
 
 }  // namespace
 
+void keepImageOfData(const api::ScalableApp& app, Json& database) {
+    const auto kept = textAt(app.lastStatus, "/database/keptImage");
+    if (!kept.empty() && !database.contains("image")) {
+        database["image"] = kept;
+    }
+}
+
 base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const std::string& uid) {
     constexpr size_t kMostInStatus = 8;
     if (!app.database || !app.database->backup || !app.database->backup->bucket) {
@@ -417,8 +424,10 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (!time.empty()) {
         spec["database"]["restore"]["targetTime"] = time;
     }
+    keepImageOfData(app, spec["database"]);
     if (const auto major = earlierMajorAt(app.lastStatus, time)) {
-        if (auto image = imageOfMajor(app.database->image, *major); !image.empty()) {
+        const auto present = textAt(spec, "/database/image", app.database->image);
+        if (auto image = imageOfMajor(present, *major); !image.empty()) {
             spec["database"]["image"] = image;
         }
     }

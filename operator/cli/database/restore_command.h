@@ -27,6 +27,10 @@ struct RestoreFlags {
 // repository, or the user has to choose because the application's own may be of an empty database.
 base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const std::string& uid);
 
+// Names the image in the `database` of a new application that gets the data of `app`, if the
+// operator's default does not fit that data.
+void keepImageOfData(const api::ScalableApp& app, base::Json& database);
+
 // Error: the application has no backups, or by its status none for that time.
 base::Result<base::Json> restoreManifest(const base::Json& object, const api::ScalableApp& app,
                                          const RestoreFlags& flags);

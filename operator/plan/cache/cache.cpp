@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "plan/cache/changes.h"
+#include "plan/cache/default_image.h"
 #include "plan/cache/limits.h"
 #include "plan/cache/objects.h"
 #include "plan/cache/pods.h"
@@ -174,6 +175,7 @@ Tier cacheTier() {
             .wanted = cacheWanted,
             .intents = intents,
             .state = cacheState,
+            .keptImage = keptRedisImage,
             .hop = hop,
             .probePort = "members",
             .polls = cachePolls,

@@ -15,6 +15,7 @@
 #include "plan/common/proxy_usage.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/common/tested_series.h"
 #include "plan/pod/web_pods.h"
 #include "plan/routing.h"
 
@@ -304,6 +305,18 @@ std::string doingOf(const std::vector<Part>& parts, bool leaving, bool isEntry,
     return purge.onEpoch < purge.all ? "Purging" : "";
 }
 
+std::optional<Warning> untestedNginx(const Observed& observed) {
+    auto reports = proxyUsageByPod(observed, kEdgeTier);
+    for (const auto* pod : readyPodsOf(childrenOf(observed, kEdgeTier))) {
+        const auto& reported = reports[base::textAt(*pod, "/metadata/name")].version;
+        if (auto warning = untestedSeriesWarning(
+                kEdgeTier, "nginx", proxyVersion(*pod, "nginx", reported), kNginxSeries)) {
+            return warning;
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
 
 TierState cdnState(const ScalableApp& app, const Observed& observed) {
@@ -342,8 +355,10 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
         {"edgesOnEpoch", std::to_string(purge.onEpoch) + "/" + std::to_string(purge.all)},
         {"entry", isEntry ? "Edge" : "Past"}};
     out.singlePoints = singlePoints(observed, wanted);
-    if (auto warning = earlierConfigWarning(app, observed)) {
-        out.warnings.push_back(std::move(*warning));
+    for (const auto& warning : {earlierConfigWarning(app, observed), untestedNginx(observed)}) {
+        if (warning) {
+            out.warnings.push_back(*warning);
+        }
     }
     out.endpoints = {{"origin", "http://" + originName(app) + "." + app.namespace_ + ".svc"}};
     if (auto state = stale(app, observed, said)) {

@@ -12,7 +12,8 @@ namespace {
 
 std::string proxyUsageDigest(const PodAnswer& answer) {
     const auto usage = proxyUsageIn(answer.body).value_or(ProxyUsage());
-    return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "");
+    return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "") +
+           (usage.version.empty() ? "" : " " + usage.version);
 }
 
 bool proxyRefusedLately(const Observed& observed, const std::string& key) {
@@ -38,7 +39,8 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
                    .maxRequests = figure("/maxRequests"),
                    .refused = figure("/refused"),
                    .abandoned = figure("/abandoned"),
-                   .shed = figure("/shed")};
+                   .shed = figure("/shed"),
+                   .version = base::textAt(*report, "/version")};
     if (base::intAt(*report, "/timed")) {
         out.judged = JudgedResponses{
             .timed = figure("/timed"), .slow = figure("/slow"), .replaced = figure("/static")};

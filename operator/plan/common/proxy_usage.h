@@ -40,6 +40,7 @@ struct ProxyUsage {
     int64_t abandoned = 0;  // by visitors after a long wait, while the web pods were overloaded
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
     std::optional<JudgedResponses> judged = {};  // from 0.7 on
+    std::string version = {};                    // of an edge's nginx, from 0.8 on
 };
 
 // Empty: the text is not such a report.

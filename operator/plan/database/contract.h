@@ -736,6 +736,12 @@ struct CertificateTag {
     }
 };
 
+struct CollationTag {
+    std::vector<std::string> uses = {};  // what the indexes depend on, such as "libc" and "icu"
+
+    static void keys(auto& self, auto& key) { key("uses", self.uses); }
+};
+
 // Of one member in Patroni's answer to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
@@ -752,6 +758,7 @@ struct Tags {
     std::optional<int64_t> major = {};
     std::optional<int64_t> keptMajor = {};
     std::vector<std::string> overridden = {};  // parameters, by ALTER SYSTEM
+    std::optional<CollationTag> collation = {};
     std::string reindex = {};
     std::optional<ArchiveTag> archive = {};
     std::optional<ObjectsTag> objects = {};
@@ -806,6 +813,7 @@ struct Tags {
         key("major", self.major);
         key("keptMajor", self.keptMajor);
         key("overridden", self.overridden);
+        key("collation", self.collation);
         key("reindex", self.reindex);
         key("archive", self.archive);
         key("objects", self.objects);

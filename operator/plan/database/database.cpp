@@ -9,6 +9,7 @@
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
+#include "plan/database/default_image.h"
 #include "plan/database/external.h"
 #include "plan/database/growth.h"
 #include "plan/database/import.h"
@@ -250,6 +251,7 @@ Tier databaseTier() {
         .state = ofFirstCluster<databaseState>,
         .recover = recoverDatabase,
         .lingering = lingering,
+        .keptImage = ofFirstCluster<keptPostgresImage>,
         .hop = databaseHop,
         .probePort = "patroni",
         .polls = ofFirstCluster<databasePolls>,

@@ -30,15 +30,6 @@ constexpr const char* kPasswdAnnotation = "scalableapp.dev/passwd";
 constexpr const char* kZonesAnnotation = "scalableapp.dev/zones";
 const std::vector<std::string> kLeave{"/patroni/bin/python3", "-I", "/patroni/lib/leave.py"};
 
-// The user "postgres" of the official images. It owns the data, so this must never change for an
-// image. Any other image runs as this user too (passwdOf).
-int64_t userOf(const std::string& image) {
-    auto name = image.substr(image.rfind('/') + 1);  // not that of a registry
-    bool alpine =
-        name.find("alpine") != std::string::npos || name.find("timescaledb") != std::string::npos;
-    return alpine ? 70 : 999;
-}
-
 Json variable(const char* name, const std::string& value) {
     return {{"name", name}, {"value", value}};
 }
@@ -302,6 +293,13 @@ int64_t memberGraceSeconds(const api::Database& database) {
 
 }  // namespace
 
+int64_t postgresUser(const std::string& image) {
+    auto name = image.substr(image.rfind('/') + 1);  // not that of a registry
+    bool alpine =
+        name.find("alpine") != std::string::npos || name.find("timescaledb") != std::string::npos;
+    return alpine ? 70 : 999;
+}
+
 bool hasDuties(const Json& statefulSet) {
     return named(statefulSet, "/spec/template/spec/volumes", "secret-ca") != nullptr;
 }
@@ -399,7 +397,7 @@ base::Result<Json> databasePod(const Cluster& db, const std::string& image,
                                const Observed& observed, const Json* present, bool ran) {
     Json labels = labelsFor(db.app, db.tier());
     labels[kPatroniLabel] = db.writeName();
-    int64_t user = userOf(image);
+    int64_t user = postgresUser(image);
     Json spec{
         {"serviceAccountName", db.name()},
         {"enableServiceLinks", false},

@@ -32,6 +32,10 @@ bool hasRun(const Cluster& db, const SetView& view);
 // The image of PostgreSQL in a member or in its template.
 std::string serverImage(const base::Json& pod);
 
+// The user "postgres" of the official images. It owns the data, so this must never change for an
+// image. Any other image runs as this user too.
+int64_t postgresUser(const std::string& image);
+
 // What shapes the template apart from the operator's code (stateful/kept_template.h).
 base::Json memberInputs(const Cluster& db, const std::string& image);
 

@@ -402,6 +402,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
     out.summary = summaryOf(database);
+    if (db.spec.keepsImage && db.number == 0) {
+        out.summary["keptImage"] = db.spec.image;
+    }
     reportDeclared(db, database.cluster, out);
     reportOrigin(db, view, database.cluster, database.settings, observed.now, out);
     reportTls(db, database, out);

@@ -392,8 +392,8 @@ int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
     const auto* primary = cluster.primary();
-    if (db.spec.upgradeTo || first == nullptr || primary == nullptr || !first->tags.keptMajor ||
-        versionsDiffer(db.app)) {
+    if (db.spec.upgradeTo || db.spec.keepsImage || first == nullptr || primary == nullptr ||
+        !first->tags.keptMajor || versionsDiffer(db.app)) {
         return 0;
     }
     const auto view = observeSet(databaseSet(db), observed);

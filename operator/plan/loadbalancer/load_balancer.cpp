@@ -33,6 +33,7 @@
 #include "plan/loadbalancer/servers.h"
 #include "plan/loadbalancer/slots.h"
 #include "plan/loadbalancer/state.h"
+#include "plan/loadbalancer/versions.h"
 #include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
@@ -48,7 +49,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kBalancerConfigAnnotation = "scalableapp.dev/haproxy.cfg";
 constexpr const char* kScriptAnnotation = "scalableapp.dev/web-pods.lua";
 constexpr const char* kRetryAnnotation = "scalableapp.dev/retry.lua";
 constexpr const char* kCanaryScriptAnnotation = "scalableapp.dev/canary.lua";
@@ -322,6 +322,7 @@ std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& ob
                       std::back_inserter(out));
     std::ranges::move(outlierPolls(app, observed), std::back_inserter(out));
     std::ranges::move(balancerServerPolls(observed), std::back_inserter(out));
+    std::ranges::move(balancerVersionPolls(observed), std::back_inserter(out));
     return out;
 }
 

@@ -22,6 +22,8 @@
 
 namespace plan {
 
+inline constexpr const char* kBalancerConfigAnnotation = "scalableapp.dev/haproxy.cfg";
+
 Tier loadBalancerTier();
 
 std::string balancerName(const api::ScalableApp& app);

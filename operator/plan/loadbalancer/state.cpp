@@ -10,6 +10,7 @@
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/loadbalancer/servers.h"
+#include "plan/loadbalancer/versions.h"
 #include "plan/routing.h"
 #include "plan/stateful/kept_template.h"
 
@@ -119,6 +120,7 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     reportErrors(app, observed, out);
     reportBalancersWithoutServers(app, observed, out);
     reportOutliers(app, observed, out);
+    reportBalancerVersions(app, observed, out);
     warnOfFullProxies(
         observed,
         {.tier = kBalancerTier, .reason = kBalancerNearlyFull, .replicasField = "replicas"}, out);

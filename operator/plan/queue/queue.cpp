@@ -162,6 +162,7 @@ Tier queueTier() {
         .wanted = queueWanted,
         .intents = queueIntents,
         .state = stateWithPendingUpgrade,
+        .keptImage = keptBrokerImage,
         .hop = queueHop,
         .probePort = "metrics",
         .polls = polls,

@@ -1,15 +1,16 @@
 #include "plan/queue/versions.h"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 
 #include "base/text.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/image_tag.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/topology.h"
+#include "plan/stateful/data_image.h"
 #include "plan/stateful/volumes.h"
 
 namespace plan {
@@ -33,22 +34,14 @@ std::string versionOfBroker(const Observed& observed, const std::string& pod) {
 
 // "4.3.5", "4.3-alpine". Empty for "4" and "latest".
 std::optional<Series> seriesOf(std::string_view version) {
-    Series out;
-    const char* end = version.data() + version.size();
-    auto major = std::from_chars(version.data(), end, out.major);
-    if (major.ec != std::errc() || major.ptr == end || *major.ptr != '.' ||
-        std::from_chars(major.ptr + 1, end, out.minor).ec != std::errc()) {
-        return std::nullopt;
-    }
-    return out;
+    const auto numbers = versionIn(version);
+    return numbers.size() < 2 ? std::nullopt : std::optional(Series{numbers[0], numbers[1]});
 }
 
 // The tags of other repositories need not be RabbitMQ's versions.
 std::optional<Series> seriesOfImage(std::string_view image) {
-    image = image.substr(0, image.find('@'));
-    image.remove_prefix(image.rfind('/') + 1);
-    constexpr std::string_view kName = "rabbitmq:";
-    return image.starts_with(kName) ? seriesOf(image.substr(kName.size())) : std::nullopt;
+    const auto tag = imageTagOf(image);
+    return tag.program == "rabbitmq" ? seriesOf(tag.text) : std::nullopt;
 }
 
 const Json* volumeOf(const Observed& observed, const std::string& broker) {
@@ -87,13 +80,32 @@ std::optional<std::vector<std::string>> disabledStableFlags(const Observed& obse
     return out;
 }
 
-Cause unsupported(const ScalableApp& app, const Series& data, const std::string& remedy) {
-    return {.reason = "UnsupportedUpgrade",
-            .subject = app.queue->image,
-            .detail = "it cannot start on the brokers' data, which is from RabbitMQ " +
-                      data.text() + ": set `queue.image` to " + remedy,
-            .since = "",
-            .needsHelp = true};
+std::set<Series> seriesOnVolumes(const Observed& observed) {
+    std::set<Series> out;
+    for (const auto* claim : volumesOf(observed, kQueueTier)) {
+        if (auto series = seriesOf(annotationOf(*claim, kVersionAnnotation))) {
+            out.insert(*series);
+        }
+    }
+    return out;
+}
+
+// Empty: `wanted` is not known to fail on this data.
+std::string stepToSeries(const std::set<Series>& data, const Series& wanted) {
+    const auto step = [](const Series& from, const Series& to) {
+        return "it cannot start on the brokers' data, which is from RabbitMQ " + from.text() +
+               ": set `queue.image` to rabbitmq:" + to.text();
+    };
+    if (data.empty()) {
+        return "";
+    }
+    if (const auto& newest = *data.rbegin(); wanted < newest) {
+        return step(newest, newest) + "; RabbitMQ cannot be downgraded";
+    }
+    if (auto furthest = furthestFrom(*data.begin()); furthest && wanted > *furthest) {
+        return step(*data.begin(), *furthest) + " first, and wait until it is Ready";
+    }
+    return "";
 }
 
 }  // namespace
@@ -134,24 +146,35 @@ std::optional<Cause> upgradeProblem(const ScalableApp& app, const Observed& obse
                     textAt(*set, "/spec/template/spec/containers/0/image") == app.queue->image)) {
         return std::nullopt;
     }
-    std::set<Series> data;
-    for (const auto* claim : volumesOf(observed, kQueueTier)) {
-        if (auto series = seriesOf(annotationOf(*claim, kVersionAnnotation))) {
-            data.insert(*series);
-        }
-    }
-    if (data.empty()) {
+    const auto step = stepToSeries(seriesOnVolumes(observed), *wanted);
+    if (step.empty()) {
         return std::nullopt;
     }
-    if (const auto& newest = *data.rbegin(); *wanted < newest) {
-        return unsupported(app, newest,
-                           "rabbitmq:" + newest.text() + "; RabbitMQ cannot be downgraded");
-    }
-    if (auto furthest = furthestFrom(*data.begin()); furthest && *wanted > *furthest) {
-        return unsupported(app, *data.begin(),
-                           "rabbitmq:" + furthest->text() + " first, and wait until it is Ready");
-    }
-    return std::nullopt;
+    return Cause{.reason = "UnsupportedUpgrade",
+                 .subject = app.queue->image,
+                 .detail = step,
+                 .since = "",
+                 .needsHelp = true};
+}
+
+std::optional<KeptImage> keptBrokerImage(const ScalableApp& app, const Observed& observed) {
+    const auto stepTo = [&](const std::string& dataImage, const std::string& image) -> std::string {
+        auto data = seriesOnVolumes(observed);
+        if (const auto tagged = seriesOfImage(dataImage); tagged && data.empty()) {
+            data.insert(*tagged);
+        }
+        const auto wanted = seriesOfImage(image);
+        if (!wanted || data.empty()) {
+            return "";
+        }
+        const auto& oldest = *data.begin();
+        if (!furthestFrom(oldest) && *wanted > Series{oldest.major, oldest.minor + 1}) {
+            return "it may skip a release after RabbitMQ " + oldest.text() +
+                   ": set `queue.image` to the next one that RabbitMQ's upgrade guide allows";
+        }
+        return stepToSeries(data, *wanted);
+    };
+    return app.queue ? imageToKeep(observed, kQueueTier, app.queue->image, stepTo) : std::nullopt;
 }
 
 std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& observed) {

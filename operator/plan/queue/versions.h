@@ -35,6 +35,9 @@ std::vector<AnnotationPatch> versionAnnotations(const Observed& observed);
 // Set when the tag of `queue.image` names a release that cannot start on the brokers' data.
 std::optional<Cause> upgradeProblem(const api::ScalableApp& app, const Observed& observed);
 
+// Set when the default image is such a release, or one that is too new for this operator to know.
+std::optional<KeptImage> keptBrokerImage(const api::ScalableApp& app, const Observed& observed);
+
 // Set while the next release has to wait, because the brokers have not confirmed that every stable
 // feature flag is enabled. Its subject is the image that they keep meanwhile.
 std::optional<Cause> upgradeAwaitsFlags(const api::ScalableApp& app, const Observed& observed);

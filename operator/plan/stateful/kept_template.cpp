@@ -115,6 +115,11 @@ std::string imageInTemplate(const Json& set, const ImageInput& input) {
     return "";
 }
 
+std::string recordedImageInput(const Json& set, const ImageInput& input) {
+    const auto recorded = annotationOf(set, input.annotation);
+    return recorded.empty() ? imageInTemplate(set, input) : recorded;
+}
+
 void recordImageInputs(Json& set, const Json& inputs) {
     for (const auto& input : kImageInputs) {
         const auto image = base::textAt(inputs, std::string("/") + input.name);
@@ -132,8 +137,7 @@ Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) 
         const bool isDefault = input.container != nullptr ||
                                (imageIsDefault && annotationOf(running, kNamedImage).empty());
         if (isDefault && inputs.contains(input.name)) {
-            const auto recorded = annotationOf(running, input.annotation);
-            inputs[input.name] = recorded.empty() ? imageInTemplate(running, input) : recorded;
+            inputs[input.name] = recordedImageInput(running, input);
         }
     }
     return inputs;
@@ -224,6 +228,10 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
     const std::string hashBefore = annotationOf(*running, kTemplateHash);
     annotations[kTemplateHash] = hashBefore.empty() ? "unknown" : hashBefore;
     return set;
+}
+
+std::string imageInputOf(const Json& set) {
+    return recordedImageInput(set, kImageInputs[0]);
 }
 
 bool restartPending(const Json& set) {

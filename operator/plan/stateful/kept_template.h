@@ -57,6 +57,9 @@ bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition);
 base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs,
                             std::optional<ProxyTemplate> proxy = std::nullopt);
 
+// The image of the first container as it was given, with its tag also beside a digest.
+std::string imageInputOf(const base::Json& set);
+
 // True for a workload whose template is older than the one that the operator would give it.
 bool restartPending(const base::Json& set);
 

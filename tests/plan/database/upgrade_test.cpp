@@ -182,4 +182,39 @@ TEST_F(Upgrade, OnlyRemovingTheFieldAloneDeletesTheWayBack) {
     EXPECT_THAT(duties(), HasSubstr(R"("confirmedMajor":17)"));
 }
 
+TEST_F(Upgrade, ToTheDefaultImageNeedsOnlyTheField) {
+    spec_ = R"({"backup":{}})";
+    settle();
+    EXPECT_EQ(state(), " postgres:15 3");
+    EXPECT_EQ(last_.status["database"]["keptImage"], "postgres:15");
+    EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("set `database.upgradeTo` to 17"));
+    spec_ = R"({"backup":{},"upgradeTo":17})";
+    settle();
+    EXPECT_EQ(state(), "Checking postgres:15 3");
+    EXPECT_THAT(jobs_.at(0).dump(), HasSubstr(api::kPostgresImage));
+}
+
+TEST_F(Upgrade, ARevertToTheDefaultImageKeepsTheMembersAndTheWayBack) {
+    runs_ = 18;
+    tags_ = R"({"major":18,"keptMajor":17})";
+    spec_ = R"({"backup":{}})";
+    settle();
+    EXPECT_EQ(state(), " postgres:18 3");
+    EXPECT_THAT(duties(), Not(HasSubstr("confirmedMajor")));
+    EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("to go back"));
+}
+
+TEST(DefaultPostgres, OnAnotherSystemWaitsOnlyIfTheIndexesDependOnItsLibraries) {
+    const auto isKept = [](const std::string& uses, const std::string& database) {
+        Member leader{"leader"};
+        leader.condition.tags = R"({"major":17,"collation":{"uses":[)" + uses + "]}}";
+        const auto seen =
+            running(app(R"({"replicas":0,"image":"postgres:17-bookworm"})"), {leader});
+        return plan::planApp(app(database), seen).status["database"].contains("keptImage");
+    };
+    EXPECT_TRUE(isKept(R"("icu")", R"({"replicas":0})"));
+    EXPECT_FALSE(isKept(R"("icu")", R"({"replicas":0,"collationChange":"Reindex"})"));
+    EXPECT_FALSE(isKept(R"("C.UTF-8")", R"({"replicas":0})"));
+}
+
 }  // namespace

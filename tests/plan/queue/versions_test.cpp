@@ -39,14 +39,14 @@ TEST(BrokerVersions, AreRecordedOnTheVolumes) {
     runs(seen, "4.3.5");
     const auto onVolumes = [&] {
         auto out = plan::planApp(queued(), seen).annotations;
-        std::erase_if(out, [](const auto& one) { return one.kind != "PersistentVolumeClaim"; });
+        std::erase_if(out, [](const auto& one) { return one.annotation != kVersion; });
         return out;
     };
     EXPECT_THAT(onVolumes(), IsEmpty());
     runs(seen, "4.4.0");
     auto notes = onVolumes();
     ASSERT_EQ(notes.size(), 3U);
-    EXPECT_EQ(notes[0].annotation, kVersion);
+    EXPECT_EQ(notes[0].kind, "PersistentVolumeClaim");
     EXPECT_EQ(notes[0].value, "4.4");
 }
 

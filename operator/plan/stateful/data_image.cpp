@@ -1,0 +1,101 @@
+#include "plan/stateful/data_image.h"
+
+#include <algorithm>
+#include <map>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/image_tag.h"
+#include "plan/common/rollout.h"
+#include "plan/stateful/kept_template.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+constexpr const char* kDataImageAnnotation = "scalableapp.dev/data-image";
+
+const base::Json* firstStatefulSetOf(const Observed& observed, const std::string& tier) {
+    const auto children = childrenOf(observed, tier);
+    const auto found = std::ranges::find_if(children, [](const base::Json* child) {
+        return base::viewAt(*child, "/kind") == "StatefulSet";
+    });
+    return found == children.end() ? nullptr : *found;
+}
+
+// By the name of the member's PVC, whether it has one or not.
+std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed,
+                                                        const std::string& tier) {
+    const auto* set = firstStatefulSetOf(observed, tier);
+    std::map<std::string, std::string> out;
+    for (const auto* pod : readyPodsOf(childrenOf(observed, tier))) {
+        const auto image = base::textAt(*pod, "/spec/containers/0/image");
+        const bool isCurrent =
+            set != nullptr && image == base::viewAt(*set, "/spec/template/spec/containers/0/image");
+        out["data-" + base::textAt(*pod, "/metadata/name")] =
+            isCurrent ? imageInputOf(*set) : image;
+    }
+    return out;
+}
+
+// Newest first. Only a first member's PVC counts: others may be left from long before a scale-down.
+std::vector<std::string> dataImagesOf(const Observed& observed, const std::string& tier) {
+    auto images = imagesOfReadyMembers(observed, tier);
+    for (const auto* claim : volumesOf(observed, tier)) {
+        const auto name = base::textAt(*claim, "/metadata/name");
+        if (auto image = annotationOf(*claim, kDataImageAnnotation);
+            name.ends_with("-0") && !image.empty()) {
+            images.emplace(name, std::move(image));
+        }
+    }
+    std::vector<std::string> out;
+    out.reserve(images.size());
+    for (auto& [claim, image] : images) {
+        out.push_back(std::move(image));
+    }
+    std::ranges::stable_sort(out, std::greater(),
+                             [](const std::string& image) { return imageTagOf(image).version; });
+    return out;
+}
+
+}  // namespace
+
+std::string templateImageOf(const Observed& observed, const std::string& tier) {
+    const auto* set = firstStatefulSetOf(observed, tier);
+    return set == nullptr ? "" : imageInputOf(*set);
+}
+
+std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string& tier,
+                                     const std::string& wanted, const ImageStep& stepTo) {
+    const auto data = dataImagesOf(observed, tier);
+    const auto firstStepTo = [&](const std::string& image) {
+        std::string step;
+        for (auto one = data.begin(); step.empty() && one != data.end(); ++one) {
+            step = *one == image ? "" : stepTo(*one, image);
+        }
+        return step;
+    };
+    auto step = firstStepTo(wanted);
+    if (step.empty()) {
+        return std::nullopt;
+    }
+    // The template's image restarts nothing, and lets a rollout that has begun go on.
+    const auto present = templateImageOf(observed, tier);
+    const bool presentFits = !present.empty() && firstStepTo(present).empty();
+    return KeptImage{.image = presentFits ? present : data.front(), .step = std::move(step)};
+}
+
+std::vector<AnnotationPatch> dataImageAnnotations(const Observed& observed,
+                                                  const std::string& tier) {
+    const auto images = imagesOfReadyMembers(observed, tier);
+    std::vector<AnnotationPatch> out;
+    for (const auto* claim : volumesOf(observed, tier)) {
+        const auto ready = images.find(base::textAt(*claim, "/metadata/name"));
+        if (ready != images.end() && annotationOf(*claim, kDataImageAnnotation) != ready->second) {
+            out.push_back(annotationPatch(*claim, kDataImageAnnotation, ready->second));
+        }
+    }
+    return out;
+}
+
+}  // namespace plan
