@@ -2,7 +2,7 @@
 
 namespace shop {
 
-std::string quoted(std::string_view text) {
+std::string jsonText(std::string_view text) {
     std::string json = "\"";
     for (const char c : text) {
         if (static_cast<unsigned char>(c) < 0x20) {
@@ -16,10 +16,10 @@ std::string quoted(std::string_view text) {
     return json + "\"";
 }
 
-std::string quoted(const std::vector<std::string>& texts) {
+std::string jsonText(const std::vector<std::string>& texts) {
     std::string json = "[";
     for (const std::string& text : texts) {
-        json += (json.size() == 1 ? "" : ",") + quoted(text);
+        json += (json.size() == 1 ? "" : ",") + jsonText(text);
     }
     return json + "]";
 }

@@ -1,6 +1,6 @@
 // Text in JSON.
 //
-//   std::string body = "{\"zone\":" + shop::quoted(zone) + "}";
+//   std::string body = "{\"zone\":" + shop::jsonText(zone) + "}";
 //
 // Control characters are left out. Thread safety: pure functions.
 #pragma once
@@ -11,8 +11,8 @@
 
 namespace shop {
 
-std::string quoted(std::string_view text);
+std::string jsonText(std::string_view text);
 // ["a","b"]
-std::string quoted(const std::vector<std::string>& texts);
+std::string jsonText(const std::vector<std::string>& texts);
 
 }  // namespace shop

@@ -28,9 +28,9 @@ void logRequest(std::string_view id, std::string_view message, const std::string
     std::array<char, 32> time{};
     const auto length = std::strftime(time.data(), time.size(), "%FT%TZ", gmtime_r(&now, &parts));
     // One write, so that the lines of several threads do not mix.
-    std::cout << "{\"time\":" + quoted(std::string_view(time.data(), length)) +
-                     ",\"requestId\":" + quoted(id) + ",\"message\":" + quoted(message) + fields +
-                     "}\n"
+    std::cout << "{\"time\":" + jsonText(std::string_view(time.data(), length)) +
+                     ",\"requestId\":" + jsonText(id) + ",\"message\":" + jsonText(message) +
+                     fields + "}\n"
               << std::flush;
 }
 

@@ -1,6 +1,6 @@
 // JSON log lines that `kubectl scalableapp logs --request ID` finds.
 //
-//   shop::logRequest(request.id, "order handled", ",\"key\":" + shop::quoted(key));
+//   shop::logRequest(request.id, "order handled", ",\"key\":" + shop::jsonText(key));
 //
 // Thread safety: any thread.
 #pragma once

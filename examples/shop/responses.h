@@ -14,8 +14,9 @@ inline Response json(std::string body) {
 }
 
 inline Response problem(unsigned status, const std::string& text) {
-    return {
-        .status = status, .type = "application/json", .body = "{\"error\":" + quoted(text) + "}\n"};
+    return {.status = status,
+            .type = "application/json",
+            .body = "{\"error\":" + jsonText(text) + "}\n"};
 }
 
 }  // namespace shop

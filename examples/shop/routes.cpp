@@ -17,11 +17,11 @@ constexpr Number kBurn{.name = "ms", .fallback = 100, .most = 10000};
 
 // {"hostname":"shop-web-abc12","zone":"z1","version":"1.0"}: which pod, where, of which rollout.
 Response whoAnswers(const Options& options, const std::string& hostname) {
-    std::string body = "{\"hostname\":" + quoted(hostname);
+    std::string body = "{\"hostname\":" + jsonText(hostname);
     if (!options.zone.empty()) {
-        body += ",\"zone\":" + quoted(options.zone);
+        body += ",\"zone\":" + jsonText(options.zone);
     }
-    body += ",\"version\":" + quoted(options.version) + "}\n";
+    body += ",\"version\":" + jsonText(options.version) + "}\n";
     return {.type = "application/json", .body = std::move(body)};
 }
 

@@ -197,9 +197,9 @@ class Server::Impl {
     asio::awaitable<HttpResponse> answer(const HttpRequest& request) {
         Response page = co_await find(request);
         if (const Request logged = converted(request); !logged.id.empty()) {
-            logRequest(
-                logged.id, "request answered",
-                ",\"path\":" + quoted(logged.path) + ",\"status\":" + std::to_string(page.status));
+            logRequest(logged.id, "request answered",
+                       ",\"path\":" + jsonText(logged.path) +
+                           ",\"status\":" + std::to_string(page.status));
         }
         HttpResponse response(static_cast<http::status>(page.status), request.version());
         response.set(http::field::server, "shop");

@@ -42,7 +42,7 @@ std::string missingOf(const Stores& stores) {
     note(stores.cache, "cache");
     note(stores.sessions, "sessions");
     note(stores.queue, "queue");
-    return quoted(missing);
+    return jsonText(missing);
 }
 
 }  // namespace
@@ -140,8 +140,9 @@ Response Shop::visit(const Request& request) {
     if (!visit) {
         return json(body + "null}\n");
     }
-    Response response = json(body + "{\"count\":" + std::to_string(visit->count) + ",\"pods\":" +
-                             quoted(visit->pods) + ",\"orders\":" + quoted(visit->orders) + "}}\n");
+    Response response = json(body + "{\"count\":" + std::to_string(visit->count) +
+                             ",\"pods\":" + jsonText(visit->pods) +
+                             ",\"orders\":" + jsonText(visit->orders) + "}}\n");
     response.headers.push_back(
         {.name = "Set-Cookie",
          .value = "session=" + visit->session + "; Path=/; Max-Age=1800; HttpOnly; SameSite=Lax"});
@@ -154,7 +155,7 @@ Response Shop::products() const {
     if (!page) {
         return problem(503, "The database does not answer, and the cache has no products.");
     }
-    return json("{\"from\":" + quoted(page->from) + ",\"freshAfter\":" +
+    return json("{\"from\":" + jsonText(page->from) + ",\"freshAfter\":" +
                 std::to_string(page->freshAfter) + ",\"products\":" + page->products + "}\n");
 }
 
@@ -196,7 +197,7 @@ Response Shop::placeOrder(const Request& request) {
     if (visits_) {
         visits_->remember(sessionOf(request.cookie), order.key);
     }
-    Response response = json("{\"key\":" + quoted(order.key) + "}\n");
+    Response response = json("{\"key\":" + jsonText(order.key) + "}\n");
     response.status = 201;
     return response;
 }

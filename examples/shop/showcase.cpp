@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kWishPrefix = "shop:wish:";
 
 Response answerWith(const char* field, const std::optional<std::string>& value) {
-    return value ? json("{" + quoted(field) + ":" + *value + "}\n")
+    return value ? json("{" + jsonText(field) + ":" + *value + "}\n")
                  : problem(503, "The database does not answer.");
 }
 

@@ -44,7 +44,7 @@ void handle(const Task& task, Queue& queue, const Message& message, const std::s
         if (outcome == Handled::Done) {
             queue.finish(message);
             logRequest(checkedRequestId(message.request), task.logged,
-                       ",\"key\":" + quoted(message.text));
+                       ",\"key\":" + jsonText(message.text));
             return;
         }
         if (outcome == Handled::Unknown) {

@@ -43,7 +43,7 @@ Response Pictures::beginUpload(const Request& request) const {
     const std::string key = newKey();
     const std::string url =
         bucket_.uploadLink(originalAt(key), request.host, static_cast<std::size_t>(bytes));
-    return json("{\"key\":" + quoted(key) + ",\"url\":" + quoted(url) + "}\n");
+    return json("{\"key\":" + jsonText(key) + ",\"url\":" + jsonText(url) + "}\n");
 }
 
 Response Pictures::add(const Request& request) {
@@ -71,7 +71,7 @@ Response Pictures::add(const Request& request) {
     if (!passOn(key, std::string(request.id))) {
         return problem(503, "The picture could not be passed on. Send the same key again.");
     }
-    Response response = json("{\"key\":" + quoted(key) + "}\n");
+    Response response = json("{\"key\":" + jsonText(key) + "}\n");
     response.status = 202;
     return response;
 }
@@ -140,8 +140,8 @@ Response Pictures::list(const Request& request) {
     }
     std::string links;
     for (const auto& row : rows.values) {
-        links += (links.empty() ? "" : ",") + quoted(row[0]) + ":" +
-                 quoted(bucket_.downloadLink(thumbnailAt(row[1]), request.host));
+        links += (links.empty() ? "" : ",") + jsonText(row[0]) + ":" +
+                 jsonText(bucket_.downloadLink(thumbnailAt(row[1]), request.host));
     }
     return json("{\"pictures\":{" + links + "}}\n");
 }
