@@ -2549,7 +2549,7 @@ spec:
                     - rule: "self.matches('^[A-Za-z][-._@A-Za-z0-9]*$')"
                       message: "`locale` must be the name of a locale, such as en_US.utf8 or de-DE"
                   collationChange:
-                    description: What a member does if its image sorts text differently from the one that built the indexes.
+                    description: What a member does if its image sorts text differently from the one that built the indexes, or if its CPU architecture reads one of them differently.
                     type: string
                     enum:
                     - Refuse

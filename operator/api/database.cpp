@@ -189,7 +189,8 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
             from.oneOf("collationChange", database.reindexes,
                        {{"Refuse", false}, {"Reindex", true}},
                        "What a member does if its image sorts text differently from the one that "
-                       "built the indexes. `Refuse`: it does not start. `Reindex`: the new primary "
+                       "built the indexes, or if its CPU architecture reads one of them "
+                       "differently. `Refuse`: it does not start. `Reindex`: the new primary "
                        "rebuilds them. A change replaces the members.");
             readServiceAccount(from, database.serviceAccount);
             readDatabaseObjects(from, database.objects);

@@ -1,11 +1,13 @@
-"""Keeps an image whose C library or ICU sorts text differently from silently corrupting indexes. A file in the data directory records
-the libraries with which the indexes were built. Clones and backups get it with the data, and standbys follow the primary's tag."""
+"""Keeps an image whose C library or ICU sorts text differently, or another CPU architecture, from silently corrupting indexes. A file in
+the data directory records with what the indexes were built. Clones and backups get it with the data, and standbys follow the primary's
+tag."""
 import contextlib
 import functools
 import glob
 import json
 import logging
 import os
+import platform
 import re
 import shutil
 import subprocess
@@ -34,7 +36,25 @@ INDEXES = f"""
     JOIN pg_namespace n ON n.oid = relnamespace JOIN pg_collation l ON l.oid = ANY(indcollation), LATERAL ({DEPENDS_ON}) AS e (dependency)
     WHERE relkind = 'i' AND c.oid >= 16384 AND relpersistence <> 't' AND dependency IS NOT NULL ORDER BY 1, 2"""
 
-Record = dict[str, Any]  # "libc" and "icu": versions, empty if unknown. "uses": what the data depends on.
+# C's char is signed on amd64 and unsigned on arm64. That changes the order of trigrams in a GiST index, until PostgreSQL 18 stores the
+# sign with the data. In every version it changes the hash of the type "char", and the order of pg_bigm's keys.
+ARCHITECTURE = "architecture"
+TRIGRAMS, CHAR_SIGN = "trigrams", "char"
+BY_ARCHITECTURE = frozenset((TRIGRAMS, CHAR_SIGN))
+MIXED = "mixed"  # the architecture while a rebuild is under way
+KUBERNETES_NAMES = {"x86_64": "amd64", "aarch64": "arm64"}
+INDEXES_BY_ARCHITECTURE = f"""
+    SELECT DISTINCT nspname, relname, CASE opcname WHEN 'gist_trgm_ops' THEN '{TRIGRAMS}' ELSE '{CHAR_SIGN}' END
+    FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_namespace n ON n.oid = relnamespace
+    JOIN pg_opclass o ON o.oid = ANY(indclass) JOIN pg_am m ON m.oid = opcmethod
+    WHERE relkind = 'i' AND relpersistence <> 't' AND (
+        (amname, opcname) IN (('gist', 'gist_trgm_ops'), ('hash', 'char_ops'), ('brin', 'char_bloom_ops'), ('gin', 'gin_bigm_ops'))
+        OR amname = 'hash' AND EXISTS (
+            SELECT FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY(indkey) AND atttypid = '"char"[]'::regtype))
+    ORDER BY 1, 2"""
+
+# "libc" and "icu": versions, empty if unknown. "architecture": absent in records of releases before 0.8. "uses": what the data depends on.
+Record = dict[str, Any]
 
 logger = logging.getLogger(__name__)
 
@@ -47,7 +67,8 @@ def of_image() -> Record:
         libc = subprocess.run(["getconf", "GNU_LIBC_VERSION"], capture_output=True, text=True, check=False).stdout.strip() or libc
     with open(shutil.which("postgres") or os.devnull, "rb") as file:
         icu = re.search(rb"libicui18n\.so\.(\d+)", file.read())
-    return {LIBC: libc, ICU: "ICU " + icu[1].decode() if icu else ""}
+    return {LIBC: libc, ICU: "ICU " + icu[1].decode() if icu else "",
+            ARCHITECTURE: KUBERNETES_NAMES.get(platform.machine(), platform.machine())}
 
 
 def sorts_by_code_point(libc: str) -> bool:
@@ -55,10 +76,12 @@ def sorts_by_code_point(libc: str) -> bool:
 
 
 def changed(before: Record, now: Record) -> set[str]:
-    """Which of LIBC, C_UTF8 and ICU may sort differently now."""
+    """Which of LIBC, C_UTF8, ICU and BY_ARCHITECTURE may sort differently now."""
     found = {name for name in (LIBC, ICU) if before.get(name) and now[name] and before[name] != now[name]}
     if LIBC in found and not (sorts_by_code_point(before[LIBC]) and sorts_by_code_point(now[LIBC])):
         found.add(C_UTF8)
+    if before.get(ARCHITECTURE) and before[ARCHITECTURE] != now[ARCHITECTURE]:
+        found |= BY_ARCHITECTURE
     return found
 
 
@@ -83,11 +106,21 @@ def write(data: str, record: Record) -> None:
         os.replace(new, os.path.join(data, RECORD))
 
 
+def refusal_of_architecture(built_on: str, risks: set[str]) -> str:
+    indexes = "GiST trigram indexes" if TRIGRAMS in risks else "indexes of pg_bigm or with hashes of \"char\""
+    if built_on == MIXED:
+        return f"the rebuild of the {indexes} for another CPU architecture has not finished: set `database.collationChange: Reindex`"
+    return (f"the {indexes} were built on {built_on}, and {of_image()[ARCHITECTURE]} reads them differently: "
+            f"add `kubernetes.io/arch: {built_on}` to `database.overrides.nodeSelector`, or set `database.collationChange: Reindex`")
+
+
 def refusal(data: str) -> str | None:
     record = read(data)
     if not (risks := at_risk(record)):
         return None
-    library = ICU if risks == {ICU} else LIBC
+    if risks <= BY_ARCHITECTURE:
+        return refusal_of_architecture(record[ARCHITECTURE], risks)
+    library = ICU if risks - BY_ARCHITECTURE == {ICU} else LIBC
     return (f"the indexes were built with {record[library]}, and the image has {of_image()[library]}, which sorts text differently: "
             "go back to the previous `database.image`, or set `database.collationChange: Reindex`")
 
@@ -108,15 +141,21 @@ def databases(cursor: Any) -> list[str]:
     return [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY 1")]
 
 
+def indexes(cursor: Any) -> list[Any]:
+    """Rows of schema, name and what the index depends on."""
+    return [*sql.rows(cursor, INDEXES), *sql.rows(cursor, INDEXES_BY_ARCHITECTURE)]
+
+
 def dependencies(cursor: Any) -> set[str]:
     """With that of the default collation, which the next index will have."""
     default = sql.rows(cursor, f"SELECT e.* FROM pg_collation l, LATERAL ({DEPENDS_ON}) AS e WHERE collprovider = 'd'")
-    return {row[-1] for row in (*default, *sql.rows(cursor, INDEXES)) if row[-1]}
+    found = {row[-1] for row in (*default, *indexes(cursor)) if row[-1]}
+    return found - {TRIGRAMS} if cursor.connection.server_version >= 180000 else found
 
 
 def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None]) -> None:
     """Of one database. PostgreSQL evaluates an index's expressions as the table's owner."""
-    for schema, name in dict.fromkeys((schema, name) for schema, name, dependency in sql.rows(cursor, INDEXES) if dependency in risks):
+    for schema, name in dict.fromkeys((schema, name) for schema, name, dependency in indexes(cursor) if dependency in risks):
         report(f"rebuilding the index {schema}.{name}")
         sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
     if cursor.connection.server_version >= 150000:
@@ -129,7 +168,8 @@ def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None])
 
 
 class Keeper:
-    """A member's duty. A primary only runs with indexes at risk if the spec asks for their rebuild."""
+    """A member's duty. A primary only runs with indexes at risk if the spec asks for their rebuild, or if they were created after it
+    started as a standby."""
 
     def __init__(self, data: str) -> None:
         self._data = data
@@ -142,6 +182,7 @@ class Keeper:
 
     def follow_leader(self, record: contract.CollationTag | None) -> None:
         self._next_check, self._progress = 0.0, ""
+        self._rebuilt.clear()
         if record:
             write(self._data, contract.encode(record))
 
@@ -151,12 +192,19 @@ class Keeper:
         self._next_check = now + RETRY_SECONDS
         with sql.superuser() as cursor:
             names = databases(cursor)
-        if at_risk(record := read(self._data)) and not self._rebuild(names, changed(record, of_image())):
-            return
         uses: set[str] = set()
         for name in names:
             with sql.superuser(name) as cursor:
                 uses |= dependencies(cursor)
+        record = read(self._data)
+        # The record's own list may be older than an index: by minutes after a failover, and by days in a backup or another region.
+        risks = changed(record, of_image()) - (BY_ARCHITECTURE - uses)
+        if risks & BY_ARCHITECTURE:
+            # From the first write on, the old architecture cannot use these indexes either.
+            write(self._data, {**record, ARCHITECTURE: MIXED, "uses": sorted({*record.get("uses", ()), *uses})})
+        if (risks & BY_ARCHITECTURE or at_risk(record)) and not self._rebuild(names, risks):
+            return
+        self._rebuilt.clear()
         write(self._data, {**of_image(), "uses": sorted(uses)})
         self._next_check, self._progress = now + CHECK_EVERY_SECONDS, ""
 

@@ -363,6 +363,7 @@ class CollationTag:
     """Also the content of collation.json."""
     libc: str | None = None
     icu: str | None = None
+    architecture: str | None = None
     uses: tuple[str, ...] | None = None
 
 

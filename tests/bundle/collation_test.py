@@ -2,6 +2,7 @@
 record instead of the image."""
 import json
 import os
+import platform
 import unittest
 from typing import Any
 
@@ -57,6 +58,98 @@ class Collation(Lab):
         self.assertEqual([name for name, file in self.index_files().items() if file != before[name]], ["names_plain_key"])
 
 
+class Architecture(Lab):
+    """The record names another architecture than this machine's."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.pod = Pod(self, "pg")
+        self.pod.create_database()
+        self.pod.sql("CREATE EXTENSION pg_trgm")
+        self.pod.sql('CREATE TABLE names (name text UNIQUE, kind "char", kinds "char"[])', "CREATE INDEX ON names (kind)",
+                     "CREATE INDEX ON names USING gin (name gin_trgm_ops)", "CREATE INDEX ON names USING hash (name)", user="app")
+        self.own = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
+        self.other = "arm64" if self.own == "amd64" else "amd64"
+
+    def lead(self) -> Any:
+        return self.pod.evaluate(LEAD, self.pod.data)
+
+    def refusal(self) -> Any:
+        return self.pod.evaluate("from scalableapp import collation\nresult = collation.refusal(values[0])", self.pod.data)
+
+    def follow_a_primary_elsewhere(self, record: dict[str, Any]) -> None:
+        self.pod.evaluate("from scalableapp import collation, contract\n"
+                          "collation.Keeper(values[0]).follow_leader(contract.parse(contract.CollationTag, values[1]))",
+                          self.pod.data, {**record, "architecture": self.other})
+
+    def index_files(self) -> set[str]:
+        return set(self.pod.sql("SELECT relname, relfilenode FROM pg_class WHERE relname ~ '^names_'").split("\n"))
+
+    def rebuilt_by_leading(self) -> set[str]:
+        before = self.index_files()
+        self.assertEqual(self.lead()["collation"]["architecture"], self.own)
+        return {row.split("|")[0] for row in self.index_files() - before}
+
+    def test_data_without_such_an_index_moves_freely(self) -> None:
+        self.follow_a_primary_elsewhere(self.lead()["collation"])
+        self.assertIsNone(self.refusal())
+        self.assertEqual(self.rebuilt_by_leading(), set())
+
+    def test_each_such_index_is_refused_elsewhere_until_it_is_rebuilt(self) -> None:
+        stores_the_sign = int(self.pod.sql("SHOW server_version_num")) >= 180000
+        for index in ("gist (name gist_trgm_ops)", "hash (kind)", "hash (kinds)", "brin (kind char_bloom_ops)"):
+            with self.subTest(index):
+                self.pod.sql("DROP INDEX IF EXISTS names_risky", f"CREATE INDEX names_risky ON names USING {index}", user="app")
+                record = self.lead()["collation"]
+                self.assertIsNone(self.refusal())
+                self.follow_a_primary_elsewhere(record)
+                if stores_the_sign and "trgm" in index:
+                    self.assertIsNone(self.refusal())
+                    self.assertEqual(self.rebuilt_by_leading(), set())
+                    continue
+                self.assertRegex(self.refusal() or "", f"built on {self.other}, and {self.own} reads.*arch: {self.other}`.*collationChange")
+                self.assertEqual(self.rebuilt_by_leading(), {"names_risky"})
+                self.assertIsNone(self.refusal())
+
+    def test_a_record_of_an_earlier_release_opens_and_gets_the_architecture(self) -> None:
+        self.pod.sql("CREATE INDEX ON names USING hash (kind)", user="app")
+        record = self.lead()["collation"]
+        del record["architecture"]
+        self.pod.write("pgdata/collation.json", json.dumps(record))
+        self.assertIsNone(self.refusal())
+        self.assertEqual(self.rebuilt_by_leading(), set())
+
+    def test_an_index_that_is_newer_than_the_record_is_rebuilt(self) -> None:
+        self.follow_a_primary_elsewhere(self.lead()["collation"])
+        self.pod.sql("CREATE INDEX names_risky ON names USING hash (kind)", user="app")
+        self.assertEqual(self.rebuilt_by_leading(), {"names_risky"})
+
+    def test_a_member_rebuilds_each_time_that_it_takes_over(self) -> None:
+        self.pod.sql("CREATE INDEX names_risky ON names USING hash (kind)", user="app")
+        files = self.pod.evaluate(
+            "from scalableapp import collation, contract, sql\nkeeper, result = collation.Keeper(values[0]), []\n"
+            "for _ in range(2):\n"
+            "    keeper.follow_leader(contract.parse(contract.CollationTag, values[1]))\n"
+            "    keeper.lead(1)\n"
+            "    with sql.superuser('app') as cursor:\n"
+            "        result += sql.rows(cursor, \"SELECT pg_relation_filenode('public.names_risky')\")",
+            self.pod.data, {**self.lead()["collation"], "architecture": self.other})
+        self.assertNotEqual(*files)
+
+    def test_an_unfinished_rebuild_fits_neither_architecture(self) -> None:
+        self.pod.sql('CREATE FUNCTION picky("char") RETURNS "char" IMMUTABLE LANGUAGE sql RETURN $1', "INSERT INTO names VALUES ('a', 'a')",
+                     "CREATE INDEX names_risky ON names USING hash (kind)", "CREATE INDEX names_stuck ON names USING hash (picky(kind))",
+                     'CREATE OR REPLACE FUNCTION picky("char") RETURNS "char" IMMUTABLE LANGUAGE plpgsql AS $$BEGIN RAISE \'no\'; END$$',
+                     user="app")
+        self.follow_a_primary_elsewhere(self.lead()["collation"])
+        stuck = self.lead()
+        self.assertIn("names_stuck in app failed", stuck["reindex"])
+        self.assertNotIn(stuck["collation"]["architecture"], (self.own, self.other))
+        self.assertRegex(self.refusal(), "has not finished: set `database.collationChange: Reindex`")
+        self.pod.sql("DROP INDEX names_stuck", user="app")
+        self.assertEqual(self.rebuilt_by_leading(), {"names_risky"})
+
+
 class Upgrade(Lab):
     """From OLD_POSTGRESQL, which has to be 17 or later, to POSTGRESQL."""
 
@@ -77,7 +170,10 @@ class Upgrade(Lab):
         sh("initdb", "-U", "postgres", "--no-sync", "--locale-provider=builtin", "--builtin-locale=C.UTF-8", pod.data, **pod.options())
         pod.start_postgres()
         pod.sql("CREATE COLLATION of_libc (locale = 'C.UTF-8')",
-                "CREATE TABLE names (plain text UNIQUE, other text COLLATE of_libc UNIQUE)", database="postgres")
+                "CREATE TABLE names (plain text UNIQUE, other text COLLATE of_libc UNIQUE)", "CREATE EXTENSION pg_trgm",
+                "CREATE INDEX names_trigrams ON names USING gist (plain gist_trgm_ops)", database="postgres")
+        # pg_upgrade stores the sign of char of the machine on which it runs.
+        pod.write("pgdata/collation.json", json.dumps({"architecture": "another", "uses": ["trigrams"]}))
         pod.stop_postgres()
         pod.environment["PATH"] = path
         old, pod.data = pod.data, pod.path("upgraded")
@@ -86,8 +182,8 @@ class Upgrade(Lab):
         pod.write("upgraded/pg_hba.conf", "local all all trust\n")
         pod.start_postgres()
         self.assertEqual(pod.sql("SELECT DISTINCT datlocprovider FROM pg_database",
-                                 "SELECT relname FROM pg_class WHERE relname ~ '^names_' AND relfilenode <> oid", database="postgres"),
-                         "b\nnames_other_key")
+                                 "SELECT relname FROM pg_class WHERE relname ~ '^names_' AND relfilenode <> oid ORDER BY 1",
+                                 database="postgres"), "b\nnames_other_key\nnames_trigrams")
 
 
 class UpgradeOnXfs(Upgrade):

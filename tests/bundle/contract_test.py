@@ -17,7 +17,7 @@ FIXTURES = pathlib.Path(__file__).resolve().parent.parent / "contract"
 READERS: dict[str, Any] = {"member": contract.MemberSettings, "startup": contract.StartSettings, "pooler": contract.PoolerSettings,
                            "backup": contract.BackupSettings, "rehearsal": contract.RehearsalSettings, "upgrade": contract.UpgradeSettings}
 
-COLLATION = contract.CollationTag(libc="glibc 2.36", icu="ICU 72", uses=("C.UTF-8", "icu"))
+COLLATION = contract.CollationTag(libc="glibc 2.36", icu="ICU 72", architecture="amd64", uses=("C.UTF-8", "icu"))
 MEMBER = contract.Tags(protocol=contract.PROTOCOL, bundle="0.4.0", login="Works", tls="On", major=17, collation=COLLATION)
 # Each part has all of its keys, also those that a member never sends together.
 TAGS = {

@@ -33,9 +33,10 @@ TEST(PlatformChecks, FindWhatTheUserHasToAdapt) {
     cluster.nodes[1].erase("spec");
     cluster.systemPods =
         itemsOf(R"([{"spec": {"containers": [{"env": [{"name": "HTTPS_PROXY"}]}]}}])");
-    EXPECT_THAT(cli::text(cli::propertyChecks(cluster)),
-                AllOf(HasSubstr("openShift=true"), HasSubstr("listen on ::"),
-                      HasSubstr("#default-deny"), HasSubstr("windows"), HasSubstr("NO_PROXY")));
+    EXPECT_THAT(
+        cli::text(cli::propertyChecks(cluster)),
+        AllOf(HasSubstr("openShift=true"), HasSubstr("listen on ::"), HasSubstr("#default-deny"),
+              HasSubstr("windows"), HasSubstr("NO_PROXY"), HasSubstr("`database` in any case")));
     EXPECT_THAT(cli::storageCheck(
                     itemsOf(R"([{"provisioner": "file.csi.azure.com", "metadata": {"annotations":
         {"storageclass.kubernetes.io/is-default-class": "true"}}}])"))

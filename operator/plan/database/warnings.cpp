@@ -91,8 +91,8 @@ void warnOfImage(const DatabaseCluster& cluster, TierState& out) {
     if (const auto step = lineOf(primary->tags.reindex, kLongestProgress); !step.empty()) {
         out.warnings.push_back(
             {.reason = "Reindexing",
-             .message = "the image sorts text differently, and lookups may miss rows until the "
-                        "indexes are rebuilt: " +
+             .message = "the image sorts text differently or the CPU architecture has changed, and "
+                        "lookups may miss rows until the indexes are rebuilt: " +
                         step});
     }
 }

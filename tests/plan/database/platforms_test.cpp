@@ -150,7 +150,7 @@ TEST(MemberImage, ItsBundleAnUntestedVersionAndAReindexAreReported) {
     EXPECT_THAT(platformWarning(with(R"({"major": 19})"), "UntestedVersion"),
                 HasSubstr("PostgreSQL 19 is newer than 18"));
     EXPECT_THAT(platformWarning(with(R"({"reindex": "rebuilding the index a"})"), "Reindexing"),
-                HasSubstr("rebuilding the index a"));
+                testing::AllOf(HasSubstr("CPU architecture"), HasSubstr("rebuilding the index a")));
 }
 
 TEST(TaskPods, FirstWaitForEveryServerThatHasANetworkPolicy) {
