@@ -40,6 +40,8 @@ bundle_test(Backup.ToAMoment.On18 backup CLASSES ToAMoment ENVIRONMENT POSTGRESQ
 bundle_test(Backup.ToAMoment.On15 backup CLASSES ToAMoment ENVIRONMENT POSTGRESQL=15)
 bundle_test(Age.Ids age CLASSES Ids)
 bundle_test(Age.Sequences age CLASSES Sequences)
+bundle_test(Collation.Architecture collation CLASSES Architecture)
+bundle_test(Collation.Architecture.On18 collation CLASSES Architecture ENVIRONMENT POSTGRESQL=18)
 bundle_test(Collation.Upgrade.On18 collation CLASSES Upgrade UpgradeOnXfs ENVIRONMENT OLD_POSTGRESQL=17 POSTGRESQL=18)
 foreach(major 15 18)
   bundle_test(Import.On${major} import CLASSES Import ENVIRONMENT POSTGRESQL=${major})
