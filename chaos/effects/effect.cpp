@@ -114,6 +114,7 @@ probes::PodRequest faultPod(const Effect& effect, const Scene& scene) {
     if (const auto& app = scene.seen.app) {
         pod.imagePullSecrets = app->imagePullSecrets;
         pod.tolerations = app->tolerations;
+        pod.nodeSelector = app->nodeSelector;
         pod.platform = app->platform;
     }
     pod.name = effect.name;

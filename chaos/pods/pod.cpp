@@ -251,6 +251,14 @@ base::Json ownPodSpec(const PodRequest& request) {
         spec["imagePullSecrets"].push_back({{"name", name}});
     }
     addTolerations(request.tolerations, spec);
+    if (request.overrides.nodeSelector.empty()) {
+        for (const auto& [name, value] : request.nodeSelector) {
+            // The run chooses the zone and the node, to keep its pods away from the fault.
+            if (name != kZoneLabel && name != kHostLabel) {
+                spec["nodeSelector"][name] = value;
+            }
+        }
+    }
     spec["containers"] = base::Json::array({container(request)});
     return spec;
 }

@@ -92,6 +92,7 @@ struct PodRequest {
     bool mustAvoid = false;  // rather not run at all than run there
     std::vector<std::string> imagePullSecrets{};
     std::vector<api::Toleration> tolerations{};
+    std::map<std::string, std::string> nodeSelector{};  // used if `overrides` has none
     api::Platform platform{};
     api::ChaosRequest http{};
     int64_t fallbackStatus = 0;  // as in topology::App

@@ -75,6 +75,7 @@ probes::PodRequest Turn::probeRequest() const {
     probes::describeRequests(*seen_.app, spec_.load, pod);
     pod.imagePullSecrets = seen_.app->imagePullSecrets;
     pod.tolerations = seen_.app->tolerations;
+    pod.nodeSelector = seen_.app->nodeSelector;
     pod.platform = seen_.app->platform;
     pod.requestsPerSecond = static_cast<int>(spec_.load.requestsPerSecond);
     pod.cpuMillicores = spec_.load.cpuMillicores;

@@ -69,6 +69,7 @@ void readRequestPath(const api::ScalableApp& spec, App& out) {
     out.webPort = spec.web.port;
     out.imagePullSecrets = spec.web.overrides.imagePullSecrets;
     out.tolerations = spec.web.overrides.tolerations;
+    out.nodeSelector = spec.web.overrides.nodeSelector;
     for (const auto& [name, value] : spec.web.health.headers) {
         if (out.healthHost.empty() && base::lowerCase(name) == "host") {
             out.healthHost = value;

@@ -122,6 +122,7 @@ struct App {
     // What its web pods need to be scheduled and to pull their image.
     std::vector<std::string> imagePullSecrets;
     std::vector<api::Toleration> tolerations;
+    std::map<std::string, std::string> nodeSelector;
     api::Platform platform;
     bool deleting = false;
     bool ready = false;

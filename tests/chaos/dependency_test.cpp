@@ -14,10 +14,13 @@ using testing::HasSubstr;
 
 class DependencyFault : public testing::Test {
   protected:
-    void start(const char* patch = "{}") {
+    void start(const char* patch = "{}", const char* appPatch = "{}") {
         auto one = faultCase("Dependency");
         one.spec.merge_patch(base::parseJson(patch).value());
         prepare(cluster, one);
+        cluster.server->edit(kScalableApps, {"ns", "shop"}, [&](base::Json& app) {
+            app.merge_patch(base::parseJson(appPatch).value());
+        });
         cluster.driveUntil(
             [&] { return status("/phase") == "Observing" || status("/phase") == "Done"; });
     }
@@ -98,6 +101,23 @@ TEST_F(DependencyFault, EveryPodOfTheRunGetsTheOverrides) {
                   "blueaoffExists")
             << role;
     }
+}
+
+constexpr const char* kWebOnChosenNodes = R"({"spec": {"web": {"overrides": {"nodeSelector": {
+    "kubernetes.io/arch": "arm64", "kubernetes.io/hostname": "n1", "topology.kubernetes.io/zone": "z1"}}}}})";
+
+TEST_F(DependencyFault, PodsSelectNodesAsTheWebPodsDoExceptForZoneAndHost) {
+    start("{}", kWebOnChosenNodes);
+    for (const char* role : {"probe", "step"}) {
+        EXPECT_EQ(base::dumpJson(podOf(role)["spec"]["nodeSelector"]),
+                  R"({"kubernetes.io/arch":"arm64"})")
+            << role;
+    }
+}
+
+TEST_F(DependencyFault, ANodeSelectorOfTheRunReplacesThatOfTheWebPods) {
+    start(R"({"load": {"overrides": {"nodeSelector": {"pool": "a"}}}})", kWebOnChosenNodes);
+    EXPECT_EQ(base::dumpJson(podOf("probe")["spec"]["nodeSelector"]), R"({"pool":"a"})");
 }
 
 TEST_F(DependencyFault, TakesNoLabelOfOurs) {
