@@ -12,9 +12,12 @@ echo "${0##*/} $*" >>"$RECORD/calls"
 case $* in
     "create cluster"*) cat >"$RECORD/config" ;;
     "get clusters") [ ! -f "$RECORD/config" ] || echo scalableapp ;;
-    info) [ ! -f "$RECORD/stopped" ] ;;
+    info*) [ ! -f "$RECORD/stopped" ] && cat "$RECORD/kernel" ;;
 esac
 """
+# The script sees the file "instances" in place of the kernel's setting.
+WITH_LIMIT = ["unshare", "--map-root-user", "--mount", "sh", "-c",
+              'mount --bind "$RECORD/instances" /proc/sys/fs/inotify/max_user_instances && exec "$0"']
 
 
 class KindScript(unittest.TestCase):
@@ -23,9 +26,15 @@ class KindScript(unittest.TestCase):
         for name in ("docker", "kind", "helm"):
             (self.folder / name).write_text(STAND_IN)
             (self.folder / name).chmod(0o755)
+        (self.folder / "kernel").write_text(os.uname().release)
+        (self.folder / "instances").write_text("512\n")
 
     def run_script(self):
-        return subprocess.run([ROOT / "examples/kind"], env={"PATH": f"{self.folder}:{os.defpath}", "RECORD": self.folder}).returncode
+        done = subprocess.run([*WITH_LIMIT, ROOT / "examples/kind"], env={"PATH": f"{self.folder}:{os.defpath}", "RECORD": self.folder},
+                              stderr=subprocess.PIPE, text=True)
+        self.errors = done.stderr
+        print(self.errors, end="")
+        return done.returncode
 
     def calls(self, start):
         return [line for line in (self.folder / "calls").read_text().splitlines() if line.startswith(start)]
@@ -50,7 +59,19 @@ class KindScript(unittest.TestCase):
     def test_nothing_is_created_without_docker(self):
         (self.folder / "stopped").touch()
         self.assertEqual(self.run_script(), 2)
-        self.assertEqual(self.calls(""), ["docker info"])
+        self.assertEqual(self.calls(""), self.calls("docker info"))
+
+    def test_too_few_inotify_instances_are_named_before_anything_is_built(self):
+        (self.folder / "instances").write_text("128\n")
+        self.assertEqual(self.run_script(), 2)
+        self.assertRegex(self.errors, "max_user_instances is 128, .*sudo sysctl fs.inotify.max_user_instances=512")
+        self.assertEqual(self.calls(""), self.calls("docker info"))
+        self.assertEqual((self.folder / "instances").read_text(), "128\n")
+
+    def test_the_limit_of_this_machine_does_not_count_for_docker_in_a_virtual_one(self):
+        (self.folder / "instances").write_text("128\n")
+        (self.folder / "kernel").write_text("6.10.14-linuxkit")
+        self.assertEqual(self.run_script(), 0)
 
 
 unittest.main()
