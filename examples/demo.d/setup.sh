@@ -3,7 +3,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 
 prepare() {
-    step "$actTitle" tests/setup/install build cluster && tests/setup/system-files repair-advice
+    step "$actTitle: machine check" "$cluster" preflight --before-packages &&
+        step "$actTitle" tests/setup/install build cluster && tests/setup/system-files repair-advice
 }
 
 checkMachine() {

@@ -2,9 +2,10 @@
 #
 # shellcheck shell=bash disable=SC2154
 
-# Before the packages: the installer would advise an ordinary user to install some that would not help.
+# Before the packages: none is installed, or advised, on a machine where it would not help.
 checkPrivileges() {
-    [ "$(id -u)" = 0 ] || ! needsLocalCluster || must "Machine check for the cluster" "$cluster" preflight
+    needsLocalCluster || return 0
+    { [ "$(id -u)" = 0 ] && clusterIsUp; } || must "Machine check before the packages" "$cluster" preflight --before-packages
 }
 
 checkMachine() {

@@ -59,7 +59,7 @@ endif()
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)
 set_tests_properties(lint.planted.run PROPERTIES LABELS "unit;lint" TIMEOUT 120)
 
-# The script that installs packages starts nothing and leaves nothing.
+# The script that installs packages starts nothing, removes nothing and leaves nothing.
 add_test(NAME lint.planted.install COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/check)
 set_tests_properties(lint.planted.install PROPERTIES LABELS "unit;lint" TIMEOUT 120 SKIP_RETURN_CODE 77)
 

@@ -175,7 +175,8 @@ help_small() {
         build) echo "cluster build: downloads or compiles Kubernetes and makes the images, once per machine, so that 'up' is quick. With --test-images also base:1, tools:1 and the oldest PostgreSQL, which the default tests load. With --print only the names of the folders it fills." ;;
         version) echo "cluster version: the Kubernetes version of the cluster that is up, as X.Y. When none is up, the version that 'cluster up' would start." ;;
         images) echo "cluster images: one line for each current server, its name and its image. The tag is the version that Debian had when the image was built." ;;
-        preflight) echo "cluster preflight: names what this machine lacks, each with its remedy. Changes nothing. Exit 0 when nothing is lacking." ;;
+        preflight) echo "cluster preflight: names what this machine lacks, each with its remedy. Changes nothing. Exit 0 when nothing is lacking."
+            echo "  --before-packages   only what no package would cure" ;;
         logs) echo "cluster logs [-f] COMPONENT: etcd, kube-apiserver, ..., or kn1/kubelet, kn1/containerd, kn1/kube-proxy, kn1/boot." ;;
         *) help_verbs ;;
     esac

@@ -29,6 +29,17 @@ preflight() {
     [ -z "$LACKING" ]
 }
 
+# What no package would cure, so that none is installed in vain.
+preflight_before_packages() {
+    LACKING=
+    preflight_capabilities && preflight_root && preflight_namespaces || return 1
+    preflight_cgroups
+    preflight_folders
+    preflight_disk
+    preflight_memory
+    [ -z "$LACKING" ]
+}
+
 lacking() {
     echo "preflight: $*" >&2
     LACKING=yes

@@ -348,7 +348,8 @@ known_logs() {
 }
 
 verb_preflight() {
-    no_arguments preflight "$@"
+    [ "$*" = --before-packages ] || no_arguments preflight "$@"
     choose_kubernetes
+    [ $# = 0 ] || { preflight_before_packages; return; }
     preflight && say "preflight: this machine has what it takes"
 }
