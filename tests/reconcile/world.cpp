@@ -50,7 +50,7 @@ base::Json autoscaled() {
     return app({{"autoscaling", {{"minReplicas", 3}, {"maxReplicas", 9}}}});
 }
 
-const kube::ResourceType& typeOf(const std::string& kind) {
+const kube::ResourceType& typeOf(std::string_view kind) {
     static const auto kTypes = everyType();
     for (const auto& type : kTypes) {
         if (type.kind == kind) {

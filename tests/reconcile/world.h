@@ -87,6 +87,6 @@ class World : private reconcile::Pods {
     reconcile::Reconciler reconciler;
 };
 
-const kube::ResourceType& typeOf(const std::string& kind);
+const kube::ResourceType& typeOf(std::string_view kind);
 
 }  // namespace test

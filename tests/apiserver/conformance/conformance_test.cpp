@@ -100,7 +100,7 @@ int failuresOf(const Case& one, Defect defect) {
     return failures;
 }
 
-const Case& caseNamed(const std::string& name) {
+const Case& caseNamed(std::string_view name) {
     static const auto kCases = conformance::cases();
     for (const auto& one : kCases) {
         if (one.name == name) {
