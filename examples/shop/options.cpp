@@ -115,6 +115,16 @@ std::string readAll(Options& options) {
     return mistake;
 }
 
+// Newer versions of CLI11 ignore a variable whose value is invalid. This throws as it does for an argument.
+void checkIgnoredVariables(CLI::App& app) {
+    for (CLI::Option* option : app.get_options()) {
+        const char* value = std::getenv(option->get_envname().c_str());
+        if (option->count() == 0 && value != nullptr && *value != '\0') {
+            option->add_result(value)->run_callback();
+        }
+    }
+}
+
 }  // namespace
 
 CommandLine parse(int argc, const char* const* argv) {
@@ -180,6 +190,7 @@ CommandLine parse(int argc, const char* const* argv) {
         ->callback([&line] { line.options.migrate = true; });
     try {
         app.parse(argc, argv);
+        checkIgnoredVariables(app);
         line.options.cacheTtl = std::chrono::seconds(cacheTtl);
         line.options.handling = std::chrono::milliseconds(handling);
         if (const std::string mistake = readAll(line.options); !mistake.empty()) {
