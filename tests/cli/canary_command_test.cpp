@@ -24,7 +24,10 @@ class CanaryVerbs : public testing::Test {
                                        {{"apiVersion", "apps/v1"},
                                         {"kind", "Deployment"},
                                         {"metadata", {{"name", "shop-canary"}}}}}});
-        return cluster_.run(args);
+        // `rotate` first looks for kubectl, which the machine may not have.
+        auto line = cluster_.commandLine(args);
+        line.insert(line.begin(), {"/usr/bin/env", "PATH=" PROJECT "/tests/cli/deploy"});
+        return e2e::run(line, "");
     }
 
     std::string patches() const {
