@@ -119,8 +119,18 @@ TEST_P(ProxyUpgrade, TheHealthPathOfAnEarlierReleaseIsNotKept) {
     EXPECT_TRUE(rolls());
 }
 
-TEST_P(ProxyUpgrade, ANewDefaultImageGetsTheNewConfiguration) {
+TEST_P(ProxyUpgrade, ANewDefaultImageWaitsToo) {
     running()["spec"]["template"]["spec"]["containers"][0]["image"] = "earlier:1";
+    EXPECT_FALSE(rolls());
+    EXPECT_FALSE(rolls());
+    expectPending(true);
+}
+
+TEST_P(ProxyUpgrade, AnImageThatTheSpecNamesGetsTheNewConfiguration) {
+    auto spec = *shop_.rawSpec;
+    spec[proxy_.tier]["image"] = "named:1";
+    shop_.rawSpec = std::make_shared<const Json>(spec);
+    (proxy_.tier == kEdges.tier ? shop_.cdn->image : shop_.loadBalancer.image) = "named:1";
     EXPECT_TRUE(rolls());
     expectPending(false);
 }

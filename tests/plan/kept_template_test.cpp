@@ -116,6 +116,13 @@ TEST_P(KeptTemplate, OfTheFirstReleaseStaysUnlessTheSpecChangedMeanwhile) {
     EXPECT_NE(pendingIn(planOf("{}")), "");
 }
 
+TEST_P(KeptTemplate, OfTheFirstReleaseStaysForANewDefaultImageAndNotForANamedOne) {
+    asOfTheFirstRelease();
+    running_[Json::json_pointer(kServer)]["image"] = "earlier:1";
+    EXPECT_TRUE(keeps("{}"));
+    EXPECT_FALSE(keeps(inTier(R"({"image":"named:1"})")));
+}
+
 INSTANTIATE_TEST_SUITE_P(Tiers, KeptTemplate, testing::Values("database", "cache", "queue"),
                          [](const auto& tier) { return tier.param; });
 

@@ -39,6 +39,7 @@ class ProxyVersions : public plan_test::Balancing {
             seen_, "Deployment", tier == "cdn" ? "shop-edge" : "shop-lb"))["spec"]["template"];
         pod.update(release.empty() ? planned : balancerTemplateOf(release), true);
         pod["spec"]["containers"][0]["image"] = image;
+        pod["status"]["podIP"] = "127.0.0.1";
         seen_.children.push_back(pod);
     }
 

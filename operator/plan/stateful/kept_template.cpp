@@ -56,10 +56,9 @@ Json overridesAsInput(const api::Overrides& overrides) {
 
 // The first release recorded no inputs. What was changed while the operator was being upgraded shows
 // in the server's container, or is a field that the first release did not have.
-bool changedSinceFirstRelease(const Json& set, const Json& running, const Json& inputs) {
+bool changedSinceFirstRelease(const Json& running, const Json& inputs) {
     const std::string server = "/spec/template/spec/containers/0";
-    if (base::textAt(set, server + "/image") != base::textAt(running, server + "/image") ||
-        inputs.contains("overrides") || inputs.contains("parameters") ||
+    if (inputs.contains("overrides") || inputs.contains("parameters") ||
         inputs.contains("exporter")) {
         return true;
     }
@@ -74,9 +73,7 @@ bool changedSinceFirstRelease(const Json& set, const Json& running, const Json& 
 
 // A template that is already the current one needs no adoption, and leaves no restart pending.
 bool adoptsProxy(const Json& pod, const Json& runningPod, const ProxyTemplate& proxy) {
-    const char* image = "/spec/containers/0/image";
-    return proxy.adoptable && base::textAt(pod, image) == base::textAt(runningPod, image) &&
-           differs(pod, runningPod);
+    return proxy.adoptable && differs(pod, runningPod);
 }
 
 // Marks `set` with the latest request for a restart, and returns whether that request is new.
@@ -213,8 +210,11 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
         inputsBefore == inputsHash ? given : withRunningDefaults(given, *running, imageIsDefault);
     bool sameInputs = inputsBefore == intentHash(inForce);
     if (inputsBefore.empty()) {
-        sameInputs = proxy ? adoptsProxy(set["spec"]["template"], *kept, *proxy)
-                           : !changedSinceFirstRelease(set, *running, given);
+        // A new default image waits here too.
+        const bool sameImage = imageIsDefault || imageInTemplate(set, kImageInputs[0]) ==
+                                                     imageInTemplate(*running, kImageInputs[0]);
+        sameInputs = sameImage && (proxy ? adoptsProxy(set["spec"]["template"], *kept, *proxy)
+                                         : !changedSinceFirstRelease(*running, given));
     }
     if (!sameInputs) {
         return set;

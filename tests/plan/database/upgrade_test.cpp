@@ -208,8 +208,12 @@ TEST(DefaultPostgres, OnAnotherSystemWaitsOnlyIfTheIndexesDependOnItsLibraries) 
     const auto isKept = [](const std::string& uses, const std::string& database) {
         Member leader{"leader"};
         leader.condition.tags = R"({"major":17,"collation":{"uses":[)" + uses + "]}}";
-        const auto seen =
-            running(app(R"({"replicas":0,"image":"postgres:17-bookworm"})"), {leader});
+        auto seen = running(app(R"({"replicas":0,"image":"postgres:17-bookworm"})"), {leader});
+        for (auto& child : seen.children) {
+            if (child["kind"] == "Pod") {
+                child["spec"]["containers"][0]["image"] = "postgres:17-bookworm";
+            }
+        }
         return plan::planApp(app(database), seen).status["database"].contains("keptImage");
     };
     EXPECT_TRUE(isKept(R"("icu")", R"({"replicas":0})"));
