@@ -22,6 +22,7 @@
 #include <list>
 #include <system_error>
 
+#include "shop/echo.h"
 #include "shop/json.h"
 #include "shop/request_log.h"
 #include "shop/trouble.h"
@@ -186,6 +187,11 @@ class Server::Impl {
         }
         connection.busy = true;
         const HttpRequest request = parser.release();
+        if (asksForEcho(request)) {
+            // A WebSocket never finishes, so a shop that stops does not wait for it.
+            startEcho(connection.stream.release_socket(), request);
+            co_return false;
+        }
         HttpResponse response = co_await answer(request);
         response.keep_alive(request.keep_alive() && !stopping_);
         const bool goOn = response.keep_alive();

@@ -14,6 +14,9 @@ add_dependencies(shop_test_support shop)
 sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_test.cpp thumbnail_test.cpp
         LINK shop_test_support sa_shop PkgConfig::SHOP_PICTURES)
 
+add_test(NAME unit.ShopTraffic COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/traffic_test.py $<TARGET_FILE:shop>)
+set_tests_properties(unit.ShopTraffic PROPERTIES LABELS unit TIMEOUT 120)
+
 # One test for ctest, not one each: PostgreSQL, Redis and RabbitMQ are started once for all of them.
 add_executable(shop_stores_test caching_test.cpp shop_stores_test.cpp shop_whole_test.cpp stores_test.cpp servers.cpp wire.cpp
                                 shop_pictures_test.cpp)
