@@ -118,7 +118,7 @@ scheduler_flags() {
     printf '%s\n' --bind-address=127.0.0.1 --leader-elect=false --kube-api-qps=300 --kube-api-burst=600 --v=1
 }
 
-# 10 s is the finest resolution it takes, and demands a shorter request time-out.
+# 10 s is the finest resolution it takes, and demands a shorter request time-out. Its own manifests set 15 s.
 metrics_flags() {
     cat <<-FLAGS
 	--secure-port=4443
@@ -126,7 +126,7 @@ metrics_flags() {
 	--tls-private-key-file=$PKI/metrics-serving.key
 	--kubelet-certificate-authority=$PKI/ca.crt
 	--kubelet-preferred-address-types=InternalIP
-	--metric-resolution=10s
+	--metric-resolution=$(by_timers 10s 15s)
 	--kubelet-request-timeout=5s
 	FLAGS
 }

@@ -60,7 +60,8 @@ help_up() {
 	                  Default: SCALABLEAPP_KUBERNETES, else ${PACKAGED_KUBERNETES##* } if micromamba is in the PATH, else $COMPILED_KUBERNETES
 	  --kubernetes-defaults
 	                  Kubernetes' own timers: a node is missed after 50 s instead of 8, its pods are
-	                  evicted 300 s later instead of 10, and the autoscaler runs every 15 s instead of 5
+	                  evicted 300 s later instead of 10, the autoscaler runs every 15 s instead of 5, mounted
+	                  Secrets are refreshed every 60 s instead of 10, and DNS is cached for 30 s instead of 5
 	  --ipv6          pods and Services have only IPv6 addresses; no partitions or NetworkPolicies
 	  --domain NAME   the DNS domain (cluster.local)
 

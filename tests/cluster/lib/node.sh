@@ -109,7 +109,7 @@ node_daemon() {
         kubelet)
             start_in_node "$node" kubelet "$bin/kubelet" --config=/etc/kubernetes/kubelet.yaml \
                 --kubeconfig="/etc/kubernetes/$node.conf" --hostname-override="$node" \
-                --node-ip="$(node_address "$node")" --root-dir=/var/lib/kubelet --housekeeping-interval=2s \
+                --node-ip="$(node_address "$node")" --root-dir=/var/lib/kubelet --housekeeping-interval="$(by_timers 2s 10s)" \
                 --node-labels="topology.kubernetes.io/zone=$(zone_of "$node"),topology.kubernetes.io/region=r1" --v=2
             ;;
         kube-proxy) start_in_node "$node" kube-proxy "$bin/kube-proxy" --config=/etc/kubernetes/proxy.yaml --v=1 ;;

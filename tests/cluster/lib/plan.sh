@@ -54,6 +54,8 @@ kubernetes_from() { [ "$(running_kubernetes | cut -d . -f 2)" -ge "${1#1.}" ]; }
 # "short", or "default" after `up --kubernetes-defaults`.
 timers() { cat "$STATE/timers" 2>/dev/null || echo short; }
 short_timers() { [ "$(timers)" = short ]; }
+# by_timers SHORT DEFAULT
+by_timers() { if short_timers; then echo "$1"; else echo "$2"; fi; }
 
 # Of `up --ipv6` and `up --domain`.
 family() { cat "$STATE/family" 2>/dev/null || echo IPv4; }
@@ -71,6 +73,6 @@ pods_of_node() { by_family "10.91.${1#kn}.0/24" "fd91:0:0:${1#kn}::/64"; }
 
 # with_addresses FILE: a template with the blanks of the network filled in.
 with_addresses() {
-    sed -e "s|@DNS@|$(dns_address)|g; s|@PODS@|$(pod_range)|g; s|@DOMAIN@|$(dns_domain)|g" \
+    sed -e "s|@DNS@|$(dns_address)|g; s|@PODS@|$(pod_range)|g; s|@DOMAIN@|$(dns_domain)|g; s|@DNS_SECONDS@|$(by_timers 5 30)|g" \
         -e "s|@CONTROL@|$(control_address)|g; s|@FAMILY@|$(family)|g; s|@ANYWHERE@|$(by_family 0.0.0.0/0 ::/0)|g" "$1"
 }

@@ -30,10 +30,10 @@ data:
         ready
         kubernetes @DOMAIN@ in-addr.arpa ip6.arpa {
             pods insecure
-            ttl 5
+            ttl @DNS_SECONDS@
         }
         prometheus :9153
-        cache 5
+        cache @DNS_SECONDS@
         loadbalance
         reload 10s
     }
