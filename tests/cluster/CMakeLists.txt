@@ -11,3 +11,7 @@ foreach(test platform-ipv6 platform-restricted)
   set_tests_properties(cluster.${test} PROPERTIES LABELS cluster TIMEOUT 2400 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE
                                                   RESOURCE_LOCK cluster)
 endforeach()
+
+# Its first run compiles a release build.
+add_test(NAME cluster.AsAUser COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test/as-a-user ${PROJECT_BINARY_DIR})
+set_tests_properties(cluster.AsAUser PROPERTIES LABELS cluster TIMEOUT 5400 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE RESOURCE_LOCK cluster)
