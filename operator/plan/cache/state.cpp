@@ -1,6 +1,7 @@
 #include "plan/cache/state.h"
 
 #include <algorithm>
+#include <map>
 
 #include "api/condition.h"
 #include "plan/cache/changes.h"
@@ -78,6 +79,26 @@ SetState stateOf(const ScalableApp& app, const CacheSet& set, const Observed& ob
     return out;
 }
 
+// A drain of one of three nodes leaves two members on another, and nothing moves one back.
+std::vector<SinglePoint> placesOfAMajority(const CacheSet& set,
+                                           const std::vector<const Json*>& readyPods) {
+    if (auto shared = sharedPlaces(kCacheTier, readyPods); !shared.empty()) {
+        return shared;
+    }
+    std::map<std::string, int64_t> membersOn;
+    for (const auto* pod : readyPods) {
+        const auto node = base::textAt(*pod, "/spec/nodeName");
+        if (!node.empty() && ++membersOn[node] * 2 > set.members) {
+            return {{kCacheTier, "node " + node,
+                     "most members of " + set.name +
+                         " run on it, so writes are rejected while it is down; delete the pod " +
+                         base::textAt(*pod, "/metadata/name") +
+                         " when another node has room for it and can attach its volume, if any"}};
+        }
+    }
+    return {};
+}
+
 void merge(const CacheSet& set, SetState now, TierState& out) {
     out.serving = out.serving && now.serving;
     if (out.doing.empty()) {
@@ -112,7 +133,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
             primaries += (primaries.empty() ? "" : ", ") + now.primary;
         }
         if (set.members > 1) {
-            auto points = sharedPlaces(kCacheTier, readyPodsOf(childrenOf(set, observed)));
+            auto points = placesOfAMajority(set, readyPodsOf(childrenOf(set, observed)));
             out.singlePoints.insert(out.singlePoints.end(), points.begin(), points.end());
         }
         const auto memberSet = memberSetOf(asked);

@@ -373,6 +373,29 @@ TEST(CacheTier, OfThreeToOneTheLastGoFirst) {
               "the only member of shop-sessions");
 }
 
+TEST(CacheTier, ANodeWithTwoOfThreeMembersIsASinglePointOfFailure) {
+    Cluster cluster("{}");
+    cluster.settle();
+    const auto pointsWith = [&](const std::vector<std::string>& nodes) {
+        for (size_t i = 0; i < nodes.size(); ++i) {
+            (*cluster.find("Pod", "shop-redis-" + std::to_string(i)))["spec"]["nodeName"] =
+                nodes[i];
+        }
+        cluster.step();
+        std::string out;
+        for (const auto& point : base::arrayAt(cluster.last.status, "/singlePointsOfFailure")) {
+            if (point["tier"] == "cache") {
+                out += base::textAt(point, "/what") + ": " + base::textAt(point, "/why");
+            }
+        }
+        return out;
+    };
+    EXPECT_EQ(pointsWith({"a", "b", "c"}), "");
+    EXPECT_THAT(pointsWith({"a", "b", "a"}),
+                testing::ContainsRegex("^node a: most members .* delete the pod shop-redis-[02] "));
+    EXPECT_THAT(pointsWith({"a", "a", "a"}), testing::StartsWith("node a: all ready pods"));
+}
+
 TEST(CacheTier, NewAddressesReplaceAllMembersAtOnce) {
     Cluster cluster("{}");
     cluster.settle();
