@@ -2,13 +2,15 @@
 
 #include <algorithm>
 
+#include "api/pod.h"
+
 namespace plan {
 
 Version proxyVersion(const base::Json& pod, std::string_view program, std::string_view reported) {
     if (auto version = versionIn(reported); !version.empty()) {
         return version;
     }
-    const auto tag = imageTagOf(base::viewAt(pod, "/spec/containers/0/image"));
+    const auto tag = imageTagOf(base::viewAt(api::mainContainer(pod), "/image"));
     return tag.program == program ? tag.version : Version();
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "api/pod.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/image_tag.h"
@@ -29,7 +30,7 @@ std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed
     const auto* set = firstStatefulSetOf(observed, tier);
     std::map<std::string, std::string> out;
     for (const auto* pod : readyPodsOf(childrenOf(observed, tier))) {
-        const auto image = base::textAt(*pod, "/spec/containers/0/image");
+        const auto image = base::textAt(api::mainContainer(*pod), "/image");
         const bool isCurrent =
             set != nullptr && image == base::viewAt(*set, "/spec/template/spec/containers/0/image");
         out["data-" + base::textAt(*pod, "/metadata/name")] =
