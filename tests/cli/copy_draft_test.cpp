@@ -106,7 +106,7 @@ Json variableIn(const Draft& copy, const std::string& name) {
 TEST(CopyDraft, HasTheImageThatTheSourceKeepsForItsData) {
     const auto object = Json::parse(R"({"apiVersion": "scalableapp.dev/v1alpha1",
         "kind": "ScalableApp", "metadata": {"name": "shop", "namespace": "prod"},
-        "spec": {"web": {"image": "shop:1"}, "database": {}},
+        "spec": {"web": {"image": "shop:1"}, "database": {"backup": {}}},
         "status": {"database": {"keptImage": "postgres:16.9"}}})");
     const auto copy = cli::copying::draftOf(
         {.object = object, .app = api::parseScalableApp(object).value()}, {.name = "pr-12"}, {});

@@ -23,7 +23,7 @@ fetchServers() {
 
 recordVersions() {
     local stage=$1 images
-    [ -n "$recordsVersions" ] && [[ $stage =~ ^(unit\+bundle|e2e)$ ]] || return 0
+    [ -n "${recordsVersions:-}" ] && [[ $stage =~ ^(unit\+bundle|e2e)$ ]] || return 0
     resultsOf "$LOGS/results/$stage.xml" | awk '{ seen[$1] } END { exit !("passed" in seen) || "failed" in seen }' || return 0
     if [ "$stage" = e2e ]; then
         mapfile -t images < <("$cluster" images | cut -d ' ' -f 2)

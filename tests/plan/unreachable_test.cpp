@@ -54,7 +54,8 @@ class Unreachable : public testing::Test {
         polled_.clear();
         for (const auto& poll : plan::pollsOf(app_, seen_)) {
             if (poll.hasCounts || poll.id.find("/outliers/") != std::string::npos ||
-                poll.id.starts_with("loadBalancer/servers/")) {
+                poll.id.starts_with("loadBalancer/servers/") ||
+                poll.id.starts_with("loadBalancer/version/")) {
                 continue;
             }
             polled_.push_back(poll.id.substr(poll.id.find('/') + 1));

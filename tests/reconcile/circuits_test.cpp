@@ -48,6 +48,7 @@ void runBalanced(test::World& world, const Json& spec) {
     world.servePods();
     world.answers["loadBalancer/responses/lb"] = {200, ""};
     world.answers["loadBalancer/servers/lb"] = {200, ""};
+    world.answers["loadBalancer/version/lb"] = {200, ""};
     world.answers["loadBalancer/outliers/lb"] = {200, "reaches some idle"};
     Json app = test::app();
     app["spec"].update(spec);

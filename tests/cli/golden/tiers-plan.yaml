@@ -371,8 +371,8 @@ metadata:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
   annotations:
-    scalableapp.dev/template-inputs: 4bdac6aed9888c46
-    scalableapp.dev/template-hash: 71ff43cfb7064e79
+    scalableapp.dev/template-inputs: 73da08c2628bfd82
+    scalableapp.dev/template-hash: 91e3644130d5c6fe
 spec:
   selector:
     matchLabels:
@@ -434,7 +434,7 @@ spec:
         - pod-template-hash
       containers:
       - name: haproxy
-        image: haproxy:3.4.3
+        image: haproxy:3.4.7
         command:
         - /bin/sh
         - "-c"
@@ -591,8 +591,8 @@ metadata:
     scalableapp.dev/zone: z1
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: 81ba581cda615278
-    scalableapp.dev/template-hash: 71bf6fb75b1419ae
+    scalableapp.dev/template-inputs: 71330a1cd13e25fe
+    scalableapp.dev/template-hash: 881bf157a6828515
 spec:
   selector:
     matchLabels:
@@ -654,7 +654,7 @@ spec:
         - pod-template-hash
       containers:
       - name: nginx
-        image: nginx:1.30.4
+        image: nginx:1.30.6
         command:
         - /bin/sh
         - "-c"
@@ -776,8 +776,8 @@ metadata:
     scalableapp.dev/zone: z2
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: 81ba581cda615278
-    scalableapp.dev/template-hash: 51760b583234a2a2
+    scalableapp.dev/template-inputs: 71330a1cd13e25fe
+    scalableapp.dev/template-hash: 1f88164c9bb39441
 spec:
   selector:
     matchLabels:
@@ -839,7 +839,7 @@ spec:
         - pod-template-hash
       containers:
       - name: nginx
-        image: nginx:1.30.4
+        image: nginx:1.30.6
         command:
         - /bin/sh
         - "-c"

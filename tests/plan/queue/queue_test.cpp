@@ -301,7 +301,7 @@ TEST(Queue, RunningBrokersKeepTheirTemplateUntilAFieldOfTheirPodsChanges) {
         EXPECT_TRUE(keeps(queued(), queued(same))) << same;
     }
     for (const char* other :
-         {R"({"image":"rabbitmq:4.3.6"})", R"({"resources":{"limits":{"memory":"1Gi"}}})",
+         {R"({"image":"rabbitmq:4.3.99"})", R"({"resources":{"limits":{"memory":"1Gi"}}})",
           R"({"parameters":[{"name":"heartbeat","value":"30"}]})",
           R"({"overrides":{"nodeSelector":{"disk":"ssd"}}})"}) {
         EXPECT_FALSE(keeps(queued(), queued(other))) << other;
