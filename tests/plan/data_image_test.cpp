@@ -100,6 +100,19 @@ TEST_P(DefaultImageChange, ComesToTheVolumesOfARemovedTierOnlyIfItFits) {
     expectKeptOrApplied("after the tier's return");
 }
 
+TEST_P(DefaultImageChange, IsNotMisledByAWebhookThatAddsASidecarAndResolvesTags) {
+    for (auto* pod : cluster_.pods(tier_)) {
+        auto& containers = (*pod)["spec"]["containers"];
+        containers[0]["image"] = "images.example/server@sha256:" + std::string(64, 'c');
+        containers.insert(containers.begin(), Json{{"name", "mesh"}, {"image", "mesh:99.1"}});
+    }
+    cluster_.step();
+    default_ = GetParam().after;
+    spec_[tier_]["overrides"]["nodeSelector"]["pool"] = "new";
+    settle();
+    expectKeptOrApplied("after an edit");
+}
+
 TEST_P(DefaultImageChange, IsNoLongerReportedOnceTheSpecNamesTheImage) {
     default_ = GetParam().after;
     const auto before = members()["spec"]["template"];

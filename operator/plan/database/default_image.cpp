@@ -59,36 +59,56 @@ std::string stepToMajor(const Cluster& db, int64_t data, int64_t major) {
            (db.spec.backup ? "" : " and add `database.backup`") + "; to stay, " + stay;
 }
 
+// 0: not known.
+int64_t reportedMajor(const Cluster& db, const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    const int64_t remembered = db.remembered.database.majorVersion;
+    return primary == nullptr ? remembered : primary->tags.major.value_or(remembered);
+}
+
+std::string stepToPostgres(const Cluster& db, const Observed& observed,
+                           const std::string& dataImage, const std::string& image) {
+    const auto cluster = databaseCluster(db, observed);
+    const int64_t tagged = majorOfImage(dataImage);
+    const int64_t reported = reportedMajor(db, cluster);
+    const int64_t data = reported > 0 ? reported : tagged;
+    // Some repositories have other numbers in their tags, such as a date.
+    const auto program = imageTagOf(image).program;
+    const bool tagsAreVersions =
+        program == "postgres" || program != imageTagOf(dataImage).program || tagged == data;
+    const int64_t major = tagsAreVersions ? majorOfImage(image) : 0;
+    if (data > 0 && major > 0 && major != data && major != db.spec.upgradeTo) {
+        return stepToMajor(db, data, major);
+    }
+    if (postgresUser(dataImage) != postgresUser(image)) {
+        return "the data belongs to another user ID, so set `database.image` to an image like the "
+               "present one";
+    }
+    // A major upgrade rebuilds the affected indexes itself. Neither it nor a rollout that has begun
+    // must turn back while no primary reports its collations.
+    if (db.spec.reindexes || (major == db.spec.upgradeTo && major != tagged) ||
+        image == templateImageOf(observed, db.tier())) {
+        return "";
+    }
+    const auto before = systemOfImage(dataImage);
+    const auto after = systemOfImage(image);
+    if (before != after && maySortByLibrary(cluster, before == "bullseye" || after == "bullseye")) {
+        return "another operating system may sort text differently, so set "
+               "`database.collationChange: Reindex`, or set `database.image` to an image of the "
+               "present system";
+    }
+    return "";
+}
+
 }  // namespace
 
 std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& observed) {
-    const auto stepTo = [&](const std::string& dataImage, const std::string& image) -> std::string {
-        const auto cluster = databaseCluster(db, observed);
-        const auto* primary = cluster.primary();
-        int64_t data = db.remembered.database.majorVersion;
-        data = primary == nullptr ? data : primary->tags.major.value_or(data);
-        data = data > 0 ? data : majorOfImage(dataImage);
-        const int64_t major = majorOfImage(image);
-        if (data > 0 && major > 0 && major != data && major != db.spec.upgradeTo) {
-            return stepToMajor(db, data, major);
-        }
-        if (postgresUser(dataImage) != postgresUser(image)) {
-            return "the data belongs to another user ID, so set `database.image` to an image like "
-                   "the present one";
-        }
-        // A rollout that has begun must not turn back while no primary reports its collations.
-        const auto before = systemOfImage(dataImage);
-        const auto after = systemOfImage(image);
-        if (before != after && !db.spec.reindexes &&
-            image != templateImageOf(observed, db.tier()) &&
-            maySortByLibrary(cluster, before == "bullseye" || after == "bullseye")) {
-            return "another operating system may sort text differently, so set "
-                   "`database.collationChange: Reindex`, or set `database.image` to an image of "
-                   "the present system";
-        }
-        return "";
+    const auto stepTo = [&](const std::string& dataImage, const std::string& image) {
+        return stepToPostgres(db, observed, dataImage, image);
     };
-    return imageToKeep(observed, db.tier(), db.spec.image, stepTo);
+    const auto& known = db.remembered.database;
+    return imageToKeep(observed, db.tier(), db.spec.image, stepTo,
+                       known.timeline > 0 || known.majorVersion > 0);
 }
 
 }  // namespace plan

@@ -174,7 +174,9 @@ std::optional<KeptImage> keptBrokerImage(const ScalableApp& app, const Observed&
         }
         return stepToSeries(data, *wanted);
     };
-    return app.queue ? imageToKeep(observed, kQueueTier, app.queue->image, stepTo) : std::nullopt;
+    const bool hasData = !seriesOnVolumes(observed).empty();
+    return app.queue ? imageToKeep(observed, kQueueTier, app.queue->image, stepTo, hasData)
+                     : std::nullopt;
 }
 
 std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& observed) {

@@ -24,17 +24,36 @@ const base::Json* firstStatefulSetOf(const Observed& observed, const std::string
     return found == children.end() ? nullptr : *found;
 }
 
+bool hasTemplateOf(const base::Json& pod, const base::Json& set) {
+    const auto revision = base::viewAt(set, "/status/updateRevision");
+    const bool isObserved =
+        base::intAt(set, "/status/observedGeneration") == base::intAt(set, "/metadata/generation");
+    return (isObserved && !revision.empty() &&
+            base::viewAt(pod, "/metadata/labels/controller-revision-hash") == revision) ||
+           base::viewAt(api::mainContainer(pod), "/image") ==
+               base::viewAt(set, "/spec/template/spec/containers/0/image");
+}
+
+// A webhook may have replaced a pod's image with its digest, so the template's name counts first.
+// Empty: not known.
+std::string imageOfMember(const base::Json& pod, const Observed& observed) {
+    const auto name = base::textAt(pod, "/metadata/name");
+    const auto* set = findChild(observed, "StatefulSet", name.substr(0, name.rfind('-')));
+    if (set != nullptr && hasTemplateOf(pod, *set)) {
+        return imageInputOf(*set);
+    }
+    auto image = base::textAt(api::mainContainer(pod), "/image");
+    return imageTagOf(image).version.empty() ? "" : image;
+}
+
 // By the name of the member's PVC, whether it has one or not.
 std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed,
                                                         const std::string& tier) {
-    const auto* set = firstStatefulSetOf(observed, tier);
     std::map<std::string, std::string> out;
     for (const auto* pod : readyPodsOf(childrenOf(observed, tier))) {
-        const auto image = base::textAt(api::mainContainer(*pod), "/image");
-        const bool isCurrent =
-            set != nullptr && image == base::viewAt(*set, "/spec/template/spec/containers/0/image");
-        out["data-" + base::textAt(*pod, "/metadata/name")] =
-            isCurrent ? imageInputOf(*set) : image;
+        if (auto image = imageOfMember(*pod, observed); !image.empty()) {
+            out["data-" + base::textAt(*pod, "/metadata/name")] = std::move(image);
+        }
     }
     return out;
 }
@@ -67,8 +86,15 @@ std::string templateImageOf(const Observed& observed, const std::string& tier) {
 }
 
 std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string& tier,
-                                     const std::string& wanted, const ImageStep& stepTo) {
-    const auto data = dataImagesOf(observed, tier);
+                                     const std::string& wanted, const ImageStep& stepTo,
+                                     bool hasData) {
+    auto data = dataImagesOf(observed, tier);
+    // No member has been ready since an operator before 0.8 ran. An image that the spec named may be
+    // the very mistake that is being taken back.
+    if (const auto* set = firstStatefulSetOf(observed, tier);
+        data.empty() && hasData && set != nullptr && !hasNamedImage(*set)) {
+        data.push_back(imageInputOf(*set));
+    }
     const auto firstStepTo = [&](const std::string& image) {
         std::string step;
         for (auto one = data.begin(); step.empty() && one != data.end(); ++one) {

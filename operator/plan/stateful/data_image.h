@@ -19,9 +19,11 @@ namespace plan {
 using ImageStep =
     std::function<std::string(const std::string& dataImage, const std::string& image)>;
 
-// Empty: `wanted` fits the data, or the tier has none.
+// Empty: `wanted` fits the data, or the tier has none. `hasData`: the tier knows in another way that
+// its members have run.
 std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string& tier,
-                                     const std::string& wanted, const ImageStep& stepTo);
+                                     const std::string& wanted, const ImageStep& stepTo,
+                                     bool hasData = false);
 
 // The image of the tier's StatefulSet, with its tag also beside a digest. Empty: there is none.
 std::string templateImageOf(const Observed& observed, const std::string& tier);

@@ -131,8 +131,8 @@ void recordImageInputs(Json& set, const Json& inputs) {
 // The inputs as they would be if the operator's default images were still those of `running`.
 Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) {
     for (const auto& input : kImageInputs) {
-        const bool isDefault = input.container != nullptr ||
-                               (imageIsDefault && annotationOf(running, kNamedImage).empty());
+        const bool isDefault =
+            input.container != nullptr || (imageIsDefault && !hasNamedImage(running));
         if (isDefault && inputs.contains(input.name)) {
             inputs[input.name] = recordedImageInput(running, input);
         }
@@ -184,7 +184,7 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
                       std::optional<ProxyTemplate> proxy) {
     Json given = withoutEmpty(inputs);
     const bool hasImage = inputs.contains(kImageIsDefault);
-    const bool wasNamed = running != nullptr && !annotationOf(*running, kNamedImage).empty();
+    const bool wasNamed = running != nullptr && hasNamedImage(*running);
     const bool imageIsDefault = hasImage && given.value(kImageIsDefault, !wasNamed);
     if (hasImage) {
         given.erase(kImageIsDefault);
@@ -232,6 +232,10 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
 
 std::string imageInputOf(const Json& set) {
     return recordedImageInput(set, kImageInputs[0]);
+}
+
+bool hasNamedImage(const Json& set) {
+    return !annotationOf(set, kNamedImage).empty();
 }
 
 bool restartPending(const Json& set) {

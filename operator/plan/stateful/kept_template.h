@@ -60,6 +60,9 @@ base::Json withKeptTemplate(base::Json set, const base::Json* running, const bas
 // The image of the first container as it was given, with its tag also beside a digest.
 std::string imageInputOf(const base::Json& set);
 
+// Whether the spec chose the image of that workload.
+bool hasNamedImage(const base::Json& set);
+
 // True for a workload whose template is older than the one that the operator would give it.
 bool restartPending(const base::Json& set);
 

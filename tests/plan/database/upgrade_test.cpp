@@ -204,21 +204,64 @@ TEST_F(Upgrade, ARevertToTheDefaultImageKeepsTheMembersAndTheWayBack) {
     EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("to go back"));
 }
 
-TEST(DefaultPostgres, OnAnotherSystemWaitsOnlyIfTheIndexesDependOnItsLibraries) {
-    const auto isKept = [](const std::string& uses, const std::string& database) {
+// A single member that has run on `image` while that was the default.
+class DefaultPostgres : public testing::Test {
+  protected:
+    void runs(const std::string& image, const std::string& tags) {
+        auto before = app(R"({"replicas":0})");
+        before.database->image = image;
         Member leader{"leader"};
-        leader.condition.tags = R"({"major":17,"collation":{"uses":[)" + uses + "]}}";
-        auto seen = running(app(R"({"replicas":0,"image":"postgres:17-bookworm"})"), {leader});
-        for (auto& child : seen.children) {
+        leader.condition.tags = tags;
+        seen_ = running(before, {leader});
+        for (auto& child : seen_.children) {
             if (child["kind"] == "Pod") {
-                child["spec"]["containers"][0]["image"] = "postgres:17-bookworm";
+                child["spec"]["containers"][0]["image"] = image;
             }
         }
-        return plan::planApp(app(database), seen).status["database"].contains("keptImage");
-    };
-    EXPECT_TRUE(isKept(R"("icu")", R"({"replicas":0})"));
-    EXPECT_FALSE(isKept(R"("icu")", R"({"replicas":0,"collationChange":"Reindex"})"));
-    EXPECT_FALSE(isKept(R"("C.UTF-8")", R"({"replicas":0})"));
+    }
+
+    void stops() {
+        seen_.answers.clear();
+        std::erase_if(seen_.children, [](const Json& child) { return child["kind"] == "Pod"; });
+    }
+
+    bool isKept(const api::ScalableApp& spec) const {
+        return plan::planApp(spec, seen_).status["database"].contains("keptImage");
+    }
+
+    plan::Observed seen_;
+};
+
+TEST_F(DefaultPostgres, OnAnotherSystemWaitsOnlyIfTheIndexesDependOnItsLibraries) {
+    runs("postgres:17-bookworm", R"({"major":17,"collation":{"uses":["icu"]}})");
+    EXPECT_TRUE(isKept(app(R"({"replicas":0})")));
+    EXPECT_FALSE(isKept(app(R"({"replicas":0,"collationChange":"Reindex"})")));
+    runs("postgres:17-bookworm", R"({"major":17,"collation":{"uses":["C.UTF-8"]}})");
+    EXPECT_FALSE(isKept(app(R"({"replicas":0})")));
+}
+
+TEST_F(DefaultPostgres, OnAnotherSystemDoesNotWithdrawAnUpgradeWhenTheMembersHaveStopped) {
+    runs("postgres:16.9-bookworm", R"({"major":16,"collation":{"uses":[]}})");
+    stops();
+    auto spec = app(R"({"replicas":0,"backup":{},"upgradeTo":17})");
+    spec.remembered.clusters[0].database.majorVersion = 16;
+    EXPECT_FALSE(isKept(spec));
+}
+
+TEST_F(DefaultPostgres, WaitsAlsoIfNoMemberHasBeenReadyUnderThisOperator) {
+    runs("postgres:16.9", R"({"major":16})");
+    stops();
+    auto spec = app(R"({"replicas":0})");
+    EXPECT_FALSE(isKept(spec)) << "that image may never have started";
+    spec.remembered.clusters[0].database.timeline = 1;
+    EXPECT_TRUE(isKept(spec));
+}
+
+TEST_F(DefaultPostgres, WithADateForATagIsNoMajorVersion) {
+    runs("images.example/postgres17:26.10", R"({"major":17})");
+    auto spec = app(R"({"replicas":0})");
+    spec.database->image = "images.example/postgres17:27.01";
+    EXPECT_FALSE(isKept(spec));
 }
 
 }  // namespace
