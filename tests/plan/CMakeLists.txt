@@ -58,6 +58,9 @@ foreach(program Haproxy Nginx)
   string(REGEX MATCHALL "[0-9]+[.][0-9]+" ${program} "${line}")
   list(POP_BACK ${program})
 endforeach()
+# Exceptions instead of a list, so that a new test of a proxy is included by itself.
+string(JOIN "|" without_proxies "^unit[.](Proxies|OldestSeries|Valkey|Redis|CacheMembers|CacheRepair|DatabaseMembers|Walks|Outliers|ServerStart)[.]"
+       "Http[.]Edge[.](Django|Rails|SocketIo|Next)")
 foreach(haproxy nginx IN ZIP_LISTS Haproxy Nginx)
   set(name unit.Proxies.OnHaproxy-${haproxy})
   set(servers haproxy-${haproxy} nginx)
@@ -66,8 +69,7 @@ foreach(haproxy nginx IN ZIP_LISTS Haproxy Nginx)
     string(APPEND servers -${nginx})
   endif()
   add_test(NAME ${name} COMMAND ${with} ${servers} -- ${CMAKE_CTEST_COMMAND} --test-dir ${CMAKE_CURRENT_BINARY_DIR} -j 4 --no-tests=error
-           --output-on-failure -L unit -R "Haproxy|Edge|Nginx|Patience|Balanc|Famil|Overhead|Disk|Http|ProxyOverload|CacheClients"
-           -E "Proxies[.]O|Django|Rails|SocketIo|Next")
+           --output-on-failure -L unit -E "${without_proxies}")
   set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1800 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
 list(GET Haproxy 0 haproxy)

@@ -67,10 +67,13 @@ TEST_F(Figures, SpreadOfRoundRobin) {
     EXPECT_EQ(most, 1.0);
 }
 
+// From 3.2 on, HAProxy draws among pods with equally few requests. A share then deviates by 10 % in
+// 400 requests, and by 1.6 % in these.
 TEST_F(Figures, SpreadOfLeastConnections) {
+    constexpr int kRequests = 16000;
     Balancer balancer(model(api::Algorithm::LeastConnections), {{"web", pods(kPods)}});
-    podsOf(balancer, 400);
-    auto [least, most] = spread("LeastConnections", 400);
+    podsOf(balancer, kRequests);
+    auto [least, most] = spread("LeastConnections", kRequests);
     EXPECT_GE(least, 0.9);
     EXPECT_LE(most, 1.1);
 }
