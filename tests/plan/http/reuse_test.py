@@ -62,9 +62,11 @@ class IdleConnections(Clients):
 
 
 class StrayBytes(Clients):
-    """The pod sends more than its response announces, at the worst moment: after the next request on that connection has arrived."""
+    """The pod sends more than its response announces, at the worst moment: after the next request on that connection has arrived.
 
-    def others_are_served(self, method: str, response: bytes, stray: bytes, status: int) -> None:
+    Except after a HEAD, the cure is a retry, and `resilience.retry` has a budget for those."""
+
+    def others_are_served(self, method: str, response: bytes, stray: bytes, status: int, retry_budget: int = 100) -> None:
         def respond(request: Handler) -> None:
             request.wfile.write(vars(request).pop("stray", b""))
             if request.path != "/odd":
@@ -76,7 +78,7 @@ class StrayBytes(Clients):
                 request.stray = stray
 
         self.origin.respond = respond
-        for spec in (BALANCER, WITH_EDGES, {**BALANCER, "resilience": {"retry": {"budgetPercent": 100}}}):
+        for spec in (BALANCER, WITH_EDGES, {**BALANCER, "resilience": {"retry": {"budgetPercent": retry_budget}}}):
             with self.subTest(spec=spec):
                 self.start(spec)
                 odd, kept = self.connect(), self.connect()
@@ -88,7 +90,7 @@ class StrayBytes(Clients):
 
     def test_after_a_head_even_if_they_look_like_a_response(self) -> None:
         stray = b"HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nforged"
-        self.others_are_served("HEAD", b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n" % len(stray), stray, 200)
+        self.others_are_served("HEAD", b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n" % len(stray), stray, 200, retry_budget=1)
 
     def test_after_a_204_or_a_304(self) -> None:
         for status in (204, 304):
