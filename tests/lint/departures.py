@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""departures.py [TREE]: tests/departures has a line for each setting in which the tests differ from a user's cluster, and no stale one."""
+"""departures.py [TREE [BUILD_FOLDER]]: tests/departures has a line for each setting in which the tests differ from a user's cluster,
+and no stale one."""
 import re
 import sys
 from collections.abc import Iterator
@@ -62,15 +63,11 @@ SOURCES = {"the options of installOperator": chart_values, "the settings of the 
            "the table of server images": server_images, "the version guards": version_guards}
 
 
-def test_names(tree: Path) -> set[str]:
-    """Also those that a loop over literal words makes."""
+def test_names(tree: Path, build: Path) -> set[str]:
+    """CMake computes some names, so those come from the configured build. GoogleTest's come from the sources, and need no compiler."""
     names = set(defined_tests(tree))
-    for listing in tree.glob("tests/**/CMakeLists.txt"):
-        text = code_of(listing)
-        for variable, words, body in re.findall(r"(?s)foreach\((\w+) ([^)]*)\)(.*?)endforeach", text):
-            text += "".join(body.replace("${" + variable + "}", word) for word in words.split())
-        names.update(re.findall(r"add_test\(NAME \w+\.([\w.-]+)\s", text))
-        names.update("Bundle." + name for name in re.findall(r"bundle_test\(([\w.]+)\s", text))
+    for listing in build.glob("tests/**/CTestTestfile.cmake"):
+        names.update(re.findall(r"(?m)^add_test\((?:\[=*\[)?\w+\.([\w.-]+)", listing.read_text(encoding="utf-8")))
     return names
 
 
@@ -86,14 +83,14 @@ def line_problems(cells: list[str], tests: set[str], settings: dict[str, str]) -
     yield from (f"no source has {name} any more: correct or remove the line" for name in cells[3].split() if name not in {"-", *settings})
 
 
-def problems(tree: Path) -> Iterator[str]:
+def problems(tree: Path, build: Path) -> Iterator[str]:
     settings: dict[str, str] = {}
     for source, read in SOURCES.items():
         found = dict.fromkeys(read(tree), source)
         if not found:
             yield f"{LIST}: nothing was found in {source}: adapt tests/lint/departures.py"
         settings |= found
-    tests, listed = test_names(tree), set()
+    tests, listed = test_names(tree, build), set()
     for number, line in enumerate((tree / LIST).read_text(encoding="utf-8").splitlines(), 1):
         if line and not line.startswith("#"):
             cells = [cell.strip() for cell in line.split("|")]
@@ -102,7 +99,17 @@ def problems(tree: Path) -> Iterator[str]:
     yield from (f"{LIST}: no line has {name}, from {source}: add one" for name, source in settings.items() if name not in listed)
 
 
+def main() -> int:
+    tree = Path(sys.argv[1]) if sys.argv[1:] else Path(__file__).resolve().parents[2]
+    build = Path(sys.argv[2]) if sys.argv[2:] else tree / "build/dev"
+    if not (build / "tests").is_dir():
+        print(f"skipped: {build} is not configured: run cmake --preset dev")
+        return 77
+    found = list(problems(tree, build))
+    for problem in found:
+        print(problem)
+    return 1 if found else 0
+
+
 if __name__ == "__main__":
-    all_problems = list(problems(Path(sys.argv[1]) if sys.argv[1:] else Path(__file__).resolve().parents[2]))
-    print(*all_problems, sep="\n", end="\n" if all_problems else "")
-    sys.exit(1 if all_problems else 0)
+    sys.exit(main())
