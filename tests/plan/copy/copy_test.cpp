@@ -48,7 +48,14 @@ class Copy : public testing::Test {
                       [](const Json& one) { return plan::tierOf(one) == plan::kCopyTier; });
     }
 
-    plan::Plan plan() const { return plan::planApp(app_, seen_); }
+    // Without the annotation that the PVC of every ready member gets.
+    plan::Plan plan() const {
+        auto out = plan::planApp(app_, seen_);
+        std::erase_if(out.annotations, [](const auto& one) {
+            return one.annotation == "scalableapp.dev/data-image";
+        });
+        return out;
+    }
     std::string step() const { return textAt(plan().status, "/copy/step"); }
     Json& claim() { return *database_test::find(seen_, "PersistentVolumeClaim", kClaim); }
     void mark(const char* value) {
