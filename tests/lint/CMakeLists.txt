@@ -38,6 +38,9 @@ lint(experiments)
 lint(python-new)
 lint(workflows)
 lint(tidy-new)
+# No unit test, because the stage unit has to pass before a version is recorded.
+add_test(NAME lint.tested-versions COMMAND python3 -B tests/servers/record.py check WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+set_tests_properties(lint.tested-versions PROPERTIES LABELS lint TIMEOUT 3600)
 add_test(NAME lint.analyzer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy-new ${PROJECT_SOURCE_DIR} --analyze-all)
 # A batch hides that a source lacks an include, or uses a local name of another source.
 add_test(NAME lint.unbatched WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
