@@ -119,3 +119,7 @@ foreach(seed 10 27 160)
   add_test(NAME e2e.EditWalk.Seed${seed} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/walk/walk_test.py $<TARGET_FILE:kubectl-scalableapp> ${seed})
   set_tests_properties(e2e.EditWalk.Seed${seed} PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)
 endforeach()
+
+add_test(NAME e2e.Findings.NameEachWeaknessOfAFrailSite
+         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/findings/weaknesses_test.py $<TARGET_FILE:kubectl-scalableapp>)
+set_tests_properties(e2e.Findings.NameEachWeaknessOfAFrailSite PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL TRUE)
