@@ -281,6 +281,8 @@ spec:
                     x-kubernetes-validations:
                     - rule: "self.type == 'Freeze' || !(has(self.part) || has(self.percent))"
                       message: "`part` and `percent` may only be set when `type` is `Freeze`"
+                    - rule: "!has(self.oneAtATime) || self.type == 'PodKill'"
+                      message: "`oneAtATime` may only be set when `type` is `PodKill`"
                     - rule: "has(self.dependency) == (self.type == 'Dependency')"
                       message: "`dependency` must be set when `type` is `Dependency`, and only then"
                     - rule: "!has(self.graceSeconds) || self.type in ['PodKill', 'NodeDrain', 'ZoneOutage', 'OperatorKill']"
@@ -336,6 +338,9 @@ spec:
                         format: int32
                         minimum: 1
                         maximum: 3600
+                      oneAtATime:
+                        description: "If true, a `PodKill` deletes its targets in turn, as a rollout does: the next one when the tier has been back at its size for five seconds."
+                        type: boolean
                       durationSeconds:
                         description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                         type: integer
@@ -390,7 +395,7 @@ spec:
                             type: integer
                             format: int32
                             minimum: 1
-                            maximum: 2000
+                            maximum: 10000
                             default: 500
                           maxErrorPercent:
                             description: The ramp ends after a step in which more than this percentage of the added requests failed.
@@ -666,6 +671,9 @@ spec:
                           required:
                           - name
                           - steps
+                          x-kubernetes-validations:
+                          - rule: "!has(self.withinSeconds) || (has(self.closingCheck) && self.closingCheck)"
+                            message: "`withinSeconds` needs `closingCheck: true`: set that, or remove `withinSeconds`"
                           properties:
                             name:
                               description: "Name of the journey in the report and in `expectations.journeys`."
@@ -690,6 +698,15 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 253
+                            closingCheck:
+                              description: "If true, this journey is no part of the load. It runs after the load has stopped, and is repeated until it passes. `{{succeeded.JOURNEY}}` in an `expectBody` stands for a number that each such journey raises by one."
+                              type: boolean
+                            withinSeconds:
+                              description: "With `closingCheck`: the run fails if the check has not passed after this many seconds. Defaults to 60."
+                              type: integer
+                              format: int32
+                              minimum: 10
+                              maximum: 3600
                             login:
                               description: Steps that start a session. Later journeys reuse its cookies and captured values.
                               type: array
@@ -1168,6 +1185,9 @@ spec:
                         format: int32
                         minimum: 1
                         maximum: 3600
+                      noFindings:
+                        description: If true, a finding fails the run. By default, findings are only reported.
+                        type: boolean
                       journeys:
                         description: Limits for single journeys, so that the others cannot hide their failures.
                         type: array
@@ -1290,6 +1310,9 @@ spec:
                         format: int32
                         minimum: 1
                         maximum: 100
+                      replaceBrokenPods:
+                        description: If true, and the application stays broken after the fault, the run replaces its web pods or workers one at a time, and reports whether that helped.
+                        type: boolean
                     default: {}
           status:
             description: Observed state, written by the chaos controller.
@@ -1353,6 +1376,41 @@ spec:
                 type: integer
                 format: int64
                 minimum: 0
+              findings:
+                description: Weaknesses that the last conclusive run has seen, the worst first.
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  required:
+                  - reason
+                  properties:
+                    reason:
+                      description: The kind of weakness, in CamelCase.
+                      type: string
+                      maxLength: 64
+                    evidence:
+                      description: What was measured.
+                      type: string
+                      maxLength: 1024
+                    remedy:
+                      description: What to change.
+                      type: string
+                      maxLength: 1024
+                    link:
+                      description: The section of the manual.
+                      type: string
+                      maxLength: 253
+              caveats:
+                description: Why the verdict of that run may say less than it seems to.
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  description: One caveat.
+                  type: string
+                  maxLength: 1024
               pendingNotifications:
                 description: Messages that the webhook has not accepted yet, oldest first.
                 type: array
@@ -1394,6 +1452,54 @@ spec:
                     stopped:
                       description: Whether the run has stopped the schedule.
                       type: boolean
+                    findings:
+                      description: "The run's findings."
+                      type: array
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required:
+                        - reason
+                        properties:
+                          reason:
+                            description: The kind of weakness, in CamelCase.
+                            type: string
+                            maxLength: 64
+                          evidence:
+                            description: What was measured.
+                            type: string
+                            maxLength: 1024
+                          remedy:
+                            description: What to change.
+                            type: string
+                            maxLength: 1024
+                          link:
+                            description: The section of the manual.
+                            type: string
+                            maxLength: 253
+                    newFindings:
+                      description: The reasons among them that the previous conclusive run did not have.
+                      type: array
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: One reason.
+                        type: string
+                        maxLength: 64
+                    caveats:
+                      description: "The run's caveats."
+                      type: array
+                      maxItems: 32
+                      x-kubernetes-list-type: atomic
+                      items:
+                        description: One caveat.
+                        type: string
+                        maxLength: 1024
+                    harm:
+                      description: What the run has left broken, and the command that repairs it.
+                      type: string
+                      maxLength: 2048
               statistics:
                 description: "Statistics over the runs of the current experiment that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
                 type: object

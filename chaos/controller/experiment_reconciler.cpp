@@ -8,6 +8,7 @@
 #include "api/object.h"
 #include "base/json.h"
 #include "base/lower_case.h"
+#include "base/text.h"
 #include "chaos/controller/after_error.h"
 #include "chaos/controller/run_labels.h"
 #include "chaos/model/kinds.h"
@@ -15,6 +16,7 @@
 #include "chaos/model/restore.h"
 #include "chaos/model/status.h"
 #include "chaos/report/baseline.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/statistics.h"
 #include "runtime/owner.h"
 
@@ -45,6 +47,9 @@ struct SeriesEnd {
 std::optional<SeriesEnd> endsSeries(const base::Json& run) {
     if (!isDone(run)) {
         return std::nullopt;
+    }
+    if (auto harm = report::remainingHarm(run); !harm.empty()) {
+        return SeriesEnd{"HarmRemains", std::move(harm)};
     }
     auto name = textAt(run, "/metadata/name");
     const auto& reasons = base::arrayAt(run, "/status/reasons");
@@ -140,7 +145,11 @@ api::Condition complete(const base::Json& experiment, const base::Json* last, si
                              .lastTransitionTime = ""};
     if (done) {
         const auto& reasons = base::arrayAt(*last, "/status/reasons");
-        condition.message = reasons.empty() ? "" : reasons.front().get<std::string>();
+        auto notes = base::Json::object();
+        report::putFindingsAndCaveats(*last, notes);
+        constexpr size_t kMaxNotesBytes = 8192;
+        condition.message = (reasons.empty() ? "" : reasons.front().get<std::string>()) +
+                            base::cutUtf8(report::notesAfterVerdict(notes), kMaxNotesBytes);
     } else if ((open > 0 || last == nullptr) && restoreOfExperiment(experiment).holds) {
         condition.reason = kRestored;
         condition.message = restoredMessage(experiment, "chaosexperiment");

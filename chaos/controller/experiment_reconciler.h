@@ -12,8 +12,9 @@
 // Deleting the experiment takes its runs along through their owner reference.
 //
 // A run that was ended early ends its generation's series, whoever ended it, and so does a control
-// run that is not Resilient: what fails without any fault says nothing about one. A change of the
-// spec starts anew. While people have it paused (annotation scalableapp.dev/pause: "true"), no run
+// run that is not Resilient: what fails without any fault says nothing about one. So does a run
+// that has left the application broken. A change of the spec starts anew.
+// While people have it paused (annotation scalableapp.dev/pause: "true"), no run
 // is started. Of earlier generations the latest runs are kept (spec.runsHistoryLimit), of this one
 // all: its statistics are made of them.
 // Thread safety: reconcile from any thread, for different keys.

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "chaos/controller/after_error.h"
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "chaos/schedule/standing.h"
 #include "kube/config.h"
 #include "kube/encoding.h"
@@ -71,14 +72,30 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
 
 base::Json webhookMessage(const kube::ObjectKey& schedule, const base::Json& notification) {
     const auto field = [&](const char* pointer) { return base::textAt(notification, pointer); };
-    const bool recovered = field("/verdict") == "Resilient";
+    const bool resilient = field("/verdict") == "Resilient";
+    const bool hasNews = !base::arrayAt(notification, "/newFindings").empty();
     auto text = "Chaos schedule " + asCodeSpan(schedule.str()) + ": run " +
                 asCodeSpan(field("/run")) + " of " + asCodeSpan(field("/app")) + " was " +
-                field("/verdict") + (recovered ? " again." : " (" + field("/reason") + ").");
-    if (!recovered) {
-        text += "\n" + asCodeSpan(field("/message")) + "\nReport: " +
-                asCodeSpan("kubectl scalableapp chaos report " + field("/run") + " -n " +
-                           schedule.namespace_);
+                field("/verdict") +
+                (!resilient ? " (" + field("/reason") + ")."
+                 : hasNews  ? ", with a new finding."
+                            : " again.");
+    if (!resilient) {
+        text += "\n" + asCodeSpan(field("/message"));
+    }
+    if (const auto harm = field("/harm"); !harm.empty()) {
+        text += "\nThe harm remains: " + asCodeSpan(harm);
+    }
+    for (const auto& finding : report::findingsIn(notification)) {
+        text += "\nFinding: " + asCodeSpan(report::evidenceLine(finding)) +
+                "\nFix: " + asCodeSpan(report::remedyLine(finding));
+    }
+    for (const auto& caveat : report::caveatsIn(notification)) {
+        text += "\nCaveat: " + asCodeSpan(caveat);
+    }
+    if (!resilient || hasNews) {
+        text += "\nReport: " + asCodeSpan("kubectl scalableapp chaos report " + field("/run") +
+                                          " -n " + schedule.namespace_);
     }
     if (base::boolAt(notification, "/stopped") == true) {
         text += "\nThe schedule has stopped. To continue: " +

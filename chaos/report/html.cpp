@@ -5,6 +5,7 @@
 #include <cstdio>
 
 #include "base/clock.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
 #include "chaos/report/throughput.h"
@@ -28,6 +29,8 @@ h2{font-size:17px;margin:34px 0 10px}
 .badge{font-size:17px;font-weight:650;color:#fff;border-radius:8px;padding:9px 18px}
 .Resilient{background:#15803d}.Degraded{background:#b45309}.Failed{background:#b91c1c}.Inconclusive{background:#475569}
 .warning{border:2px solid #b45309;border-radius:8px;padding:9px 14px;margin:0 0 18px}
+.fixes{border:2px solid var(--accent);border-radius:8px;padding:0 14px;margin:18px 0}
+.fixes h2{margin-top:12px}.fixes ol{padding-left:22px}.fixes li{margin-bottom:12px}
 ul.reasons{list-style:none;padding:0;margin:14px 0 0}
 ul.reasons li{padding:5px 0 5px 28px;position:relative}
 ul.reasons li:before{position:absolute;left:2px;font-weight:700}
@@ -92,6 +95,7 @@ std::string header(const base::Json& document) {
     auto zone = base::textAt(document, "/spec/target/zone");
     auto driver = base::textAt(document, "/driver");
     auto release = releaseText(document);
+    const auto rollout = rolloutText(document);
     return "<header><span class=\"badge " + escaped(verdict) + "\">" + escaped(verdict) +
            "</span><div><h1>" + escaped(base::textAt(document, "/fault")) + " of " +
            escaped(base::textAt(document, "/app")) + (zone.empty() ? "" : " in " + escaped(zone)) +
@@ -99,6 +103,7 @@ std::string header(const base::Json& document) {
            escaped(base::textAt(document, "/name")) + ", " +
            escaped(base::textAt(document, "/startedAt").substr(0, 19)) + " UTC" +
            (release.empty() ? "" : ", release " + escaped(release)) +
+           (rollout.empty() ? "" : ", web pods rolled out " + escaped(rollout)) +
            (driver.empty() ? "" : ", by " + escaped(driver)) + ", " +
            escaped(base::textAt(document, "/reason")) + "</p></div></header>\n";
 }
@@ -108,15 +113,20 @@ std::string reasons(const base::Json& document) {
     std::string out = summary.empty() ? "" : "<p><b>" + escaped(summary) + "</b></p>";
     out += "<ul class=\"reasons\">";
     bool open = base::textAt(document, "/verdict") == "Inconclusive";
+    size_t index = 0;
     for (const auto& item : base::arrayAt(document, "/reasons")) {
         auto reason = item.is_string() ? item.get<std::string>() : "";
-        bool broken = reason.find(" is broken") != std::string::npos ||
-                      reason.find("was degraded") != std::string::npos ||
-                      reason.find("ended early") != std::string::npos;
+        const bool broken = isBrokenReason(document, index++);
         out += std::string("<li class=\"") + (open ? "open" : (broken ? "broken" : "holds")) +
                "\">" + escaped(reason) + "</li>";
     }
-    return out + "</ul>\n";
+    out += "</ul>\n";
+    for (const auto& step : nextSteps(document)) {
+        out += "<p>" + escaped(step) + "</p>\n";
+    }
+    std::vector<SharedFinding> fixes;
+    addFindings(findingsIn(document), "", fixes);
+    return out + findingsHtml(fixes);
 }
 
 std::string tiles(const base::Json& document) {
@@ -376,6 +386,7 @@ std::string html(const base::Json& document) {
                              : "<h2>Over time</h2><figure><div class=\"wide\">" + picture +
                                    "</div><div class=\"narrow\">" +
                                    timelinePicture(document, kPhoneWidth) + "</div></figure>\n") +
+            labelledTable("After the fault", recoveryLines(document)) +
             labelledTable("Throughput", throughputLines(document)) +
             labelledTable("Requests since the fault began", trafficLines(document)) +
             comparison(document) + phases(document) +

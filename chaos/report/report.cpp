@@ -3,7 +3,7 @@
 #include <array>
 #include <cstdio>
 
-#include "chaos/report/journeys.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/throughput.h"
 #include "chaos/report/traffic.h"
 #include "chaos/verdict/compare.h"
@@ -15,12 +15,12 @@ namespace {
 
 // What a report takes over from the run's status as it is.
 constexpr std::array kParts{
-    "startedAt",    "intentAt",     "deadline",      "detectedAt", "wholeAt",     "failoverAt",
-    "primary",      "newPrimary",   "observedUntil", "revertedAt", "completedAt", "seed",
-    "driver",       "aborted",      "probeProblem",  "intruders",  "prediction",  "comparison",
-    "targets",      "evidence",     "effects",       "scaling",    "readiness",   "gaps",
-    "clockProblem", "measurements", "series",        "timeline",   "ramp",        "burst",
-    "release",      "appGeneration"};
+    "startedAt",    "intentAt",      "deadline",      "detectedAt",     "wholeAt",     "failoverAt",
+    "primary",      "newPrimary",    "observedUntil", "revertedAt",     "completedAt", "seed",
+    "driver",       "aborted",       "probeProblem",  "intruders",      "prediction",  "comparison",
+    "targets",      "evidence",      "effects",       "scaling",        "readiness",   "gaps",
+    "clockProblem", "measurements",  "series",        "timeline",       "ramp",        "burst",
+    "release",      "appGeneration", "recovery",      "newTemplateHash"};
 
 std::string xmlCase(const std::string& suite, const std::string& reason, bool broken) {
     auto end = std::min(reason.find(" holds"), reason.find(" is broken"));
@@ -33,10 +33,11 @@ std::string xmlCase(const std::string& suite, const std::string& reason, bool br
     return out + ">\n      <failure message=\"" + escaped(reason) + "\"/>\n    </testcase>\n";
 }
 
-bool isBroken(const std::string& reason) {
-    return reason.find(" is broken") != std::string::npos ||
-           reason.find("was degraded") != std::string::npos ||
-           reason.find("ended early") != std::string::npos;
+// A null in a status only clears a field.
+base::Json withoutClearedFields(const base::Json& value) {
+    auto out = base::Json::object();
+    out.merge_patch(value);
+    return out;
 }
 
 std::string padded(const std::string& text, size_t width) {
@@ -76,6 +77,11 @@ std::vector<std::pair<std::string, std::string>> figureLines(const base::Json& d
     if (auto release = releaseText(document); !release.empty()) {
         out.emplace(out.begin(), "release", std::move(release));
     }
+    if (auto rollout = rolloutText(document); !rollout.empty()) {
+        out.emplace_back("web pods rolled out", std::move(rollout));
+    }
+    const auto recovery = recoveryLines(document);
+    out.insert(out.end(), recovery.begin(), recovery.end());
     const auto traffic = trafficLines(document);
     out.insert(out.end(), traffic.begin(), traffic.end());
     auto tell = [&](const char* pointer, const char* gap, const char* lost) {
@@ -101,6 +107,9 @@ std::string xmlProperties(const base::Json& document) {
     }
     if (auto warning = base::textAt(document, "/warning"); !warning.empty()) {
         properties.emplace(properties.begin(), "warning", warning);
+    }
+    for (const auto& one : findingsIn(document)) {
+        properties.push_back(findingProperty(one));
     }
     std::string out;
     for (const auto& [name, value] : properties) {
@@ -139,6 +148,38 @@ std::string escaped(const std::string& text) {
     return out;
 }
 
+bool isBrokenReason(const base::Json& document, size_t index) {
+    const auto word = base::textAt(document, "/verdict");
+    const auto reason = base::textAt(document, "/reasons/" + std::to_string(index));
+    // The first reason has decided the verdict, whatever its words.
+    return (index == 0 && (word == "Failed" || word == "Degraded")) ||
+           reason.find(" is broken") != std::string::npos ||
+           reason.find("was degraded") != std::string::npos ||
+           reason.find("ended early") != std::string::npos;
+}
+
+std::vector<std::string> nextSteps(const base::Json& document) {
+    std::vector<std::string> out;
+    if (base::boolAt(document, "/recovery/harmRemains") == true) {
+        out.push_back(
+            "The application is still broken. To repair it: kubectl scalableapp restart " +
+            base::textAt(document, "/app") + " -n " + base::textAt(document, "/namespace"));
+    }
+    const auto word = base::textAt(document, "/verdict");
+    if (word != "Resilient" && base::textAt(document, "/phase") == "Done") {
+        out.push_back("What to do about " + base::textAt(document, "/reason") +
+                      ": docs/reasons.md#" +
+                      (word == "Inconclusive" ? "inconclusive-chaos-runs" : "chaos-verdicts"));
+    }
+    return out;
+}
+
+std::string rolloutText(const base::Json& document) {
+    const auto next = base::textAt(document, "/newTemplateHash");
+    return next.empty() ? ""
+                        : "from " + base::textAt(document, "/release/templateHash") + " to " + next;
+}
+
 std::string errorSummary(const base::Json& document) {
     const auto* measured = base::at(document, "/measurements/errors");
     if (measured == nullptr) {
@@ -163,16 +204,15 @@ std::string releaseText(const base::Json& document) {
 }
 
 std::string warningOf(const base::Json& run) {
-    const auto status = run::parseStatus(run.value("status", base::Json::object()));
-    const auto starved = verdict::starvation(status);
-    const auto unused = unreachedWarning(run, status);
-    return withJourneyWarnings(starved + (starved.empty() || unused.empty() ? "" : "; ") + unused,
-                               run);
+    std::string out;
+    for (const auto& caveat : caveatsOf(run)) {
+        out += (out.empty() ? "" : "; ") + caveat;
+    }
+    return out;
 }
 
 bool mayHaveMissedItsFault(const base::Json& run) {
-    return !unreachedWarning(run, run::parseStatus(run.value("status", base::Json::object())))
-                .empty();
+    return !unreachedWarning(run).empty();
 }
 
 base::Json document(const base::Json& run) {
@@ -191,10 +231,11 @@ base::Json document(const base::Json& run) {
     out["verdict"] = base::textAt(status, "/verdict", "Inconclusive");
     out["reason"] = base::textAt(status, "/reason", "NotFinished");
     out["reasons"] = base::arrayAt(status, "/reasons");
+    putFindingsAndCaveats(run, out);
     out["spec"] = std::move(spec);
     for (const auto* part : kParts) {
         if (const auto found = status.find(part); found != status.end() && !found->is_null()) {
-            out[part] = *found;
+            out[part] = found->is_object() ? withoutClearedFields(*found) : *found;
         }
     }
     return out;
@@ -214,9 +255,9 @@ std::string junit(const std::vector<base::Json>& documents) {
             if (verdict == "Inconclusive") {
                 continue;
             }
-            ++tests;
-            failures += isBroken(reason) ? 1U : 0U;
-            cases += xmlCase(suite, reason, isBroken(reason));
+            const bool broken = isBrokenReason(one, tests++);
+            failures += broken ? 1U : 0U;
+            cases += xmlCase(suite, reason, broken);
         }
         if (verdict == "Inconclusive") {
             // Neither passed nor failed: a build server must not take it for a pass.
@@ -250,6 +291,12 @@ std::string text(const base::Json& document) {
     for (const auto& reason : base::arrayAt(document, "/reasons")) {
         out += "  " + (reason.is_string() ? reason.get<std::string>() : "") + "\n";
     }
+    for (const auto& step : nextSteps(document)) {
+        out += "  " + step + "\n";
+    }
+    std::vector<SharedFinding> fixes;
+    addFindings(findingsIn(document), "", fixes);
+    out += (fixes.empty() ? "" : "\n") + findingsText(fixes);
     const auto& lines = base::arrayAt(document, "/comparison");
     if (!lines.empty()) {
         out += "\n" + padded("", 36) + padded("PREDICTED", 18) + "OBSERVED\n";

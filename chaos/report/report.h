@@ -18,6 +18,9 @@ namespace chaos::report {
 // `run`: the whole ChaosRun as the API server gave it; works for one that is still going on.
 base::Json document(const base::Json& run);
 
+// Those of the status. For a run of 0.7 or earlier, which stored none, they are worked out again.
+std::vector<std::string> caveatsOf(const base::Json& run);
+
 // The document's `warning`, which every format shows before the verdict; empty if it has none.
 std::string warningOf(const base::Json& run);
 
@@ -42,6 +45,16 @@ std::string errorSummary(const base::Json& document);
 
 // "3 (shop:2), generation 5", from a document or a run's status; empty if the run noted no release.
 std::string releaseText(const base::Json& document);
+
+// Whether the item `index` of a document's `reasons` speaks against the application.
+bool isBrokenReason(const base::Json& document, size_t index);
+
+// What a run has left broken, with the repair, and where its verdict is explained. Empty for a
+// Resilient run.
+std::vector<std::string> nextSteps(const base::Json& document);
+
+// "from A to B": the digests of the web pods' templates, if a rollout was part of the run.
+std::string rolloutText(const base::Json& document);
 
 // An item of `measurements.writes.shards`: "0 of 80 lost, 3 failed, longest gap 4.5 s".
 std::string shardOutcome(const base::Json& shard);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/chaos.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/html.h"
 #include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
@@ -34,6 +35,7 @@ base::Json historyEntry(const base::Json& finished) {
                    {"scheduledAt", base::textAt(finished, "/spec/scheduledAt")},
                    {"verdict", base::textAt(status, "/verdict")},
                    {"reason", base::textAt(status, "/reason")}};
+    putFindingsAndCaveats(finished, out);
     const auto recovery = recoveryOf(status);
     const std::array figures{base::intAt(status, "/measurements/errors/lastedMilliseconds"),
                              base::intAt(status, "/measurements/writes/longestGapMilliseconds"),
@@ -112,6 +114,16 @@ std::vector<std::string> historyCells(const base::Json& entry) {
     return out;
 }
 
+std::vector<std::string> historyWarnings(const base::Json& group) {
+    std::vector<std::string> out;
+    for (const auto& entry : base::arrayAt(group, "/runs")) {
+        for (const auto& caveat : caveatsIn(entry)) {
+            out.push_back(base::textAt(entry, "/name") + ": " + caveat);
+        }
+    }
+    return out;
+}
+
 bool isOfCurrentExperiment(const base::Json& run, const base::Json& schedule) {
     const auto* experiment = base::at(schedule, "/spec/experiment");
     return isSameExperiment(run, {{"spec", experiment == nullptr ? base::Json() : *experiment}});
@@ -149,7 +161,11 @@ std::string historyHtml(const base::Json& history) {
         for (const auto& figure : kHistoryFigures) {
             plots += historyPlot(runs, figure);
         }
-        std::string section = "<h2>" + escaped(groupTitle(group)) + "</h2>" +
+        std::string notes = findingsHtml(findingsOfRuns(runs));
+        for (const auto& warning : historyWarnings(group)) {
+            notes += warningBox(warning);
+        }
+        std::string section = "<h2>" + escaped(groupTitle(group)) + "</h2>" + notes +
                               (plots.empty() ? "" : "<figure>" + plots + "</figure>") +
                               "<table><tr><th>scheduled</th><th>run</th><th>verdict</th><th>reason"
                               "</th><th>errors</th><th>write gap</th><th>recovery</th></tr>";

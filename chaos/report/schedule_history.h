@@ -22,6 +22,9 @@ std::string historyHtml(const base::Json& history);
 std::string groupTitle(const base::Json& group);
 std::vector<std::string> historyCells(const base::Json& entry);
 
+// "RUN: CAVEAT" for each caveat of a group's runs.
+std::vector<std::string> historyWarnings(const base::Json& group);
+
 // Whether a run has the experiment that its schedule has now.
 bool isOfCurrentExperiment(const base::Json& run, const base::Json& schedule);
 

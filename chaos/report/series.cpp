@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdio>
 
+#include "chaos/report/findings.h"
 #include "chaos/report/report.h"
 #include "chaos/report/statistics.h"
 #include "chaos/verdict/expectations.h"
@@ -97,7 +98,8 @@ std::string seriesText(const base::Json& series) {
         out += "against the accepted runs: " + base::textAt(*change, "/verdict") + "; ";
         out += base::textAt(*change, "/message") + "\n";
     }
-    return out;
+    const auto fixes = findingsText(findingsOfRuns(base::arrayAt(series, "/runs")));
+    return out + (fixes.empty() ? "" : "\n") + fixes;
 }
 
 std::vector<base::Json> documentsOf(const base::Json& series) {

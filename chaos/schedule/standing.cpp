@@ -4,8 +4,10 @@
 #include <string>
 
 #include "api/condition.h"
+#include "base/text.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/history.h"
 
 namespace chaos::schedule {
@@ -18,6 +20,8 @@ constexpr const char* kPausedReason = "Paused";
 constexpr int64_t kInconclusiveTimes = 2;
 constexpr size_t kMaxPendingNotifications = 20;
 constexpr int kMaxQuietTimes = 2000;
+// Well below the bound of a condition's message.
+constexpr size_t kMaxNotesBytes = 8192;
 
 api::Condition conditionFor(const base::Json& schedule, const char* type, const char* status,
                             const std::string& reason, const std::string& message) {
@@ -96,7 +100,8 @@ class RunRecord {
   public:
     RunRecord(const Reconciled& now, base::Json& status, api::Conditions& conditions)
         : now_(now), status_(status), conditions_(conditions) {
-        for (const char* field : {"lastRun", "lastVerdict", "lastRunTime", "inconclusiveTimes"}) {
+        for (const char* field : {"lastRun", "lastVerdict", "lastRunTime", "inconclusiveTimes",
+                                  "findings", "caveats"}) {
             if (const auto* value = base::at(now.schedule, std::string("/status/") + field)) {
                 status_[field] = *value;
             }
@@ -114,8 +119,10 @@ class RunRecord {
         const auto verdict = base::textAt(finished, "/status/verdict");
         const auto why = base::textAt(finished, "/status/reasons/0");
         const auto outcome = "run " + name + " was " + verdict + (why.empty() ? "" : ": " + why);
-        if (verdict != "Resilient" || base::textAt(status_, "/lastVerdict", verdict) != verdict) {
-            notify(finished);
+        const auto news = newFindingsOf(finished);
+        if (verdict != "Resilient" || base::textAt(status_, "/lastVerdict", verdict) != verdict ||
+            !news.empty()) {
+            notify(finished, news);
         }
         status_["lastRun"] = name;
         status_["lastVerdict"] = verdict;
@@ -124,11 +131,13 @@ class RunRecord {
             return addInconclusive(outcome);
         }
         status_["inconclusiveTimes"] = 0;
+        report::putFindingsAndCaveats(finished, status_);
+        const auto notes = base::cutUtf8(report::notesAfterVerdict(status_), kMaxNotesBytes);
         if (verdict == "Resilient") {
-            setVerified(api::kTrue, verdict, "run " + name + " met every expectation");
+            setVerified(api::kTrue, verdict, "run " + name + " met every expectation" + notes);
         } else {
             setVerified(api::kFalse, "RunFailed",
-                        outcome + "; see " + reportCommand(now_.schedule, name));
+                        outcome + notes + "; see " + reportCommand(now_.schedule, name));
         }
     }
 
@@ -155,7 +164,19 @@ class RunRecord {
                           now_.seen.now);
     }
 
-    void notify(const base::Json& finished) {
+    // The reasons that the last conclusive run did not have. The evidence differs with every run.
+    std::vector<std::string> newFindingsOf(const base::Json& finished) const {
+        const auto known = report::findingsIn(status_);
+        std::vector<std::string> out;
+        for (const auto& one : report::findingsIn(finished.at("status"))) {
+            if (std::ranges::count(known, one.reason, &run::Finding::reason) == 0) {
+                out.push_back(one.reason);
+            }
+        }
+        return out;
+    }
+
+    void notify(const base::Json& finished, const std::vector<std::string>& newFindings) {
         // The runs that are found after an upgrade from 0.5 are no news.
         if (!now_.notifies || base::at(now_.schedule, "/status/timingHash") == nullptr) {
             return;
@@ -172,6 +193,14 @@ class RunRecord {
                             {"message", base::textAt(finished, "/status/reasons/0")},
                             {"completedAt", base::textAt(finished, "/status/completedAt")},
                             {"stopped", failed != nullptr && failed->name == name}});
+        auto& added = pending_.back();
+        report::putFindingsAndCaveats(finished, added);
+        if (!newFindings.empty()) {
+            added["newFindings"] = newFindings;
+        }
+        if (const auto harm = report::remainingHarm(finished); !harm.empty()) {
+            added["harm"] = harm;
+        }
     }
 
     const Reconciled& now_;

@@ -81,6 +81,20 @@ spec:
                 lastVerdict: {description: "Verdict of the last finished run.", type: string, enum: [Resilient, Degraded, Failed, Inconclusive]}
                 lastRunTime: {<<: *time, description: "When that run finished."}
                 inconclusiveTimes: {<<: *count, description: "Scheduled times since the last conclusive run whose run was `Inconclusive`, or could not start."}
+                findings:
+                  description: "Weaknesses that the last conclusive run has seen, the worst first."
+                  type: array
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                  items: &finding
+                    type: object
+                    required: [reason]
+                    properties:
+                      reason: {description: "The kind of weakness, in CamelCase.", type: string, maxLength: 64}
+                      evidence: {description: "What was measured.", type: string, maxLength: 1024}
+                      remedy: {description: "What to change.", type: string, maxLength: 1024}
+                      link: {description: "The section of the manual.", type: string, maxLength: 253}
+                caveats: {description: "Why the verdict of that run may say less than it seems to.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {description: "One caveat.", type: string, maxLength: 1024}}
                 pendingNotifications:
                   description: "Messages that the webhook has not accepted yet, oldest first."
                   type: array
@@ -97,6 +111,10 @@ spec:
                       message: {description: "The deciding measurement.", type: string, maxLength: 1024}
                       completedAt: {<<: *time, description: "When the run finished."}
                       stopped: {description: "Whether the run has stopped the schedule.", type: boolean}
+                      findings: {description: "The run's findings.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: *finding}
+                      newFindings: {description: "The reasons among them that the previous conclusive run did not have.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {description: "One reason.", type: string, maxLength: 64}}
+                      caveats: {description: "The run's caveats.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {description: "One caveat.", type: string, maxLength: 1024}}
+                      harm: {description: "What the run has left broken, and the command that repairs it.", type: string, maxLength: 2048}
                 statistics:
                   description: "Statistics over the runs of the current experiment that finished after the last run that may have been deleted (`successfulRunsHistoryLimit`, `failedRunsHistoryLimit`)."
                   type: object

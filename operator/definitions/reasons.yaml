@@ -386,6 +386,8 @@ sections:
       PrimaryRegionChanged: "The other region became the primary one."
       ShardMoved: "A shard moved to another cluster."
       ChaosInjecting: "A chaos run began its fault."
+      ChaosRepairing: "A chaos run replaces pods that stayed broken after its fault."
+      ChaosFinding: "A chaos run has a [finding](#chaos-findings)."
       ChaosAborted: "A chaos run ended early."
       ChaosLeftBehind: "A fault could not be [reverted](chaos-reference.md#automatic-revert), and needs manual repair."
   - title: Chaos verdicts
@@ -393,39 +395,60 @@ sections:
     remedies: false
     reasons:
       AllHold: "Every expectation was met."
-      WebErrors: "More requests failed than `webErrorPercent` allows."
-      ErrorsLasted: "Errors lasted longer than `maxErrorSeconds`."
-      PeakErrors: "The worst five seconds exceeded `peakErrorPercent`."
-      TooManyErrors: "The run was aborted at `safety.abortErrorPercent`."
-      ReadOutage: "No request succeeded for longer than `maxReadOutageSeconds`."
-      WriteOutage: "No write succeeded for longer than `maxWriteOutageSeconds`."
-      TooSlow: "The latency exceeded `maxP99Milliseconds`."
-      NotReported: "The application's status never reported an affected pod."
-      ReportedLate: "It did so later than `reportedWithinSeconds`."
-      NotRestored: "The tier had not recovered when the run ended."
-      RestoredLate: "It recovered later than `redundancyRestoredSeconds`."
-      NoFailover: "A failover was required, and none happened."
-      FailedOver: "A failover was forbidden, and one happened."
-      LostWrites: "More acknowledged writes were lost than `lostWrites` allows."
-      LostMessages: "More confirmed messages were lost than `queue.lostMessages` allows."
-      Duplicates: "More messages were delivered again than `queue.maxDuplicates` allows."
-      DidNotScale: "Scaling was required, and none happened."
-      Scaled: "Scaling was forbidden, and it happened."
-      ReactedLate: "The autoscaler did not react within `reactWithinSeconds`."
-      SettledLate: "Pods and latency did not settle within `settleWithinSeconds`."
-      RateTooLow: "A ramp sustained less than `minRequestsPerSecond`."
-      SlowWorkers: "The backlog was not cleared within `backlogClearedSeconds`."
-      JourneyFailed: "A journey failed more often, or for longer, than `expectations.journeys` allows."
+      WebErrors: ["More requests failed than `webErrorPercent` allows.", "fix the run's findings first. The report's timeline shows when requests failed: at a pod's stop, raise `web.drainSeconds` and finish open requests on SIGTERM; at its start, correct the [health check](application.md#the-health-check)"]
+      ErrorsLasted: ["Errors lasted longer than `maxErrorSeconds`.", "compare the errors with the failover in the report. If they outlast it, shorten the [client's timeouts](clients.md#every-client) and its pauses between attempts to reconnect"]
+      PeakErrors: ["The worst five seconds exceeded `peakErrorPercent`.", "run more pods, so that each has a smaller share of the requests, or retry in the application while a server fails over"]
+      TooManyErrors: ["The run was aborted at `safety.abortErrorPercent`.", "read in the report what failed, and fix that before you repeat the run. Every request can fail for a few seconds of a failover, so set no such limit for one"]
+      ReadOutage: ["No request succeeded for longer than `maxReadOutageSeconds`.", "run at least two pods of each tier on the request path, in different zones, and [set timeouts](clients.md#every-client), so that requests do not wait for a lost server"]
+      WriteOutage: ["No write succeeded for longer than `maxWriteOutageSeconds`.", "check in the report when the failover happened. With `durability: Synchronous`, writes wait for a standby, so run two or more (`database.replicas`)"]
+      TooSlow: ["The latency exceeded `maxP99Milliseconds`.", "fix the run's findings first. Otherwise add pods or CPU, so that the remaining pods can carry the load, and [set timeouts](clients.md#every-client)"]
+      NotReported: ["The application's status never reported an affected pod.", "check that the operator runs (`kubectl scalableapp check`), and that `fault.durationSeconds` is longer than `reportedWithinSeconds`"]
+      ReportedLate: ["It did so later than `reportedWithinSeconds`.", "check that the operator is not short of CPU or restarting (`kubectl scalableapp check`), or allow more time"]
+      NotRestored: ["The tier had not recovered when the run ended.", "`kubectl scalableapp status NAME` says why the pods are not ready. If they only need longer, raise `safety.abortAfterSeconds`"]
+      RestoredLate: ["It recovered later than `redundancyRestoredSeconds`.", "see in the pod's events what took the time: scheduling, pulling the image, or starting. Keep spare capacity on the nodes, and shrink the image or the startup"]
+      NoFailover: ["A failover was required, and none happened.", "check with `kubectl scalableapp status NAME` that a standby was ready. A primary that returns quickly is not replaced, so use a longer fault or a lower `cache.failoverAfterSeconds`"]
+      FailedOver: ["A failover was forbidden, and one happened.", "check that `target.role` is `Replica`. If it is, the application's events and the old primary's log say why it gave way"]
+      LostWrites: ["More acknowledged writes were lost than `lostWrites` allows.", "`database.durability: Asynchronous` can lose the last writes in a failover: choose a synchronous mode, with two or more standbys. See [Data loss](chaos-reference.md#data-loss)"]
+      LostMessages: ["More confirmed messages were lost than `queue.lostMessages` allows.", "run three brokers (`queue.replicas`) in different zones, and check that no other consumer reads the run's queue `scalableapp-ledger-…`"]
+      Duplicates: ["More messages were delivered again than `queue.maxDuplicates` allows.", "a broker delivers unacknowledged messages again after a failover: make the [consumers](clients.md#consumers) safe to repeat, and raise the limit"]
+      DidNotScale: ["Scaling was required, and none happened.", "check that the metrics API works (`kubectl scalableapp check`) and that `web.autoscaling.maxReplicas` leaves room. Otherwise add more load, or lower the autoscaler's target"]
+      Scaled: ["Scaling was forbidden, and it happened.", "raise `web.autoscaling.minReplicas`, the autoscaler's target or the pods' CPU request, so that this load stays below the target"]
+      ReactedLate: ["The autoscaler did not react within `reactWithinSeconds`.", "lower the autoscaler's target, or allow more time: metrics-server and the autoscaler each add 15 s or more"]
+      SettledLate: ["Pods and latency did not settle within `settleWithinSeconds`.", "shorten the start of a web pod, keep spare capacity on the nodes, or raise `web.autoscaling.minReplicas`"]
+      RateTooLow: ["A ramp sustained less than `minRequestsPerSecond`.", "give more CPU or pods to the tier that the report names as [first overloaded](chaos-reference.md#loadramp). If it names none, look for slow queries and locks"]
+      SlowWorkers: ["The backlog was not cleared within `backlogClearedSeconds`.", "raise the worker's `scaling.maxReplicas` or `scaling.minReplicas`, or shorten its startup or its time for one message"]
+      JourneyFailed: ["A journey failed more often, or for longer, than `expectations.journeys` allows.", "the report counts the failures of each step: start with the first step that fails, and with the run's findings"]
       ReadinessLost: ["During a `Dependency` fault, the copy of a web pod failed its health check.", "use a health path that needs no other server"]
-      NotFinished: "The report is of a run that has no verdict yet."
+      NotRecovered: ["The application did not work again at the end of the run, as it had before the fault.", "if `status.recovery.harmRemains` is true, run `kubectl scalableapp restart NAME` now. Then fix the run's findings: usually a client has to [reconnect](clients.md#every-client)"]
+      ClosingCheckFailed: ["The closing check did not pass within its `withinSeconds`.", "read the failed step and the counts in the report, and fix the run's findings. If the workers only need longer, raise `withinSeconds`"]
+      HasFindings: ["The run has a [finding](#chaos-findings), and `expectations.noFindings` is set.", "make the change that the finding names"]
+      NotFinished: ["The report is of a run that has no verdict yet.", "wait for it with `kubectl scalableapp chaos watch RUN`"]
+  - title: Chaos findings
+    text: "`status.findings` of a ChaosRun names the application's [weaknesses](findings.md), each with its evidence and what to change. The worst come first."
+    remedies: false
+    reasons:
+      JobsLost: "Work that the application accepted was never done. [Details](findings.md#jobslost)"
+      JobsDoneTwice: "Work was done more often than it was ordered. [Details](findings.md#jobsdonetwice)"
+      ClientDoesNotReconnect: "Requests keep failing after a server is back. [Details](findings.md#clientdoesnotreconnect)"
+      WorkerDoesNotReconnect: "Workers take no jobs after a server is back. [Details](findings.md#workerdoesnotreconnect)"
+      StuckUntilRestarted: "The application stays broken after the fault, until its pods are replaced. [Details](findings.md#stuckuntilrestarted)"
+      CrashesWithoutServer: "Web pods or workers exit while a server is away. [Details](findings.md#crasheswithoutserver)"
+      HealthCheckNeedsServer: "Pods fail their health check while a server is away. [Details](findings.md#healthcheckneedsserver)"
+      MissingTimeout: "Requests wait for a server that does not answer. [Details](findings.md#missingtimeout)"
+      ReadyTooEarly: "A new pod gets requests before it can serve them. [Details](findings.md#readytooearly)"
+      RequestsCutOffAtStop: "A pod that stops gracefully drops the requests that it is serving. [Details](findings.md#requestscutoffatstop)"
+      SessionsDieWithPod: "Visitors are logged out when a web pod is replaced. [Details](findings.md#sessionsdiewithpod)"
+      CacheStampede: "Requests slow down or fail after the cache is emptied. [Details](findings.md#cachestampede)"
+      CPULimit: "A tier's CPU limit bounds the request rate. [Details](findings.md#cpulimit)"
+      SlowWhenNew: "A new pod responds much more slowly at first. [Details](findings.md#slowwhennew)"
   - title: Inconclusive chaos runs
     text: "The run was refused, or could not measure the outcome."
     remedies: false
     reasons:
       NotAllowed: ["The application has not opted in.", "label it `scalableapp.dev/chaos=allowed`"]
       AppNotFound: ["The application does not exist in this namespace.", "correct `spec.app`"]
-      AppDeleted: "The application is being deleted."
-      ProtectedNamespace: "The application is in a [protected namespace](chaos-reference.md#safety-limits)."
+      AppDeleted: ["The application is being deleted.", "run the experiment on an application that stays"]
+      ProtectedNamespace: ["The application is in a [protected namespace](chaos-reference.md#safety-limits).", "run the application in another namespace"]
       AppBusy: ["The application is [busy](chaos-reference.md#busy-applications).", "run it later"]
       TierNotSupported: ["This tier cannot be a target.", "choose one that the message lists"]
       FaultNotSupported: ["The fault is disabled, or cannot be applied here.", "[enable it](chaos-reference.md#faults) in the chart"]
@@ -433,14 +456,14 @@ sections:
       NoTarget: ["No pod can be targeted.", "correct `target`"]
       BlastRadius: ["The fault would hit more pods than `safety` allows.", "run more pods, target fewer, or adjust `safety`"]
       BelowMinimum: ["Too few pods would remain.", "run more pods, or set `safety.expectOutage`"]
-      OthersAffected: "[Other workloads](chaos-reference.md#shared-nodes) run on the node."
-      OthersUnknown: "The controller cannot list the node's pods."
+      OthersAffected: ["[Other workloads](chaos-reference.md#shared-nodes) run on the node.", "give the application nodes of its own, or allow it with `safety.allowSharedNodes`"]
+      OthersUnknown: ["The controller cannot list the node's pods.", "let the controller list the pods of all namespaces, or see [Shared nodes](chaos-reference.md#shared-nodes)"]
       NodeUnderFault: ["Another fault has marked the node.", "run it later"]
       AnotherRunActive: ["Another run conflicts with this one.", "run it later"]
-      NoDatabase: "The experiment needs a database that the operator runs."
-      NoQueue: "The experiment needs a queue."
-      NoWorkers: "The experiment needs workers."
-      NoAutoscaler: "The experiment needs `web.autoscaling`."
+      NoDatabase: ["The experiment needs a database that the operator runs.", "correct the field that the message names, or add `database`"]
+      NoQueue: ["The experiment needs a queue.", "remove what the message names from the experiment, or add `queue`"]
+      NoWorkers: ["The experiment needs workers.", "add a worker for that queue, or choose a queue that has one"]
+      NoAutoscaler: ["The experiment needs `web.autoscaling`.", "set it, or remove `expectations.autoscaling`"]
       NothingExpected: ["`expectations` is empty.", "set at least one"]
       NothingToAdd: ["A load fault does not say what load to add.", "set the field that the message names"]
       Contradiction: ["Two settings do not fit together.", "correct the field that the message names"]
@@ -448,32 +471,35 @@ sections:
       TooLittleTraffic: ["There is too little traffic before the fault. A run needs at least 50 requests.", "raise the rate or `steadyState.holdSeconds`"]
       TooManyWrites: ["The run could write too many rows.", "lower the rate or `safety.abortAfterSeconds`"]
       TooManyMessages: ["The run would publish too many messages.", "correct the field that the message names"]
-      DryRun: "`safety.dryRun` is set."
-      Paused: "The run stayed paused, or gave way to another run."
-      ExperimentChanged: "The run's experiment was changed or started again before the fault. A new run takes its place."
+      DryRun: ["`safety.dryRun` is set.", "remove it to inject the fault"]
+      Paused: ["The run stayed paused, or gave way to another run.", "remove the annotation `scalableapp.dev/pause`, and start the experiment again"]
+      ExperimentChanged: ["The run's experiment was changed or started again before the fault. A new run takes its place.", "read the new run's verdict"]
       SteadyStateNotMet: ["The application was not stable before the fault.", "if every request got a 4xx status, check `load.path` and the [headers](chaos-reference.md#requests-and-responses)"]
-      NotOwned: "The run names a schedule or an experiment that does not own it, as after a restore."
-      Rescheduled: "The timing of the run's schedule was changed before the fault."
+      NotOwned: ["The run names a schedule or an experiment that does not own it, as after a restore.", "delete the run. Its schedule or experiment starts its own"]
+      Rescheduled: ["The timing of the run's schedule was changed before the fault.", "wait for the next scheduled time"]
       TwinNotReady: ["The copy of a web pod did not become ready.", "check the pod `RUN-twin` during the run, and `load.overrides`"]
       ProbeNotRunning: ["The pod that sends the requests did not start.", "check that pod and its image"]
       ProbeFailed: ["That pod failed, or its log is incomplete.", "check that pod"]
       ProbeBlind: ["The probe missed seconds that affect the verdict.", "raise `load.cpuMillicores`, or `safety.abortAfterSeconds` if the message says so"]
-      NothingMeasured: "The run has no measurements."
+      NothingMeasured: ["The run has no measurements.", "read the run's timeline and the chaos controller's log, and repeat the run"]
       ReadRefused: ["The API server refused to show something that the run needs.", "check the controller's permissions"]
       TargetMissed: ["The run observed no effect of the fault, or its requests do not reach the target.", "choose a `load.path` or journeys that use the target"]
       AppChanged: ["The application, or the template of its web pods, was modified during the run.", "run the experiment again"]
-      Aborted: "The run was aborted."
-      ClockSkew: "The clocks of the controller and the nodes differ by more than two seconds."
+      Aborted: ["The run was aborted.", "`status.aborted` says why. Start the experiment again when that is settled"]
+      ClockSkew: ["The clocks of the controller and the nodes differ by more than two seconds.", "synchronize the nodes' clocks, and repeat the run"]
       NotWatched: ["The deciding moment fell into an [observation gap](chaos-reference.md#observation-gaps).", "repeat the run"]
-      RampIncomplete: "A ramp ended below `minRequestsPerSecond` without exceeding a bound, usually because its pod got too little CPU."
-      BacklogNotRead: "The queue's length could not be read when `backlogClearedSeconds` passed."
-      NotReadBack: "Data loss is unknown, because the run could not read its records back."
+      RampIncomplete: ["A ramp ended below `minRequestsPerSecond` without exceeding a bound, usually because its pod got too little CPU.", "raise `load.cpuMillicores`, and check that the steps reach that rate"]
+      BacklogNotRead: ["The queue's length could not be read when `backlogClearedSeconds` passed.", "check the queue with `kubectl scalableapp status NAME`, and repeat the run"]
+      NotReadBack: ["Data loss is unknown, because the run could not read its records back.", "check that the server is back, and repeat the run with a higher `safety.abortAfterSeconds`"]
+      RecoveryNotSeen: ["The time limit ended the run less than 30 s after the recovery, while errors went on.", "check that the application works, and raise `safety.abortAfterSeconds`"]
+      ClosingCheckUnknown: ["The closing check did not report in time.", "raise `safety.abortAfterSeconds`, so that it covers the check's `withinSeconds`, and check the run's pods"]
   - title: Chaos experiments and schedules
     text: "A game day has [further reasons](game-day.md#skipped-experiments) for skipping an experiment."
     remedies: false
     reasons:
       Running: "The experiment has runs left."
-      ControlFailed: "The control run, which has no fault, was not `Resilient`."
+      ControlFailed: ["The control run, which has no fault, was not `Resilient`.", "fix what fails without a fault, or loosen the expectation that the message names"]
+      HarmRemains: ["A run has left the application broken, so its experiment starts no further run.", "run `kubectl scalableapp restart NAME`, and fix that run's findings"]
       NameTaken: "Another ChaosRun has the name that the next run needs."
       InvalidSchedule: "The schedule cannot be parsed."
       UnknownTimeZone: "`timeZone` is not an IANA name that the controller knows."
@@ -488,7 +514,7 @@ sections:
       Stopped: ["The schedule has a cooldown, and its last conclusive run `Failed`.", "annotate that run `scalableapp.dev/acknowledged=true`"]
       RestoredFromBackup: ["The object has Velero's restore label. A restored run never starts a fault.", "change the spec of the experiment or schedule, or remove the label"]
       NoVerdictYet: "No run of the schedule has been conclusive."
-      RunFailed: "The schedule's last conclusive run was `Failed` or `Degraded`."
-      ProvesNothing: "Twice or more in a row, the schedule's run was `Inconclusive` or could not start."
-      WorseThanBaseline: "The schedule's runs are worse than the accepted ones."
+      RunFailed: ["The schedule's last conclusive run was `Failed` or `Degraded`.", "look up that run's reason under [Chaos verdicts](#chaos-verdicts)"]
+      ProvesNothing: ["Twice or more in a row, the schedule's run was `Inconclusive` or could not start.", "look up the last run's reason under [Inconclusive chaos runs](#inconclusive-chaos-runs), or read the schedule's events"]
+      WorseThanBaseline: ["The schedule's runs are worse than the accepted ones.", "look for the release that changed them in `kubectl scalableapp chaos report --schedule NAME`, or accept them with `chaos accept --schedule NAME`"]
       WebhookFailed: ["The webhook's receiver did not accept a message, which is sent again every 30 s.", "check the Secret of `chaos.webhook.secretName`"]

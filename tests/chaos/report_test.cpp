@@ -1,12 +1,14 @@
 // Reports, and the statistics over several runs.
 #include "chaos/report/report.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <limits>
 
 #include "chaos/model/kinds.h"
+#include "chaos/report/schedule_history.h"
 #include "chaos/report/series.h"
 #include "chaos/report/statistics.h"
 #include "chaos/support/cluster.h"
@@ -77,11 +79,65 @@ TEST(Report, EveryFormatWarnsOfAStarvedObserverBeforeTheVerdict) {
     }
 }
 
+// With all that a run can say about the whole application.
+Json leftBroken(Json object) {
+    auto status = run::parseStatus(object["status"]);
+    const run::Harm harm{.message = "every request fails"};
+    status.verdict = run::Verdict::Failed;
+    status.reason = "NotRecovered";
+    status.reasons = {"it does not work again"};
+    status.findings = {
+        {"JobsLost", "37 <i>jobs", "acknowledge later", "docs/findings.md#jobslost"}};
+    status.caveats = {"a doubt"};
+    status.newTemplateHash = "after";
+    status.recovery = {
+        .harm = {harm},
+        .repairs = {{.harm = harm, .replaced = 3, .outcome = run::RepairOutcome::DidNotHelp}},
+        .closing = run::Closing{.outcome = run::ClosingOutcome::Failed,
+                                .counts = {{"order", 534, 571, 580}}},
+        .harmRemains = true};
+    object["status"] = run::toJson(status);
+    return object;
+}
+
+TEST(Report, EveryFormatHasTheFindingsAndCaveats) {
+    const auto object = leftBroken(zoneOutage());
+    const auto document = report::document(object);
+    const auto page = report::html(document);
+    const auto history = report::historyDocument(Json::object(), {object});
+    const std::vector markup{page.substr(0, page.find("<details")), report::junit({document}),
+                             report::historyHtml(history)};
+    auto all = markup;
+    all.insert(all.end(),
+               {report::text(document), base::dumpJson(document), base::dumpJson(history),
+                report::seriesText({{"runs", Json::array({document})}})});
+    for (const char* part :
+         {"JobsLost", "37 ", "acknowledge later", "docs/findings.md#jobslost", "a doubt"}) {
+        EXPECT_THAT(all, testing::Each(testing::HasSubstr(part)));
+    }
+    EXPECT_THAT(markup, testing::Each(testing::Not(testing::HasSubstr("<i>"))));
+}
+
+TEST(Report, SaysWhatIsStillBrokenAndWhatWasTried) {
+    const auto document = report::document(leftBroken(zoneOutage()));
+    const auto page = report::html(document);
+    const std::vector shown{report::text(document), page.substr(0, page.find("<details"))};
+    for (const char* part :
+         {"every request fails", "3, which did not help", " to after",
+          "order: 534 counted, 571 of 580 journeys succeeded",
+          "kubectl scalableapp restart shop -n ns", "reasons.md#chaos-verdicts"}) {
+        EXPECT_THAT(shown, testing::Each(testing::HasSubstr(part)));
+    }
+    EXPECT_THAT(page, testing::HasSubstr("<li class=\"broken\">it does not work again"));
+    EXPECT_THAT(report::junit({document}), testing::HasSubstr("failures=\"1\""));
+}
+
 TEST(Report, OnePageHoldsEverythingAndFetchesNothing) {
-    auto document = report::document(zoneOutage());
+    const auto object = zoneOutage();
+    auto document = report::document(object);
     auto page = report::html(document);
     keep("report.html", page);
-    keep("report.json", base::dumpJsonPretty(document));
+    keep("report.json", base::dumpJsonPretty(report::document(leftBroken(object))));
     for (const char* part :
          {"ZoneOutage of shop in z2", "<svg", "Predicted and observed", "class=\"bad\"",
           "class=\"fault\"", ">reverted", "z3", "web-z2</td>"}) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "chaos/controller/experiment_reconciler.h"
 #include "chaos/controller/pause.h"
 #include "chaos/model/kinds.h"
 #include "chaos/support/cases.h"
@@ -119,6 +120,28 @@ TEST(Series, EndsWithARunInWhichVisitorsSufferedTooMuch) {
     cluster.drive(10);
     EXPECT_EQ(cluster.runs().size(), 1U);
     expectEnded(cluster, "Aborted", "abortErrorPercent");
+}
+
+TEST(Series, EndsWithARunThatLeftTheApplicationBroken) {
+    Cluster cluster;
+    prepareSeries(cluster, "PodKill");
+    cluster.driveUntil([&] { return !cluster.runs().empty(); });
+    auto experiment = cluster.server->all(chaos::kChaosExperiments).at(0);
+    auto run = cluster.runs().at(0);
+    run["status"] =
+        *base::parseJson(R"({"phase": "Done", "verdict": "Failed", "reason": "NotRecovered",
+        "findings": [{"reason": "JobsLost", "evidence": "37 jobs"}],
+        "recovery": {"harm": [{"message": "every request fails"}], "harmRemains": true}})");
+    const auto complete = [&](const char* field) {
+        return base::textAt(chaos::experimentStatus(experiment, {run}, {})["conditions"][0], field);
+    };
+    EXPECT_EQ(complete("/reason"), "HarmRemains");
+    EXPECT_NE(complete("/message").find("fails; to repair it: kubectl scalableapp restart shop"),
+              std::string::npos);
+    run["status"]["recovery"]["harmRemains"] = false;
+    EXPECT_EQ(complete("/reason"), "Running") << "harm that was repaired ends nothing";
+    experiment["spec"]["runs"] = 1;
+    EXPECT_NE(complete("/message").find("finding JobsLost: 37 jobs"), std::string::npos);
 }
 
 TEST(Series, EndsWithAControlRunThatFailsWithoutAnyFault) {

@@ -8,6 +8,7 @@
 
 #include "chaos/controller/webhook.h"
 #include "chaos/report/schedule_history.h"
+#include "chaos/schedule/standing.h"
 #include "chaos/support/hourly.h"
 #include "cli/chaos/schedule_summary.h"
 #include "cli/chaos/schedules.h"
@@ -117,6 +118,85 @@ TEST(Standing, TheHistoryKeepsRunsFromBeforeAnEditApart) {
     EXPECT_THAT(print("html"),
                 AllOf(HasSubstr("recovery, at most"), HasSubstr(R"(fill="#b91c1c")")));
     EXPECT_THAT(print("junit"), AllOf(HasSubstr("<testsuite "), Not(HasSubstr("<failure"))));
+}
+
+// A schedule with a webhook, which is shown runs that end as a test says.
+class StandingNotes : public testing::Test {
+  protected:
+    StandingNotes() {
+        Hourly test;
+        test.runAt(1h);
+        object = test.schedule();
+        lastRun = test.cluster.runs().at(0);
+        now = test.cluster.clock.wall();
+    }
+
+    // `status`: JSON. Returns the text for the webhook, or nothing if it gets no message.
+    std::string finish(const std::string& status) {
+        now += 1min;
+        lastRun["status"] = base::parseJson(status).value();
+        lastRun["status"].emplace("verdict", "Resilient");
+        lastRun["status"]["completedAt"] = base::formatTime(now);
+        object["status"].erase("pendingNotifications");
+        const std::vector<base::Json> runs(1, lastRun);
+        const auto timetable = schedule::timetableOf(object, now).value();
+        const auto seen = schedule::seenOf(object, timetable, runs, now);
+        object["status"] = schedule::statusOf({object, timetable, seen, {}, runs, true});
+        const auto* message = base::at(object, "/status/pendingNotifications/0");
+        return message == nullptr ? ""
+                                  : base::textAt(webhookMessage({"ns", "a"}, *message), "/text");
+    }
+
+    base::Json object;
+    base::Json lastRun;
+    base::WallTime now;
+};
+
+TEST_F(StandingNotes, AreThoseOfTheLastConclusiveRunAndNoProblem) {
+    finish(R"({"findings": [{"reason": "CPULimit", "evidence": "90 %"}], "caveats": ["a doubt"]})");
+    finish(R"({"verdict": "Inconclusive"})");
+    EXPECT_EQ(base::textAt(object, "/status/findings/0/reason"), "CPULimit");
+    EXPECT_EQ(base::textAt(object, "/status/caveats/0"), "a doubt");
+    const auto conditions = api::parseConditions(base::arrayAt(object, "/status/conditions"));
+    const auto* verified = api::findCondition(conditions, "Verified");
+    ASSERT_NE(verified, nullptr);
+    EXPECT_EQ(verified->status, "True");
+    EXPECT_THAT(verified->message, HasSubstr("; finding CPULimit: 90 %; caveat: a doubt"));
+    EXPECT_FALSE(schedule::problemOf(object));
+    finish("{}");
+    EXPECT_THAT(base::dumpJson(object), AllOf(Not(HasSubstr("CPULimit")), Not(HasSubstr("doubt"))));
+}
+
+TEST_F(StandingNotes, OnlyANewFindingIsNewsOfAResilientRun) {
+    EXPECT_EQ(finish(R"({"caveats": ["a doubt"]})"), "");
+    EXPECT_THAT(
+        finish(R"({"findings": [{"reason": "CPULimit", "evidence": "<!here>",
+                                         "remedy": "raise it"}], "caveats": ["a doubt"]})"),
+        AllOf(HasSubstr("was Resilient, with a new finding."),
+              HasSubstr("`CPULimit: ‹!here›`\nFix: `raise it`\nCaveat: `a doubt`\nReport")));
+    EXPECT_EQ(finish(R"({"findings": [{"reason": "CPULimit", "evidence": "another"}]})"), "");
+    EXPECT_NE(finish(R"({"findings": [{"reason": "JobsLost"}, {"reason": "CPULimit"}]})"), "");
+    EXPECT_EQ(base::arrayAt(object, "/status/pendingNotifications/0/newFindings"),
+              base::Json::array({"JobsLost"}));
+}
+
+TEST_F(StandingNotes, TheWebhookHearsOfHarmThatRemains) {
+    EXPECT_THAT(finish(R"({"verdict": "Failed", "recovery": {"harmRemains": true}})"),
+                HasSubstr("kubectl scalableapp restart shop -n ns"));
+}
+
+TEST(Standing, TheCaveatOfARunReachesTheSchedulesReport) {
+    Hourly test;
+    test.runAt(1h);
+    test.cluster.server->edit(kChaosRuns, {"ns", test.ofLastRun("/metadata/name")},
+                              [](base::Json& one) {
+                                  one["status"]["caveats"] = base::Json::array({"a doubt"});
+                                  one["status"]["findings"][0]["reason"] = "CPULimit";
+                              });
+    testing::internal::CaptureStdout();
+    cli::reportSchedule({test.user, "ns", {}}, "hourly", "text");
+    EXPECT_THAT(testing::internal::GetCapturedStdout(),
+                AllOf(HasSubstr(": a doubt\n"), HasSubstr("What to fix\n  CPULimit")));
 }
 
 class ChaosWebhook : public testing::Test {

@@ -64,6 +64,52 @@ TEST(ChaosSchedules, TheLivePageListsThem) {
               "nightly: Failed");
 }
 
+constexpr const char* kWithNotes = R"(
+kind: ChaosScheduleList
+apiVersion: scalableapp.dev/v1alpha1
+metadata: {resourceVersion: "1"}
+items:
+  - metadata: {name: nightly, namespace: ns, uid: a, resourceVersion: "1"}
+    spec: {experiment: {app: shop}}
+    status:
+      verdict: Resilient
+      lastVerdict: Resilient
+      findings: [{reason: CPULimit, evidence: it was throttled, remedy: raise it, link: there}]
+      caveats: [a doubt]
+)";
+
+TEST(ChaosSchedules, StatusAndCheckShowFindingsAndCaveatsAndExitAsBefore) {
+    cli_test::StubCluster cluster;
+    cluster.answer(cli_test::kShopPath, {{200, objectOf(kShop)}});
+    const auto checkBefore = cluster.run({"check", "shop"}).exitCode;
+    cluster.answer(std::string(kGroup) + "chaosschedules", {{200, objectOf(kWithNotes)}});
+    for (const auto& [verb, code] : {std::pair("status", 0), std::pair("check", checkBefore)}) {
+        for (const char* format : {"text", "json"}) {
+            const auto result = cluster.run({verb, "shop", "-o", format});
+            EXPECT_EQ(result.exitCode, code) << result.err;
+            EXPECT_THAT(result.out, AllOf(HasSubstr("CPULimit"), HasSubstr("it was throttled"),
+                                          HasSubstr("raise it"), HasSubstr("a doubt")));
+        }
+    }
+}
+
+TEST(ChaosSchedules, TheLivePageShowsFindingsAndCaveatsOfSchedulesAndRuns) {
+    // Its status has the fields of both kinds.
+    const auto object = objectOf(kWithNotes).at("items").at(0);
+    cli::AppStatus status{objectOf(kShop), {}, {}};
+    status.view.chaosSchedules.push_back(cli::summaryOfSchedule(object, {}));
+    cli::page::Activity activity;
+    activity.chaosRuns.push_back(object);
+    const auto state = cli::page::stateOf(status, {}, activity, {});
+    EXPECT_EQ(base::textAt(state, "/chaosSchedules/1"),
+              "nightly, finding CPULimit: it was throttled; to fix it: raise it (there)");
+    EXPECT_EQ(base::textAt(state, "/chaosSchedules/2"), "nightly, caveat: a doubt");
+    EXPECT_EQ(base::textAt(state, "/recent/0/title"),
+              "Chaos run nightly: Resilient, with findings");
+    EXPECT_THAT(base::textAt(state, "/recent/0/text"),
+                AllOf(HasSubstr("it was throttled"), HasSubstr("a doubt")));
+}
+
 TEST(FilesOfThePlugin, NoDocumentIsIgnoredSilently) {
     const cli_test::StubCluster cluster;
     const auto file = kShop + experimentNamed("kill") + "---\nkind: ConfigMap\n";

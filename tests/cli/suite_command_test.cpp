@@ -26,7 +26,7 @@ Json fromYaml(const std::string& text) {
     return cli::parseYaml(text)->front().value;
 }
 
-// Its suite: web-pod, node, and zone, which is skipped.
+// Its suite: web-pod, node, zone, which is skipped, and web-rollout.
 Json readyShop() {
     return fromYaml(R"(
 apiVersion: scalableapp.dev/v1alpha1
@@ -52,7 +52,10 @@ StubAnswer refusal(int code, const char* reason, const char* message) {
 
 class SuiteCommand : public testing::Test {
   protected:
-    SuiteCommand() { cluster.answer(kShopPath, {{200, readyShop()}}); }
+    SuiteCommand() {
+        cluster.answer(kShopPath, {{200, readyShop()}});
+        runEnds("web-rollout", "Resilient", "AllHold");
+    }
 
     static std::string experimentPath(const std::string& name) {
         return std::string(kGroupPath) + "chaosexperiments/shop-suite-" + name;
@@ -126,9 +129,10 @@ TEST_F(SuiteCommand, RunsWhatIsAllowedAndSkipsWhatTheControllerRefuses) {
     EXPECT_EQ(result.exitCode, 0) << result.err;
     EXPECT_THAT(rows(result),
                 ElementsAre("web-pod Resilient AllHold", "node Skipped FaultNotSupported",
-                            "zone Skipped NoZones"));
-    EXPECT_THAT(written(), ElementsAre("shop-suite-web-pod", "shop-suite-node"));
-    EXPECT_THAT(result.err, AllOf(HasSubstr("[1/3] web-pod"), HasSubstr("event of web-pod")));
+                            "zone Skipped NoZones", "web-rollout Resilient AllHold"));
+    EXPECT_THAT(written(),
+                ElementsAre("shop-suite-web-pod", "shop-suite-node", "shop-suite-web-rollout"));
+    EXPECT_THAT(result.err, AllOf(HasSubstr("[1/4] web-pod"), HasSubstr("event of web-pod")));
 }
 
 TEST_F(SuiteCommand, ContinuesAfterAFailureAndExitsWithOne) {
@@ -137,7 +141,7 @@ TEST_F(SuiteCommand, ContinuesAfterAFailureAndExitsWithOne) {
     const auto result = suite();
     EXPECT_EQ(result.exitCode, 1);
     EXPECT_THAT(result.out, AllOf(testing::StartsWith("Chaos suite of shop in ns: Failed"),
-                                  HasSubstr("1 held, 1 did not hold")));
+                                  HasSubstr("2 held, 1 did not hold")));
 }
 
 TEST_F(SuiteCommand, AScorecardOfFinishedRunsCountsEachOnceAndStartsNothing) {
@@ -196,7 +200,7 @@ TEST_F(SuiteCommand, StopsIfTheApplicationDoesNotRecover) {
     const auto result = suite({"--ready-timeout", "0", "-o", "json"});
     EXPECT_EQ(result.exitCode, 1);
     EXPECT_THAT(rows(result), ElementsAre("web-pod Resilient AllHold", "node Skipped NotReady",
-                                          "zone Skipped NoZones"));
+                                          "zone Skipped NoZones", "web-rollout Skipped Stopped"));
     EXPECT_THAT(result.out, HasSubstr("shop-pg has 2 of 3 members ready"));
     EXPECT_THAT(written(), ElementsAre("shop-suite-web-pod"));
 }
@@ -215,8 +219,66 @@ TEST_F(SuiteCommand, StartsNothingAfterAnAbortedRun) {
     const auto result = suite({"-o", "json"});
     EXPECT_EQ(result.exitCode, 1);
     EXPECT_THAT(rows(result), ElementsAre("web-pod Inconclusive Aborted", "node Skipped Stopped",
-                                          "zone Skipped NoZones"));
+                                          "zone Skipped NoZones", "web-rollout Skipped Stopped"));
     EXPECT_THAT(written(), ElementsAre("shop-suite-web-pod"));
+}
+
+constexpr const char* kLeftBroken = R"(
+{phase: Done, verdict: Failed, reason: NotRecovered,
+ recovery: {harmRemains: true, harm: [{kind: Requests, message: every request fails}]}})";
+
+TEST_F(SuiteCommand, StopsAtHarmThatRemains) {
+    runHas("web-pod", fromYaml(kLeftBroken));
+    const auto result = suite({"--only", "web-pod,node", "-o", "json"});
+    EXPECT_THAT(rows(result), ElementsAre("web-pod Failed NotRecovered", "node Skipped Stopped"));
+    EXPECT_THAT(base::textAt(*base::parseJson(result.out), "/stopped"),
+                AllOf(HasSubstr("every request fails"),
+                      HasSubstr("kubectl scalableapp restart shop -n ns")));
+    EXPECT_THAT(written(), ElementsAre("shop-suite-web-pod"));
+}
+
+TEST_F(SuiteCommand, SoDoesAFileOfSeveralExperiments) {
+    runHas("a", fromYaml(kLeftBroken));
+    runEnds("b", "Resilient", "AllHold");
+    std::string file;
+    for (const char* name : {"a", "b"}) {
+        auto experiment = stored("ChaosExperiment", name);
+        experiment["spec"]["app"] = "shop";
+        file += "---\n" + cli::toYaml(experiment);
+    }
+    EXPECT_THAT(rows(cluster.run({"chaos", "run", "-f", "-", "-o", "json"}, file)),
+                ElementsAre("shop-suite-a Failed NotRecovered", "shop-suite-b Skipped Stopped"));
+}
+
+TEST_F(SuiteCommand, AFindingChangesTheExitCodeOnlyOnRequest) {
+    runHas("web-pod",
+           fromYaml("{phase: Done, verdict: Resilient, findings: [{reason: CPULimit}]}"));
+    const auto result = suite({"--only", "web-pod"});
+    EXPECT_EQ(result.exitCode, 0) << result.err;
+    EXPECT_THAT(result.out, AllOf(testing::StartsWith("What to fix\n  CPULimit"),
+                                  HasSubstr("What this suite could not look for")));
+    EXPECT_EQ(suite({"--only", "web-pod", "--fail-on-findings"}).exitCode, 1);
+    const auto printed = suite({"--print", "--only", "web-pod", "--fail-on-findings"});
+    EXPECT_EQ(base::boolAt(fromYaml(printed.out), "/spec/expectations/noFindings"), true);
+}
+
+TEST_F(SuiteCommand, RampsOnlyOnRequestAndOnlyUpwards) {
+    EXPECT_EQ(suite({"--print", "--only", "load-ramp"}).exitCode, 2);
+    EXPECT_THAT(suite({"--print", "--only", "load-ramp", "--ramp", "500"}).out,
+                HasSubstr("LoadRamp"));
+    EXPECT_THAT(suite({"--ramp", "50"}).err, HasSubstr("--ramp 50 adds no load"));
+    EXPECT_EQ(suite({"--ramp", "9001"}).exitCode, 2);
+}
+
+TEST_F(SuiteCommand, TheListOfRunsNamesFindingsAndCountsCaveats) {
+    cluster.answer(std::string(kGroupPath) + "chaosruns", {{200, fromYaml(R"(
+metadata: {resourceVersion: "1"}
+items:
+- metadata: {name: a-1}
+  status: {verdict: Resilient, reason: AllHold, findings: [{reason: CPULimit}], caveats: [a doubt]}
+)")}});
+    EXPECT_THAT(cluster.run({"chaos", "list"}).out,
+                testing::ContainsRegex("REASON +FINDINGS\na-1 .* AllHold +CPULimit, 1 caveat\n"));
 }
 
 TEST_F(SuiteCommand, StopsIfItLosesTrackOfAnExperiment) {
@@ -225,7 +287,7 @@ TEST_F(SuiteCommand, StopsIfItLosesTrackOfAnExperiment) {
     const auto result = suite({"-o", "json"});
     EXPECT_EQ(result.exitCode, 1);
     EXPECT_THAT(rows(result), ElementsAre("web-pod Inconclusive NoResult", "node Skipped Stopped",
-                                          "zone Skipped NoZones"));
+                                          "zone Skipped NoZones", "web-rollout Skipped Stopped"));
 }
 
 TEST_F(SuiteCommand, SkipsWhatTheUserMayNotDo) {
@@ -282,7 +344,7 @@ TEST_F(SuiteCommand, PrintWritesManifestsAndRunsNothing) {
     EXPECT_THAT(result.err, HasSubstr("skipped zone: "));
     EXPECT_THAT(written(), IsEmpty());
     const auto documents = *cli::parseYaml(result.out);
-    ASSERT_EQ(documents.size(), 4U);
+    ASSERT_EQ(documents.size(), 6U);
     const auto& experiment = documents[2].value;
     const auto& schedule = documents[3].value;
     EXPECT_EQ(experiment.at("kind"), "ChaosExperiment");

@@ -155,7 +155,7 @@ TEST(SuiteDerive, StaysValidAtTheLimitsOfTheSpecAndTheOptions) {
         " database: {replicas: 1, durability: Synchronous, pooler: {}}",
         std::string(40, 'a'));
     for (const auto rate : {kMinRate, kMaxRate}) {
-        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 12U);
+        EXPECT_EQ(expectAllAccepted(app, {.path = "/a?b=c", .requestsPerSecond = rate}), 14U);
     }
 }
 
@@ -186,7 +186,10 @@ TEST(SuiteDerive, CoversEveryTierOfTheLastStage) {
                                                                  "database-replay",
                                                                  "database-commits",
                                                                  "cache-dead",
-                                                                 "database-slow"}));
+                                                                 "database-slow",
+                                                                 "web-rollout",
+                                                                 "cache-flush",
+                                                                 "database-dead"}));
     EXPECT_EQ(base::intAt(derived(app, "cluster-1-primary").spec, "/target/cluster"), 1);
     EXPECT_EQ(base::intAt(derived(app, "queue-primary").spec, "/expectations/queue/lostMessages"),
               0);
@@ -198,7 +201,9 @@ TEST(SuiteDerive, BurstsOnlyWithTheUsersMessage) {
         "queue: {queues: [{name: a}, {name: b}, {name: idle}]}, workers: [{name: a, queue: a}, "
         "{name: b, queue: b, replicas: 2}]");
     const auto subject = *subjectOf(app, {});
-    const auto burst = [&](const Load& load) { return derive(subject, load).back(); };
+    const auto burst = [&](const Load& load) {
+        return selectExperiments(derive(subject, load), {"queue-burst"})->at(0);
+    };
     EXPECT_THAT(burst({}).skip->message, HasSubstr("--burst-body"));
     EXPECT_THAT(burst({.burstBody = "x"}).skip->message, HasSubstr("--burst-queue"));
 
@@ -222,7 +227,8 @@ TEST(SuiteDerive, NeverKillsTheOnlyPodOfATier) {
         outlineOf(app),
         ElementsAre("web-pod: SinglePointOfFailure", "cache-primary: SinglePointOfFailure",
                     "database-primary: SinglePointOfFailure", "queue-primary: SinglePointOfFailure",
-                    "node: SinglePointOfFailure", "zone: NoZones", "cache-dead", "database-slow"));
+                    "node: SinglePointOfFailure", "zone: NoZones", "cache-dead", "database-slow",
+                    "web-rollout: NoTarget", "cache-flush", "database-dead"));
     EXPECT_THAT(derived(app, "database-primary").skip->message, HasSubstr("database.replicas"));
     EXPECT_THAT(derived(app, "node").skip->message, HasSubstr("web, cache, database, queue"));
 }
@@ -357,10 +363,42 @@ TEST(SuiteSurge, ComesAfterTheFreezesAndOnlyOnRequest) {
     const auto app = appWithTiers("cache: {purpose: Session}");
     EXPECT_THAT(outlineOf(app), testing::Not(testing::Contains("surge")));
     const auto subject = *subjectOf(app, {});
-    const auto surge = derive(subject, {.surgeRequestsPerSecond = 300}).back();
+    const auto all = derive(subject, {.surgeRequestsPerSecond = 300});
+    const auto& surge = all.at(all.size() - 2);  // before web-rollout
     EXPECT_EQ(surge.name, "surge");
     EXPECT_EQ(base::intAt(surge.spec, "/fault/requestsPerSecond"), 250);
     expectAccepted(app, subject.app, surge);
+}
+
+TEST(SuiteWeaknesses, TheRolloutStopsAtMostFourPodsGracefullyAndInTurn) {
+    for (const auto& [replicas, stopped] : {std::pair("2", 2), std::pair("9", 4)}) {
+        const auto app =
+            appWithSpec(std::string("web: {image: 'shop:1', replicas: ") + replicas + "}");
+        const auto spec = derived(app, "web-rollout").spec;
+        EXPECT_EQ(base::intAt(spec, "/target/count"), stopped);
+        EXPECT_EQ(base::boolAt(spec, "/fault/oneAtATime"), true);
+        EXPECT_EQ(base::at(spec, "/fault/graceSeconds"), nullptr);
+    }
+}
+
+TEST(SuiteWeaknesses, NoSessionStoreIsFlushedAndAnUnusedServerFailsNoSuite) {
+    EXPECT_THAT(outlineOf(appWithTiers("cache: {purpose: Session}")),
+                testing::Each(testing::Not(HasSubstr("flush"))));
+    for (const char* name : {"cache-flush", "database-dead"}) {
+        EXPECT_TRUE(derived(appWithTiers("cache: {}, database: {}"), name).skipIfMissed) << name;
+    }
+}
+
+TEST(SuiteWeaknesses, EveryExperimentRepairsAndEveryRampIsValid) {
+    const auto app = appWithTiers("cache: {}, database: {}");
+    for (const auto& one : derive(*subjectOf(app, {}), {})) {
+        EXPECT_TRUE(one.skip || base::boolAt(one.spec, "/safety/replaceBrokenPods") == true);
+        EXPECT_EQ(base::at(one.spec, "/expectations/noFindings"), nullptr);
+    }
+    for (const auto rate : {int64_t{51}, kMaxSurgeRate}) {
+        EXPECT_EQ(expectAllAccepted(app, {.rampRequestsPerSecond = rate, .failOnFindings = true}),
+                  expectAllAccepted(app) + 1);
+    }
 }
 
 }  // namespace

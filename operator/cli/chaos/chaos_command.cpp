@@ -8,7 +8,9 @@
 #include <thread>
 
 #include "base/json.h"
+#include "base/text.h"
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/report.h"
 #include "cli/chaos/chaos_objects.h"
 #include "cli/chaos/chaos_run.h"
@@ -45,7 +47,7 @@ base::Result<std::vector<base::Json>> experimentsIn(const std::string& file) {
 }
 
 std::string row(const std::vector<std::string>& cells) {
-    static constexpr size_t kWidths[] = {28, 16, 17, 13, 14};
+    static constexpr size_t kWidths[] = {28, 16, 17, 13, 14, 22};
     std::string out;
     for (size_t i = 0; i < cells.size(); ++i) {
         out += cells[i];
@@ -54,7 +56,20 @@ std::string row(const std::vector<std::string>& cells) {
                                ' ');
         }
     }
-    return out + "\n";
+    return out.substr(0, out.find_last_not_of(' ') + 1) + "\n";
+}
+
+// "CPULimit, 1 caveat". Their texts would not leave a run on one line.
+std::string notesCell(const base::Json& document) {
+    std::string out;
+    for (const auto& finding : chaos::report::findingsIn(document)) {
+        out.append(out.empty() ? "" : ", ").append(base::oneLine(finding.reason));
+    }
+    if (const auto caveats = chaos::report::caveatsIn(document).size(); caveats > 0) {
+        out += (out.empty() ? "" : ", ") + std::to_string(caveats) +
+               (caveats == 1 ? " caveat" : " caveats");
+    }
+    return out;
 }
 
 // Connects and does `use` with the cluster. Answers its exit code, or that of what went wrong.
@@ -121,12 +136,13 @@ int chaosList(const Globals& globals, const ChaosFlags&) {
                base::textAt(b, "/metadata/creationTimestamp");
     });
     auto out = base::Json::array();
-    std::string table = row({"RUN", "APP", "FAULT", "PHASE", "VERDICT", "REASON"});
+    std::string table = row({"RUN", "APP", "FAULT", "PHASE", "VERDICT", "REASON", "FINDINGS"});
     for (const auto& run : runs) {
         out.push_back(chaos::report::document(run));
         table += row({base::textAt(run, "/metadata/name"), base::textAt(run, "/spec/app"),
                       base::textAt(run, "/spec/fault/type"), base::textAt(run, "/status/phase"),
-                      base::textAt(run, "/status/verdict"), base::textAt(run, "/status/reason")});
+                      base::textAt(run, "/status/verdict"), base::textAt(run, "/status/reason"),
+                      notesCell(out.back())});
     }
     std::cout << (globals.output == "text" ? table : render(out, globals.output));
     return kOk;

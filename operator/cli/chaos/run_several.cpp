@@ -7,7 +7,6 @@
 #include "base/clock.h"
 #include "chaos/controller/experiment_reconciler.h"
 #include "chaos/model/kinds.h"
-#include "chaos/model/status.h"
 #include "cli/chaos/suite/formats.h"
 #include "cli/chaos/suite/observe.h"
 #include "cli/chaos/suite/runner.h"
@@ -58,8 +57,8 @@ base::Status addRunsOf(const ChaosCluster& cluster, const base::Json& experiment
         if (added.outcome == suite::Outcome::Skipped) {
             added.outcome = suite::Outcome::Inconclusive;
         }
-        if (added.reason == chaos::run::kAborted) {
-            card.stopped = "run " + name + " was aborted";
+        card.stopped = suite::whyStopAfter(*finished);
+        if (!card.stopped.empty()) {
             break;
         }
         if (ordinal == 0 && added.outcome != suite::Outcome::Resilient) {

@@ -4,6 +4,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "chaos/schedule/standing.h"
 #include "kube/client.h"
 
@@ -27,6 +28,19 @@ std::string problemOfSchedule(const base::Json& schedule, base::WallTime now) {
 
 }  // namespace
 
+std::vector<std::string> ScheduleSummary::notes() const {
+    std::vector<std::string> out;
+    out.reserve(findings.size() + caveats.size());
+    for (const auto& one : findings) {
+        out.push_back("finding " + chaos::report::evidenceLine(one) +
+                      "; to fix it: " + chaos::report::remedyLine(one));
+    }
+    for (const auto& caveat : caveats) {
+        out.push_back("caveat: " + base::oneLine(caveat));
+    }
+    return out;
+}
+
 ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now) {
     const auto name = base::textAt(schedule, "/metadata/name");
     auto line = name + ": " + base::textAt(schedule, "/status/lastVerdict", "no verdict yet");
@@ -42,7 +56,12 @@ ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now
     if (const auto waiting = base::arrayAt(schedule, "/status/pendingNotifications").size()) {
         line += ", messages not yet accepted by the webhook: " + std::to_string(waiting);
     }
-    return {.name = name, .line = line, .problem = problemOfSchedule(schedule, now)};
+    const auto status = schedule.value("status", base::Json::object());
+    return {.name = name,
+            .line = line,
+            .problem = problemOfSchedule(schedule, now),
+            .findings = chaos::report::findingsIn(status),
+            .caveats = chaos::report::caveatsIn(status)};
 }
 
 std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::string& namespace_,

@@ -10,6 +10,7 @@
 
 #include "base/clock.h"
 #include "base/json_fwd.h"
+#include "chaos/model/recovery.h"
 
 namespace kube {
 class Client;
@@ -21,6 +22,12 @@ struct ScheduleSummary {
     std::string name;     // empty: the schedules could not be read, and `line` says so
     std::string line;     // "nightly: Resilient at TIME, next at TIME"
     std::string problem;  // why it needs attention; empty: it does not
+    // Of its last conclusive run. They are no `problem`.
+    std::vector<chaos::run::Finding> findings = {};
+    std::vector<std::string> caveats = {};
+
+    // A line for each of them.
+    std::vector<std::string> notes() const;
 };
 
 ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "chaos/controller/owned_runs.h"
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "chaos/report/report.h"
 #include "chaos/report/schedule_history.h"
 #include "cli/common/table.h"
@@ -23,6 +24,11 @@ std::string scheduleHistoryText(const base::Json& history) {
         }
         out += (out.empty() ? "" : "\n") + base::oneLine(chaos::report::groupTitle(group)) + "\n" +
                alignedTable(rows);
+        for (const auto& warning : chaos::report::historyWarnings(group)) {
+            out += "Warning: " + base::oneLine(warning) + "\n";
+        }
+        out += chaos::report::findingsText(
+            chaos::report::findingsOfRuns(base::arrayAt(group, "/runs")));
     }
     return out.empty() ? "no run has finished yet\n" : out;
 }

@@ -56,6 +56,15 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
                      "enable surge, which overloads the application with N requests per second")
         ->check(CLI::Range(suite::kMinRate, suite::kMaxSurgeRate).description(""))
         ->type_name("N");
+    command
+        ->add_option(
+            "--ramp", flags->options.load.rampRequestsPerSecond,
+            "enable load-ramp, which raises the load in steps up to N requests per second, "
+            "and may overload the application")
+        ->check(CLI::Range(suite::kMinRate, suite::kMaxSurgeRate).description(""))
+        ->type_name("N");
+    command->add_flag("--fail-on-findings", flags->options.load.failOnFindings,
+                      "fail every run that has a finding");
     auto* body = command
                      ->add_option("--burst-body", flags->options.load.burstBody,
                                   "enable queue-burst with this message, which the application's "

@@ -10,6 +10,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "chaos/model/kinds.h"
+#include "chaos/report/findings.h"
 #include "cli/chaos/schedule_summary.h"
 #include "cli/check/checks.h"
 #include "cli/check/platform_checks.h"
@@ -257,9 +258,17 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
 void addScheduleChecks(const std::vector<ScheduleSummary>& schedules, std::vector<Check>& checks) {
     for (const auto& one : schedules) {
         const bool isUnread = one.name.empty();
+        // A quick fallback has a caveat too, so that is no warning.
+        const auto caveats = chaos::report::notesAfterVerdict({{"caveats", one.caveats}});
         checks.push_back({isUnread || !one.problem.empty() ? Verdict::Warning : Verdict::Good,
-                          (isUnread ? "chaos schedules " : "chaos schedule ") + one.line,
+                          (isUnread ? "chaos schedules " : "chaos schedule ") + one.line + caveats,
                           isUnread ? "a cluster administrator's `check` says more" : one.problem});
+        for (const auto& finding : one.findings) {
+            checks.push_back(
+                {Verdict::Warning,
+                 "chaos schedule " + one.name + " found " + chaos::report::evidenceLine(finding),
+                 chaos::report::remedyLine(finding)});
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "chaos/report/findings.h"
 #include "cli/page/rows.h"
 #include "cli/status/out_of_date.h"
 
@@ -80,9 +81,13 @@ Json recent(const Activity& activity) {
     }
     for (const auto& run : activity.chaosRuns) {
         if (const auto verdict = textAt(run, "/status/verdict"); !verdict.empty()) {
+            auto notes = Json::object();
+            chaos::report::putFindingsAndCaveats(run, notes);
             add(textAt(run, "/status/completedAt"),
-                "Chaos run " + textAt(run, "/metadata/name") + ": " + verdict,
-                textAt(run, "/status/reasons/0"), verdict != "Resilient");
+                "Chaos run " + textAt(run, "/metadata/name") + ": " + verdict +
+                    (notes.contains("findings") ? ", with findings" : ""),
+                textAt(run, "/status/reasons/0") + chaos::report::notesAfterVerdict(notes),
+                verdict != "Resilient");
         }
     }
     std::ranges::stable_sort(out, std::greater(),
@@ -120,6 +125,9 @@ Json scheduleLines(const AppView& view) {
     auto out = Json::array();
     for (const auto& schedule : view.chaosSchedules) {
         out.push_back(schedule.line);
+        for (const auto& note : schedule.notes()) {
+            out.push_back(schedule.name + ", " + note);
+        }
     }
     return out;
 }

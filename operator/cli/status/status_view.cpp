@@ -8,6 +8,7 @@
 #include "base/json.h"
 #include "base/redact.h"
 #include "base/text.h"
+#include "chaos/report/findings.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/table.h"
 #include "cli/status/causes.h"
@@ -490,6 +491,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     out += view.chaosSchedules.empty() ? "" : "\n" + paint.title("Chaos schedules") + "\n";
     for (const auto& schedule : view.chaosSchedules) {
         out += "  " + schedule.line + "\n";
+        for (const auto& note : schedule.notes()) {
+            out += "    " + note + "\n";
+        }
     }
     if (!view.warnings.empty()) {
         out += "\n" + paint.title("Warnings") + "\n";
@@ -540,6 +544,13 @@ base::Json json(const AppView& view) {
     for (const auto& schedule : view.chaosSchedules) {
         out["chaosSchedules"].push_back(
             {{"name", schedule.name}, {"summary", schedule.line}, {"problem", schedule.problem}});
+        auto& added = out["chaosSchedules"].back();
+        for (const auto& finding : schedule.findings) {
+            added["findings"].push_back(chaos::report::findingJson(finding));
+        }
+        if (!schedule.caveats.empty()) {
+            added["caveats"] = schedule.caveats;
+        }
     }
     if (!view.errors.empty()) {
         out["errors"] = {{"message", view.errors}, {"whatToDo", view.errorsRemedy}};

@@ -4,8 +4,10 @@
 #include <chrono>
 #include <iostream>
 #include <thread>
+#include <utility>
 
 #include "base/text.h"
+#include "cli/chaos/suite/blind_spots.h"
 #include "cli/chaos/suite/formats.h"
 #include "cli/chaos/suite/load_file.h"
 #include "cli/chaos/suite/manifests.h"
@@ -64,9 +66,12 @@ int suiteOfApp(const NamedApp& app, const Flags& flags) {
     if (flags.print) {
         return printManifests(subject->app, *experiments, flags.format);
     }
-    const auto card = runSuite(cluster, app.json, *experiments, flags.options, std::cerr);
+    auto card = runSuite(cluster, app.json, *experiments, flags.options, std::cerr);
+    card.blindSpots = blindSpotsOf(*subject, flags.options.load, card.rows);
     std::cout << scorecardAs(card, flags.format);
-    return verdictOf(card) == Outcome::Resilient ? kOk : kFailed;
+    // A run with a finding has failed by itself, unless it counts as skipped.
+    const bool forbidden = flags.options.load.failOnFindings && !fixesOf(card).empty();
+    return verdictOf(card) == Outcome::Resilient && !forbidden ? kOk : kFailed;
 }
 
 }  // namespace
@@ -83,10 +88,13 @@ int command(const Globals& globals, const Flags& flags) {
                         std::to_string(kMaxPathLength) + " characters");
     }
     const auto& load = flags.options.load;
-    if (load.surgeRequestsPerSecond > 0 && load.surgeRequestsPerSecond <= load.requestsPerSecond) {
-        return complain("--surge " + std::to_string(load.surgeRequestsPerSecond) +
-                        " adds no load: choose more than --rate, which is " +
-                        std::to_string(load.requestsPerSecond));
+    for (const auto& [option, rate] : {std::pair("--surge ", load.surgeRequestsPerSecond),
+                                       std::pair("--ramp ", load.rampRequestsPerSecond)}) {
+        if (rate > 0 && rate <= load.requestsPerSecond) {
+            return complain(option + std::to_string(rate) +
+                            " adds no load: choose more than --rate, which is " +
+                            std::to_string(load.requestsPerSecond));
+        }
     }
     auto complete = flags;
     if (!flags.loadFile.empty()) {

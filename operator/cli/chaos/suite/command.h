@@ -2,7 +2,8 @@
 //
 //   return suite::command(globals, {.name = "shop", .only = {"web-pod"}});
 //
-// Exit codes: 0 at least one experiment ran and every run was Resilient, 1 otherwise, 2 wrong usage.
+// Exit codes: 0 at least one experiment ran and every run was Resilient, 1 otherwise or for a
+// finding under --fail-on-findings, 2 wrong usage.
 #pragma once
 
 #include <string>

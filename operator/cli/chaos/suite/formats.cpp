@@ -15,6 +15,8 @@ namespace {
 
 namespace report = chaos::report;
 
+constexpr const char* kBlindSpotsTitle = "What this suite could not look for";
+
 // A caption and its value. The value is empty where nothing was measured.
 using Figure = std::pair<std::string, std::string>;
 
@@ -82,9 +84,27 @@ std::string whatWasDone(const Row& row) {
            (row.release.empty() ? "" : "; release " + row.release);
 }
 
+// The reasons of a row, and its own evidence for each finding.
+std::vector<std::string> detailsOf(const Row& row) {
+    auto out = row.details;
+    for (const auto& finding : row.findings) {
+        out.push_back("finding " + report::evidenceLine(finding));
+    }
+    return out;
+}
+
+std::string blindSpotsText(const Scorecard& card) {
+    std::string out = card.blindSpots.empty() ? "" : std::string("\n") + kBlindSpotsTitle + "\n";
+    for (const auto& spot : card.blindSpots) {
+        out += "  " + base::oneLine(spot.weakness + ": " + spot.needs) + "\n";
+    }
+    return out;
+}
+
 std::string scorecardText(const Scorecard& card) {
     const auto totals = totalsOf(card);
-    std::string out;
+    std::string out = report::findingsText(fixesOf(card));
+    out += out.empty() ? "" : "\n";
     for (const auto& warning : warningsOf(card)) {
         out.append("Warning: ").append(warning).append("\n");
     }
@@ -109,11 +129,11 @@ std::string scorecardText(const Scorecard& card) {
         table.push_back(std::move(cells));
         details += "\n" + row.name + ": " + nameOf(row.outcome) + " (" + base::oneLine(row.reason) +
                    ")\n  " + base::oneLine(whatWasDone(row)) + "\n";
-        for (const auto& detail : row.details) {
+        for (const auto& detail : detailsOf(row)) {
             details += "  " + base::oneLine(detail) + "\n";
         }
     }
-    return out + "\n" + alignedTable(table) + details;
+    return out + "\n" + alignedTable(table) + details + blindSpotsText(card);
 }
 
 void putMilliseconds(const char* field, const std::optional<int64_t>& value, base::Json& out) {
@@ -151,6 +171,12 @@ base::Json rowDocument(const Row& row) {
     if (!row.loadStep.is_null()) {
         out["loadStep"] = row.loadStep;
     }
+    for (const auto& finding : row.findings) {
+        out["findings"].push_back(report::findingJson(finding));
+    }
+    if (!row.caveats.empty()) {
+        out["caveats"] = row.caveats;
+    }
     return out;
 }
 
@@ -167,6 +193,11 @@ base::Json scorecardDocument(const Scorecard& card) {
                    {"namespace", card.namespace_},
                    {"app", card.app},
                    {"startedAt", card.startedAt}};
+    for (const auto& fix : fixesOf(card)) {
+        auto item = report::findingJson(fix.finding);
+        item["experiments"] = fix.seenIn;
+        out["findings"].push_back(std::move(item));
+    }
     if (const auto warnings = warningsOf(card); !warnings.empty()) {
         out["warnings"] = warnings;
     }
@@ -178,6 +209,9 @@ base::Json scorecardDocument(const Scorecard& card) {
     }
     if (!card.stopped.empty()) {
         out["stopped"] = card.stopped;
+    }
+    for (const auto& spot : card.blindSpots) {
+        out["notLookedFor"].push_back({{"weakness", spot.weakness}, {"needs", spot.needs}});
     }
     return out;
 }
@@ -196,17 +230,28 @@ std::string htmlRow(const Row& row) {
 std::string htmlDetails(const Row& row) {
     std::string out = "<h2>" + report::escaped(row.name) + ": " + nameOf(row.outcome) +
                       "</h2><p class=\"sub\">" + report::escaped(whatWasDone(row)) + "</p><ul>";
-    for (const auto& detail : row.details) {
+    for (const auto& detail : detailsOf(row)) {
         out += "<li>" + report::escaped(detail) + "</li>";
     }
     return out + "</ul>\n";
+}
+
+std::string blindSpotsHtml(const Scorecard& card) {
+    std::string rows;
+    for (const auto& spot : card.blindSpots) {
+        rows += "<tr>" + report::cell(spot.weakness) + report::cell(spot.needs) + "</tr>\n";
+    }
+    return rows.empty() ? ""
+                        : std::string("<h2>") + kBlindSpotsTitle +
+                              "</h2><table><tr><th>weakness</th><th>to look for it</th></tr>\n" +
+                              rows + "</table>\n";
 }
 
 std::string scorecardHtml(const Scorecard& card) {
     const auto totals = totalsOf(card);
     const std::string verdict = nameOf(verdictOf(card));
     const auto title = "Chaos suite of " + card.app;
-    std::string body;
+    std::string body = report::findingsHtml(fixesOf(card));
     for (const auto& warning : warningsOf(card)) {
         body += report::warningBox(warning);
     }
@@ -234,7 +279,8 @@ std::string scorecardHtml(const Scorecard& card) {
         body += htmlRow(row);
         details += htmlDetails(row);
     }
-    return report::page(title + ": " + verdict, body + "</table>\n" + details);
+    return report::page(title + ": " + verdict,
+                        body + "</table>\n" + details + blindSpotsHtml(card));
 }
 
 std::string xmlAttribute(const char* name, const std::string& value) {
@@ -257,9 +303,30 @@ std::string junitCase(const std::string& suite, const Row& row) {
             lines.push_back(caption.append(": ").append(value));
         }
     }
-    lines.insert(lines.end(), row.details.begin(), row.details.end());
+    const auto details = detailsOf(row);
+    lines.insert(lines.end(), details.begin(), details.end());
     return out + "      <system-out>" + report::escaped(joinedWith(lines, "\n")) +
            "</system-out>\n    </testcase>\n";
+}
+
+// Properties, because neither a finding nor a blind spot is a failed test.
+std::string junitProperties(const Scorecard& card) {
+    std::string out;
+    const auto add = [&](const std::string& name, const std::string& value) {
+        out +=
+            "      <property" + xmlAttribute("name", name) + xmlAttribute("value", value) + "/>\n";
+    };
+    for (const auto& fix : fixesOf(card)) {
+        const auto [name, value] = report::findingProperty(fix.finding);
+        add(name, value + "; seen in " + joinedWith(fix.seenIn, ", "));
+    }
+    if (const auto warnings = warningsOf(card); !warnings.empty()) {
+        add("warning", joinedWith(warnings, "; "));
+    }
+    for (const auto& spot : card.blindSpots) {
+        add("not looked for: " + spot.weakness, spot.needs);
+    }
+    return out.empty() ? "" : "    <properties>\n" + out + "    </properties>\n";
 }
 
 std::string scorecardJunit(Scorecard card) {
@@ -280,10 +347,7 @@ std::string scorecardJunit(Scorecard card) {
         xmlAttribute("errors", std::to_string(totals.inconclusive)) +
         xmlAttribute("skipped", std::to_string(totals.skipped)) +
         xmlAttribute("timestamp", card.startedAt.substr(0, card.startedAt.find('Z'))) + ">\n";
-    if (const auto warnings = warningsOf(card); !warnings.empty()) {
-        out += "    <properties>\n      <property name=\"warning\"" +
-               xmlAttribute("value", joinedWith(warnings, "; ")) + "/>\n    </properties>\n";
-    }
+    out += junitProperties(card);
     for (const auto& row : card.rows) {
         out += junitCase(suite, row);
     }

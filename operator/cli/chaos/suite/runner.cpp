@@ -9,7 +9,6 @@
 #include "chaos/controller/experiment_reconciler.h"
 #include "chaos/model/kinds.h"
 #include "chaos/model/paused.h"
-#include "chaos/model/status.h"
 #include "cli/chaos/suite/manifests.h"
 #include "cli/chaos/suite/observe.h"
 
@@ -73,12 +72,7 @@ Attempt applyAndFollow(const ChaosCluster& cluster, const Experiment& experiment
     if (!run) {
         return lostTrack(experiment, "ChaosRun " + runName + ": " + run.error().str());
     }
-    Attempt out{rowOfRun(experiment, *run)};
-    // Whoever aborts a run does not want the next fault a moment later.
-    if (out.row.reason == chaos::run::kAborted) {
-        out.stop = "run " + runName + " was aborted";
-    }
-    return out;
+    return {rowOfRun(experiment, *run), whyStopAfter(*run)};
 }
 
 Attempt attemptExperiment(const ChaosCluster& cluster, const std::string& appName,

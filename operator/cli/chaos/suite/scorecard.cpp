@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "chaos/model/status.h"
 #include "chaos/report/report.h"
 #include "chaos/verdict/expectations.h"
 #include "cli/load/load.h"
@@ -114,13 +115,25 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
         .warning = chaos::report::warningOf(run),
         .failedSeconds = failedSecondsOf(run),
         .release = chaos::report::releaseText(run.value("status", base::Json::object()))};
+    row.findings = chaos::report::findingsIn(run.value("status", base::Json::object()));
+    row.caveats = chaos::report::caveatsOf(run);
+    const bool missed = row.reason == "TargetMissed";
+    row.mayHaveMissed = missed || chaos::report::mayHaveMissedItsFault(run);
+    row.p99Microseconds =
+        std::max(base::intAt(run, "/status/measurements/before/p99Microseconds").value_or(0),
+                 base::intAt(run, "/status/measurements/during/p99Microseconds").value_or(0));
+    if (missed && experiment.skipIfMissed) {
+        row.outcome = Outcome::Skipped;
+    }
     for (const auto& reason : base::arrayAt(run, "/status/reasons")) {
         if (reason.is_string()) {
             row.details.push_back(reason.get<std::string>());
         }
     }
-    if (!experiment.ifUnreached.empty() &&
-        (row.reason == "TargetMissed" || chaos::report::mayHaveMissedItsFault(run))) {
+    if (auto harm = chaos::report::remainingHarm(run); !harm.empty()) {
+        row.details.push_back(std::move(harm));
+    }
+    if (!experiment.ifUnreached.empty() && row.mayHaveMissed) {
         row.details.push_back(experiment.ifUnreached);
     }
     for (const auto& target : base::arrayAt(run, "/status/targets")) {
@@ -178,6 +191,24 @@ Totals totalsOf(const Scorecard& card) {
         addLoss(row.lostMessages, out.lostMessages);
     }
     return out;
+}
+
+std::vector<chaos::report::SharedFinding> fixesOf(const Scorecard& card) {
+    std::vector<chaos::report::SharedFinding> out;
+    for (const auto& row : card.rows) {
+        chaos::report::addFindings(row.findings, row.name, out);
+    }
+    return out;
+}
+
+std::string whyStopAfter(const base::Json& run) {
+    if (auto harm = chaos::report::remainingHarm(run); !harm.empty()) {
+        return harm;
+    }
+    // Whoever aborts a run does not want the next fault a moment later.
+    return base::textAt(run, "/status/reason") == chaos::run::kAborted
+               ? "run " + base::textAt(run, "/metadata/name") + " was aborted"
+               : "";
 }
 
 Outcome verdictOf(const Scorecard& card) {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/json.h"
+#include "chaos/report/findings.h"
 #include "cli/chaos/suite/derive.h"
 
 namespace cli::suite {
@@ -44,6 +45,16 @@ struct Row {
     std::optional<double> errorBudgetPercent = {};
     base::Json loadStep = nullptr;  // as in the run's measurements
     std::string release = {};       // that the run judged; empty if it noted none
+    std::vector<chaos::run::Finding> findings = {};
+    std::vector<std::string> caveats = {};  // the parts of `warning`
+    bool mayHaveMissed = false;             // nothing shows that the load met the fault
+    int64_t p99Microseconds = 0;            // the higher one of before and during the fault
+};
+
+// A weakness that the suite could not look for.
+struct BlindSpot {
+    std::string weakness;
+    std::string needs;  // what would let it
 };
 
 struct Scorecard {
@@ -52,6 +63,7 @@ struct Scorecard {
     std::string startedAt;
     std::vector<Row> rows = {};
     std::string stopped = {};  // why the suite ended early; empty if it did not
+    std::vector<BlindSpot> blindSpots = {};
 };
 
 struct Totals {
@@ -72,6 +84,12 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run);
 void chargeErrorBudget(const base::Json& app, Scorecard& card);
 
 Totals totalsOf(const Scorecard& card);
+
+// The findings of all rows, each reason once, the worst first.
+std::vector<chaos::report::SharedFinding> fixesOf(const Scorecard& card);
+
+// Why no further experiment may start after this finished ChaosRun. Empty if one may.
+std::string whyStopAfter(const base::Json& run);
 
 // The worst verdict of a run. Never Resilient if nothing ran or the suite ended early.
 Outcome verdictOf(const Scorecard& card);

@@ -1,0 +1,210 @@
+#include "cli/chaos/suite/blind_spots.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "api/chaos_journey.h"
+
+namespace cli::suite {
+namespace {
+
+bool limitsCpu(const api::ScalableApp& app) {
+    const auto limits = [](const auto& tier) { return tier.resources.limits.contains("cpu"); };
+    return limits(app.web) || limits(app.loadBalancer) || (app.cdn && limits(*app.cdn)) ||
+           (app.queue && limits(*app.queue)) || std::ranges::any_of(app.workers, limits) ||
+           (app.database &&
+            (limits(*app.database) || (app.database->pooler && limits(*app.database->pooler))));
+}
+
+// What the journeys of a load can show.
+struct LoadAbilities {
+    bool logsIn = false;
+    bool hasClosingCheck = false;
+    bool counts = false;  // with {{succeeded.JOURNEY}}
+    int64_t longestTimeoutSeconds = api::ChaosJourney().timeoutSeconds;
+};
+
+LoadAbilities abilitiesOf(const Load& load) {
+    LoadAbilities out;
+    for (const auto& item : base::arrayAt(load.fields, "/journeys")) {
+        const auto journey = api::parseChaosJourney(item);
+        if (!journey) {
+            continue;
+        }
+        if (journey->closingCheck) {
+            out.hasClosingCheck = true;
+            out.counts = std::ranges::any_of(journey->steps, [](const api::JourneyStep& step) {
+                return api::expectedCountOf(step).has_value();
+            });
+        } else {
+            out.logsIn = out.logsIn || !journey->login.empty();
+            out.longestTimeoutSeconds =
+                std::max(out.longestTimeoutSeconds, journey->timeoutSeconds);
+        }
+    }
+    return out;
+}
+
+bool isConclusive(const Row& row) {
+    return row.outcome != Outcome::Skipped && row.outcome != Outcome::Inconclusive;
+}
+
+class BlindSpotSearch {
+  public:
+    BlindSpotSearch(const Subject& subject, const Load& load, const std::vector<Row>& rows)
+        : subject_(subject),
+          load_(load),
+          rows_(rows),
+          suite_(derive(subject, load)),
+          abilities_(abilitiesOf(load)) {}
+
+    std::vector<BlindSpot> all() && {
+        addJobs();
+        addServers();
+        addWebPods();
+        if (limitsCpu(subject_.app)) {
+            add("a CPU limit that is the bottleneck", {"CPULimit"},
+                {load_.rampRequestsPerSecond > 0
+                     ? toLookWith("load-ramp", "the web pods")
+                     : "add --ramp N, which overloads the application on purpose"});
+        }
+        add("a full disk, or a fault during a rollout", {}, {"cause it during an External run"});
+        return std::move(out_);
+    }
+
+  private:
+    bool offers(std::string_view name) const {
+        return std::ranges::count(suite_, name, &Experiment::name) > 0;
+    }
+
+    const Row* rowOf(std::string_view name) const {
+        const auto found = std::ranges::find(rows_, name, &Row::name);
+        return found == rows_.end() ? nullptr : &*found;
+    }
+
+    // What it takes to get a verdict from an experiment. Empty if it has one.
+    std::string toRun(const std::string& name) const {
+        const auto* row = rowOf(name);
+        if (row != nullptr && isConclusive(*row)) {
+            return "";
+        }
+        if (name.ends_with("-dead") && (row == nullptr || row->reason == "FaultNotSupported")) {
+            return "run " + name + ", which needs the chart value chaos.dependencyFaults";
+        }
+        if (row == nullptr) {
+            return "run " + name;
+        }
+        return "run " + name + ", which was " +
+               (row->outcome == Outcome::Skipped ? "skipped (" : "inconclusive (") + row->reason +
+               ")";
+    }
+
+    // The same, for an experiment that shows nothing unless the requests use `target`.
+    std::string toLookWith(const std::string& name, const std::string& target) const {
+        const auto* row = rowOf(name);
+        return row != nullptr && row->mayHaveMissed
+                   ? "run " + name + " with a --path or --load that uses " + target
+                   : toRun(name);
+    }
+
+    // `reasons`: the findings that name this weakness. `steps`: empty ones are done already.
+    void add(std::string weakness, std::initializer_list<std::string_view> reasons,
+             std::initializer_list<std::string> steps) {
+        for (const auto& row : rows_) {
+            for (const auto& finding : row.findings) {
+                if (std::ranges::count(reasons, finding.reason) > 0) {
+                    return;
+                }
+            }
+        }
+        std::string needs;
+        for (const auto& step : steps) {
+            needs.append(needs.empty() || step.empty() ? "" : "; ").append(step);
+        }
+        if (!needs.empty()) {
+            out_.push_back({std::move(weakness), std::move(needs)});
+        }
+    }
+
+    void addJobs() {
+        // A run's doubt is about its requests, which never wait for a worker. The count is not.
+        const auto fault = offers("worker-pod")                       ? toRun("worker-pod")
+                           : std::ranges::any_of(rows_, isConclusive) ? ""
+                                                                      : "run any experiment";
+        add("jobs or orders that are lost or done twice", {"JobsLost", "JobsDoneTwice"},
+            {abilities_.counts ? "" : "give --load a closing check with {{succeeded.JOURNEY}}",
+             fault});
+        std::string unwatched;
+        for (const auto& worker : subject_.app.workers) {
+            if (!worker.http && worker.queue.empty() && worker.redisLists.empty()) {
+                unwatched.append(unwatched.empty() ? "" : ", ").append(worker.name);
+            }
+        }
+        if (!unwatched.empty() && !abilities_.hasClosingCheck) {
+            add("workers that stop taking jobs (" + unwatched + ")", {},
+                {"set their queue or redis.lists, or give --load a closing check"});
+        }
+    }
+
+    void addServers() {
+        for (const auto& group : subject_.groups) {
+            // The clusters of a sharded database share one client library.
+            if (group.hasPrimary && group.cluster == 0) {
+                const auto server =
+                    "the " + (group.name == "sessions" ? "session store" : group.name);
+                add("a client that does not reconnect to " + server, {},
+                    {toLookWith(group.name + "-primary", server)});
+            }
+        }
+        if (offers("database-dead") || offers("cache-dead")) {
+            const std::string server = offers("database-dead") ? "database" : "cache";
+            add("a health check that needs a server", {"HealthCheckNeedsServer"},
+                {toLookWith(server + "-dead", "the " + server)});
+        }
+        if (offers("cache-dead")) {
+            add("a missing timeout", {"MissingTimeout"}, {toLookWith("cache-dead", "the cache")});
+        }
+        if (offers("cache-flush")) {
+            add("a stampede after the cache is emptied", {"CacheStampede"},
+                {toLookWith("cache-flush", "the cache")});
+        }
+    }
+
+    void addWebPods() {
+        const auto rollout = toLookWith("web-rollout", "the web pods");
+        add("a pod that is ready too early, or slow when new", {"ReadyTooEarly", "SlowWhenNew"},
+            {rollout});
+        const auto drain = subject_.app.web.drainSeconds;
+        const auto* row = rowOf("web-rollout");
+        // Without measurements, the timeout is all that tells of a long request.
+        const bool hasLongRequests = abilities_.longestTimeoutSeconds > drain &&
+                                     (!rollout.empty() || row->p99Microseconds > drain * 1'000'000);
+        add("requests that a graceful stop cuts off", {"RequestsCutOffAtStop"},
+            {hasLongRequests ? ""
+                             : "give --load a journey with a request that takes longer than "
+                               "web.drainSeconds (" +
+                                   std::to_string(drain) + " s)",
+             rollout});
+        add("sessions that die with a pod", {"SessionsDieWithPod"},
+            {abilities_.logsIn ? "" : "give --load a journey with a login", rollout});
+    }
+
+    const Subject& subject_;
+    const Load& load_;
+    const std::vector<Row>& rows_;
+    std::vector<Experiment> suite_;
+    LoadAbilities abilities_;
+    std::vector<BlindSpot> out_;
+};
+
+}  // namespace
+
+std::vector<BlindSpot> blindSpotsOf(const Subject& subject, const Load& load,
+                                    const std::vector<Row>& rows) {
+    return BlindSpotSearch(subject, load, rows).all();
+}
+
+}  // namespace cli::suite
