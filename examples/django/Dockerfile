@@ -6,4 +6,4 @@ COPY requirements.txt .
 RUN pip install --no-cache-dir -r requirements.txt
 COPY . .
 USER app
-CMD ["gunicorn", "words.wsgi", "--bind", "0.0.0.0:8000", "--threads", "4"]
+CMD ["gunicorn", "words.wsgi", "--bind", "0.0.0.0:8000", "--threads", "16"]

@@ -14,6 +14,12 @@ queue.on("error", (error) => console.error(`queue: ${error.message}`));
 
 const app = express();
 
+// server.close() leaves a connection open that is in use. Its client would go on sending requests until the pod is killed.
+app.use((_request, response, next) => {
+  if (!server.listening) response.set("Connection", "close");
+  next();
+});
+
 // Does not query the database: a failover must not take every web pod out of service.
 app.get("/healthz", (_request, response) => {
   response.send("ok");

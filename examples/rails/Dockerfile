@@ -6,4 +6,4 @@ COPY Gemfile .
 RUN bundle install
 COPY . .
 USER rails
-CMD ["bundle", "exec", "puma", "--port", "3000"]
+CMD ["bundle", "exec", "puma", "--port", "3000", "--threads", "16:16"]
