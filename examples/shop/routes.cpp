@@ -70,6 +70,7 @@ std::vector<Route> routes(const Options& options, const std::string& hostname,
          .answer = [](auto&) { return Response{.body = "ok\n"}; }},
         {.path = "/burn", .slow = true, .answer = burnPage},
         {.path = "/wait", .slow = true, .answer = waitPage},
+        {.path = "/wait", .method = Method::Post, .slow = true, .answer = waitPage},
     };
     for (Route& file : pageFiles()) {
         out.push_back(std::move(file));

@@ -8,6 +8,9 @@ spec:
   web:
     image: shop:1
     replicas: 1
+    env:
+      - {name: WORKERS, value: "32"}        # threads
+      - {name: GRACE_SECONDS, value: "1"}   # how long it finishes requests after SIGTERM
     resources: {limits: {cpu: 300m, memory: 128Mi}}
   loadBalancer: {algorithm: LeastConnections}
   monitoring: {requestLogs: true}
