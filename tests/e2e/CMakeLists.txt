@@ -120,6 +120,10 @@ foreach(seed 10 27 160)
   set_tests_properties(e2e.EditWalk.Seed${seed} PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)
 endforeach()
 
-add_test(NAME e2e.Findings.NameEachWeaknessOfAFrailSite
-         COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/findings/weaknesses_test.py $<TARGET_FILE:kubectl-scalableapp>)
-set_tests_properties(e2e.Findings.NameEachWeaknessOfAFrailSite PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL TRUE)
+function(findings_test name script timeout)
+  add_test(NAME e2e.${name} COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/findings/${script} $<TARGET_FILE:kubectl-scalableapp>)
+  set_tests_properties(e2e.${name} PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT ${timeout} RUN_SERIAL TRUE)
+endfunction()
+findings_test(Findings.NameEachWeaknessOfAFrailSite weaknesses_test.py 3600)
+findings_test(Findings.NoneInTheExamples examples_test.py 10800)
+findings_test(Findings.TheTutorialsComesAndGoes tutorial_test.py 900)

@@ -119,7 +119,9 @@ class Redis:
         self.pool = Pool(lambda: RedisConnection(url, timeout), never_reconnects)
 
     def call(self, *words: object) -> Any:
-        return self.pool.use(lambda connection: connection.call(*words))
+        def ask(connection: RedisConnection) -> Any:
+            return connection.call(*words)
+        return self.pool.use(ask)
 
     def write_durably(self, *words: object) -> None:
         """Replication is asynchronous, so a failover could lose a write that no replica has confirmed."""

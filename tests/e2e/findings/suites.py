@@ -1,4 +1,8 @@
-"""Runs `chaos suite` on applications of the local cluster, and reads what it found. The first argument of a test is the plugin."""
+"""Runs `chaos suite` on applications of the local cluster, and reads what it found. The first argument of a test is the plugin.
+
+EXPERIMENTS=a,b chooses experiments, and WITHOUT_FAULTS=Freeze,Dependency leaves some out. KEEP_NAMESPACES=1 leaves the applications
+running. Scorecards, reports and logs are kept in E2E_LOGS.
+"""
 import json
 import os
 import subprocess
@@ -14,6 +18,8 @@ import yaml  # type: ignore[import]
 
 ROOT = Path(__file__).resolve().parents[3]
 CLUSTER = os.path.abspath(os.environ["CLUSTER"]) if os.environ.get("CLUSTER") else ""
+PLUGIN = os.path.abspath(sys.argv[1])
+LOGS = os.path.abspath(os.environ["E2E_LOGS"]) if os.environ.get("E2E_LOGS") else ""
 BEGAN = time.monotonic()
 # Faults of nodes and zones would hit the applications that run beside this one.
 SHARED_FAULTS = {"NodeDrain", "ZoneOutage"}
@@ -114,11 +120,11 @@ class Application:
         return output(CLUSTER, "kubectl", "-n", self.namespace, *words, text=text, check=check)
 
     def plugin(self, *words: str, check: bool = True) -> str:
-        return output(CLUSTER, "exec", "--", os.path.abspath(sys.argv[1]), "-n", self.namespace, *words, check=check, timeout=3600)
+        return output(CLUSTER, "exec", "--", PLUGIN, "-n", self.namespace, *words, check=check, timeout=3600)
 
     def keep(self, name: str, text: str) -> None:
-        if logs := os.environ.get("E2E_LOGS"):
-            folder = Path(logs, self.namespace)
+        if LOGS:
+            folder = Path(LOGS, self.namespace)
             folder.mkdir(parents=True, exist_ok=True)
             (folder / name).write_text(text)
 
@@ -134,6 +140,7 @@ class Application:
         faults = {manifest["metadata"]["name"].removeprefix(f"{self.name}-suite-"): manifest["spec"]["fault"]["type"]
                   for manifest in yaml.safe_load_all(self.plugin(*command, "--print"))
                   if manifest and manifest["kind"] == "ChaosExperiment"}
+        without = without | set(os.environ.get("WITHOUT_FAULTS", "").split(","))
         names = [name for name, fault in faults.items() if fault not in without]
         if only := os.environ.get("EXPERIMENTS"):
             names = [name for name in names if name in only.split(",")]

@@ -1,7 +1,6 @@
 """weaknesses_test.py PLUGIN: one `chaos suite` command names the weakness of each site, and nothing that is untrue of it.
 
-WEAKNESSES=a,b chooses sites, and EXPERIMENTS=a,b experiments. SITES_AT_ONCE (6) run side by side. KEEP_NAMESPACES=1 leaves them running.
-Scorecards, reports and logs are kept in E2E_LOGS.
+WEAKNESSES=a,b chooses sites, of which SITES_AT_ONCE (6) run side by side. suites.py lists further variables.
 """
 import json
 import os
@@ -35,7 +34,7 @@ class Site:
     database_pods: int = 0
     workers: bool = False
     algorithm: str = ""
-    # A ramp's bound on latency holds only where this is short.
+    # A killed pod takes its long requests along, which can be more errors than the suite allows.
     export_seconds: float = 0.1
 
 
