@@ -2,6 +2,7 @@
 #include "chaos/topology/topology.h"
 #include "chaos/verdict/expectations.h"
 #include "chaos/verdict/journeys.h"
+#include "chaos/verdict/recovery.h"
 #include "chaos/verdict/throughput.h"
 
 namespace chaos {
@@ -31,7 +32,8 @@ const std::vector<verdict::Expectation>& verdict::expectations() {
         {"backlogClearedSeconds", asksBacklogCleared, judgeBacklogCleared},
         {"maxP99Milliseconds", asksLatency, judgeLatency},
         {"reportedWithinSeconds", asksReported, judgeReported},
-        {"journeys", asksJourneys, judgeJourneys}};
+        {"journeys", asksJourneys, judgeJourneys},
+        {"noFindings", asksNoFindings, judgeNoFindings}};
     return all;
 }
 

@@ -153,6 +153,8 @@ spec:
                 x-kubernetes-validations:
                 - rule: "self.type == 'Freeze' || !(has(self.part) || has(self.percent))"
                   message: "`part` and `percent` may only be set when `type` is `Freeze`"
+                - rule: "!has(self.oneAtATime) || self.type == 'PodKill'"
+                  message: "`oneAtATime` may only be set when `type` is `PodKill`"
                 - rule: "has(self.dependency) == (self.type == 'Dependency')"
                   message: "`dependency` must be set when `type` is `Dependency`, and only then"
                 - rule: "!has(self.graceSeconds) || self.type in ['PodKill', 'NodeDrain', 'ZoneOutage', 'OperatorKill']"
@@ -208,6 +210,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3600
+                  oneAtATime:
+                    description: "If true, a `PodKill` deletes its targets in turn, as a rollout does: the next one when the tier has been back at its size for five seconds."
+                    type: boolean
                   durationSeconds:
                     description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                     type: integer
@@ -262,7 +267,7 @@ spec:
                         type: integer
                         format: int32
                         minimum: 1
-                        maximum: 2000
+                        maximum: 10000
                         default: 500
                       maxErrorPercent:
                         description: The ramp ends after a step in which more than this percentage of the added requests failed.
@@ -538,6 +543,9 @@ spec:
                       required:
                       - name
                       - steps
+                      x-kubernetes-validations:
+                      - rule: "!has(self.withinSeconds) || (has(self.closingCheck) && self.closingCheck)"
+                        message: "`withinSeconds` needs `closingCheck: true`: set that, or remove `withinSeconds`"
                       properties:
                         name:
                           description: "Name of the journey in the report and in `expectations.journeys`."
@@ -562,6 +570,15 @@ spec:
                           type: string
                           minLength: 1
                           maxLength: 253
+                        closingCheck:
+                          description: "If true, this journey is no part of the load. It runs after the load has stopped, and is repeated until it passes. `{{succeeded.JOURNEY}}` in an `expectBody` stands for a number that each such journey raises by one."
+                          type: boolean
+                        withinSeconds:
+                          description: "With `closingCheck`: the run fails if the check has not passed after this many seconds. Defaults to 60."
+                          type: integer
+                          format: int32
+                          minimum: 10
+                          maximum: 3600
                         login:
                           description: Steps that start a session. Later journeys reuse its cookies and captured values.
                           type: array
@@ -1040,6 +1057,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3600
+                  noFindings:
+                    description: If true, a finding fails the run. By default, findings are only reported.
+                    type: boolean
                   journeys:
                     description: Limits for single journeys, so that the others cannot hide their failures.
                     type: array
@@ -1162,6 +1182,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 100
+                  replaceBrokenPods:
+                    description: If true, and the application stays broken after the fault, the run replaces its web pods or workers one at a time, and reports whether that helped.
+                    type: boolean
                 default: {}
               runToken:
                 description: "Changing this value creates a new generation, which reruns the experiment. The value has no other meaning. `kubectl scalableapp chaos run` sets it on every call."

@@ -173,6 +173,8 @@ spec:
                 x-kubernetes-validations:
                 - rule: "self.type == 'Freeze' || !(has(self.part) || has(self.percent))"
                   message: "`part` and `percent` may only be set when `type` is `Freeze`"
+                - rule: "!has(self.oneAtATime) || self.type == 'PodKill'"
+                  message: "`oneAtATime` may only be set when `type` is `PodKill`"
                 - rule: "has(self.dependency) == (self.type == 'Dependency')"
                   message: "`dependency` must be set when `type` is `Dependency`, and only then"
                 - rule: "!has(self.graceSeconds) || self.type in ['PodKill', 'NodeDrain', 'ZoneOutage', 'OperatorKill']"
@@ -228,6 +230,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3600
+                  oneAtATime:
+                    description: "If true, a `PodKill` deletes its targets in turn, as a rollout does: the next one when the tier has been back at its size for five seconds."
+                    type: boolean
                   durationSeconds:
                     description: Duration of a sustained fault, in seconds. Defaults to 60. The fault is always reverted by then.
                     type: integer
@@ -282,7 +287,7 @@ spec:
                         type: integer
                         format: int32
                         minimum: 1
-                        maximum: 2000
+                        maximum: 10000
                         default: 500
                       maxErrorPercent:
                         description: The ramp ends after a step in which more than this percentage of the added requests failed.
@@ -558,6 +563,9 @@ spec:
                       required:
                       - name
                       - steps
+                      x-kubernetes-validations:
+                      - rule: "!has(self.withinSeconds) || (has(self.closingCheck) && self.closingCheck)"
+                        message: "`withinSeconds` needs `closingCheck: true`: set that, or remove `withinSeconds`"
                       properties:
                         name:
                           description: "Name of the journey in the report and in `expectations.journeys`."
@@ -582,6 +590,15 @@ spec:
                           type: string
                           minLength: 1
                           maxLength: 253
+                        closingCheck:
+                          description: "If true, this journey is no part of the load. It runs after the load has stopped, and is repeated until it passes. `{{succeeded.JOURNEY}}` in an `expectBody` stands for a number that each such journey raises by one."
+                          type: boolean
+                        withinSeconds:
+                          description: "With `closingCheck`: the run fails if the check has not passed after this many seconds. Defaults to 60."
+                          type: integer
+                          format: int32
+                          minimum: 10
+                          maximum: 3600
                         login:
                           description: Steps that start a session. Later journeys reuse its cookies and captured values.
                           type: array
@@ -1060,6 +1077,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 3600
+                  noFindings:
+                    description: If true, a finding fails the run. By default, findings are only reported.
+                    type: boolean
                   journeys:
                     description: Limits for single journeys, so that the others cannot hide their failures.
                     type: array
@@ -1182,6 +1202,9 @@ spec:
                     format: int32
                     minimum: 1
                     maximum: 100
+                  replaceBrokenPods:
+                    description: If true, and the application stays broken after the fault, the run replaces its web pods or workers one at a time, and reports whether that helped.
+                    type: boolean
                 default: {}
               runToken:
                 description: "Changing this value creates a new generation, which reruns the experiment. The value has no other meaning. `kubectl scalableapp chaos run` sets it on every call."
@@ -1270,6 +1293,274 @@ spec:
                   description: A tier.
                   type: string
                   maxLength: 63
+              newTemplateHash:
+                description: "Digest of the web pods' templates after a rollout during an `External` run."
+                type: string
+                maxLength: 64
+              findings:
+                description: Weaknesses of the application that the run has seen, the worst first.
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  required:
+                  - reason
+                  properties:
+                    reason:
+                      description: The kind of weakness, in CamelCase.
+                      type: string
+                      maxLength: 64
+                    evidence:
+                      description: What was measured.
+                      type: string
+                      maxLength: 1024
+                    remedy:
+                      description: What to change.
+                      type: string
+                      maxLength: 1024
+                    link:
+                      description: The section of the manual.
+                      type: string
+                      maxLength: 253
+              caveats:
+                description: Why the verdict may say less than it seems to.
+                type: array
+                maxItems: 32
+                x-kubernetes-list-type: atomic
+                items:
+                  description: One caveat.
+                  type: string
+                  maxLength: 1024
+              webPodsBefore:
+                description: Web pods that served when the fault began.
+                type: integer
+                format: int64
+                minimum: 0
+              podChanges:
+                description: Web pods and workers to which something happened after the fault began.
+                type: array
+                maxItems: 64
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  properties:
+                    name:
+                      description: Name of the pod.
+                      type: string
+                      maxLength: 253
+                    uid:
+                      description: UID of the pod.
+                      type: string
+                      maxLength: 64
+                    worker:
+                      description: Its worker. Unset for a web pod.
+                      type: string
+                      maxLength: 63
+                    readyAt:
+                      description: When a new pod was first seen to be ready.
+                      type: string
+                      format: date-time
+                    unreadyAt:
+                      description: When an older pod was first seen to fail its health check.
+                      type: string
+                      format: date-time
+                    exitedAt:
+                      description: When its container exited, the first time that this was seen.
+                      type: string
+                      format: date-time
+                    exitCode:
+                      description: Exit code of that container.
+                      type: integer
+                      format: int64
+                    deletedAt:
+                      description: When its deletion was first seen.
+                      type: string
+                      format: date-time
+                    goneAt:
+                      description: When the deleted pod had stopped.
+                      type: string
+                      format: date-time
+              backlogs:
+                description: Jobs that wait for each worker with a queue or with Redis lists.
+                type: array
+                maxItems: 64
+                x-kubernetes-list-type: atomic
+                items:
+                  type: object
+                  properties:
+                    worker:
+                      description: Name of the worker.
+                      type: string
+                      maxLength: 63
+                    jobs:
+                      description: The last reading.
+                      type: integer
+                      format: int64
+                      minimum: 0
+                    shrankAt:
+                      description: When the backlog last shrank or was empty.
+                      type: string
+                      format: date-time
+                    grewAt:
+                      description: When it last grew.
+                      type: string
+                      format: date-time
+                    grewBeforeFault:
+                      description: True if it kept growing before the fault. It is then not judged.
+                      type: boolean
+              recovery:
+                description: Whether the application worked again after the fault.
+                type: object
+                properties:
+                  since:
+                    description: When the fault was over and the servers were back.
+                    type: string
+                    format: date-time
+                  harm:
+                    description: What worked before the fault, and did not when the observation ended.
+                    type: array
+                    maxItems: 80
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: object
+                      properties:
+                        kind:
+                          description: What does not work.
+                          type: string
+                          enum:
+                          - Requests
+                          - Writes
+                          - Messages
+                          - WebPods
+                          - Workers
+                        worker:
+                          description: Name of the worker, if it is known.
+                          type: string
+                          maxLength: 63
+                        message:
+                          description: What was measured.
+                          type: string
+                          maxLength: 1024
+                  measuredAt:
+                    description: When the measurements were taken. Repairs and the closing check follow.
+                    type: string
+                    format: date-time
+                  unproved:
+                    description: Why nothing proves that the fault happened.
+                    type: string
+                    maxLength: 1024
+                  repairs:
+                    description: "Replacements of pods under `safety.replaceBrokenPods`."
+                    type: array
+                    maxItems: 80
+                    x-kubernetes-list-type: atomic
+                    items:
+                      type: object
+                      properties:
+                        harm:
+                          description: The harm that called for it.
+                          type: object
+                          properties:
+                            kind:
+                              description: What does not work.
+                              type: string
+                              enum:
+                              - Requests
+                              - Writes
+                              - Messages
+                              - WebPods
+                              - Workers
+                            worker:
+                              description: Name of the worker, if it is known.
+                              type: string
+                              maxLength: 63
+                            message:
+                              description: What was measured.
+                              type: string
+                              maxLength: 1024
+                        startedAt:
+                          description: When it began.
+                          type: string
+                          format: date-time
+                        replaced:
+                          description: Pods that it has deleted.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        podUID:
+                          description: UID of the last of them.
+                          type: string
+                          maxLength: 64
+                        finishedAt:
+                          description: When the last replacement was ready.
+                          type: string
+                          format: date-time
+                        outcome:
+                          description: Whether the application worked again afterwards.
+                          type: string
+                          enum:
+                          - Running
+                          - Helped
+                          - DidNotHelp
+                          - Unfinished
+                  closing:
+                    description: The result of the closing check.
+                    type: object
+                    properties:
+                      startedAt:
+                        description: When the load was stopped for it.
+                        type: string
+                        format: date-time
+                      outcome:
+                        description: "`Unknown` if it did not report."
+                        type: string
+                        enum:
+                        - Running
+                        - Passed
+                        - Failed
+                        - Unknown
+                      failedStep:
+                        description: The step that failed in the last attempt, and how.
+                        type: string
+                        maxLength: 1024
+                      counts:
+                        description: "The numbers that it read with `{{succeeded.JOURNEY}}`."
+                        type: array
+                        maxItems: 8
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          properties:
+                            journey:
+                              description: Name of the journey.
+                              type: string
+                              maxLength: 32
+                            counted:
+                              description: By how much the number has risen since the run began.
+                              type: integer
+                              format: int64
+                            succeeded:
+                              description: Journeys that succeeded.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                            begun:
+                              description: Journeys that were begun.
+                              type: integer
+                              format: int64
+                              minimum: 0
+                      changedAt:
+                        description: When one of the numbers last changed.
+                        type: string
+                        format: date-time
+                      endedAt:
+                        description: When it got its outcome.
+                        type: string
+                        format: date-time
+                  harmRemains:
+                    description: True if the application was still broken when the run ended.
+                    type: boolean
               wholeAt:
                 description: When the tier recovered.
                 type: string
@@ -2240,6 +2531,11 @@ spec:
                           minimum: 0
                         sharedSessions:
                           description: Journeys that shared a session, because too many logins were in progress.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        rejectedLogins:
+                          description: Further logins that the application rejected while other sessions worked. They do not count as failures.
                           type: integer
                           format: int64
                           minimum: 0

@@ -7376,6 +7376,21 @@ spec:
               workers:
                 type: object
                 properties:
+                  backlogs:
+                    type: array
+                    maxItems: 64
+                    items:
+                      type: object
+                      required:
+                      - name
+                      properties:
+                        name:
+                          type: string
+                          maxLength: 63
+                        jobs:
+                          type: integer
+                          format: int64
+                          minimum: 0
                   unattended:
                     type: array
                     maxItems: 64

@@ -279,7 +279,8 @@ std::optional<ApiError> RunReconciler::carryOut(const run::Run& run, const run::
         return errorOf(client_.create(kPods, probes::probePod(pod), stop));
     }
     if (const auto* probe = std::get_if<run::RemoveProbe>(&action)) {
-        return errorOf(client_.remove(kPods, {run.namespace_, probe->name}, probe->uid, stop));
+        return errorOf(client_.remove(kPods, {run.namespace_, probe->name}, probe->uid, stop,
+                                      {.gracePeriodSeconds = probe->graceSeconds}));
     }
     if (const auto* kill = std::get_if<run::KillPod>(&action)) {
         return errorOf(client_.remove(kPods, {kill->namespace_, kill->name}, kill->uid, stop,

@@ -114,6 +114,10 @@ class Dependency final : public Fault {
         return scene.seen.twinPod ? std::vector{*scene.seen.twinPod} : std::vector<topology::Pod>();
     }
     std::optional<int64_t> wanted(const Scene&) const override { return 1; }
+    std::vector<std::string> serversHit(const api::ChaosExperimentSpec& spec,
+                                        const run::Status&) const override {
+        return {serverText(spec.fault.dependency.value_or(api::ChaosDependency()))};
+    }
 
     Plan plan(const Scene& scene, uint64_t) const override {
         const auto& dependency = scene.run.spec.fault.dependency.value();

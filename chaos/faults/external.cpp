@@ -47,6 +47,12 @@ class External final : public Fault {
     bool lasts() const override { return true; }
     bool kills() const override { return false; }
     bool takesZone() const override { return true; }
+    bool acceptsRollout() const override { return true; }
+    std::vector<std::string> serversHit(const api::ChaosExperimentSpec& spec,
+                                        const run::Status& status) const override {
+        auto out = Fault::serversHit(spec, status);
+        return out.empty() && status.failoverAt ? std::vector{spec.target.tier} : out;
+    }
 
     std::optional<Refusal> refuses(const api::ChaosExperimentSpec&,
                                    const run::Site&) const override {
@@ -63,6 +69,12 @@ class External final : public Fault {
     }
     std::optional<int64_t> wanted(const Scene& scene) const override {
         return wantedByWholeApp(scene);
+    }
+
+    // The number of ready pods does not fall in a rollout, so it cannot show the end of one.
+    bool restored(const Scene& scene) const override {
+        return scene.run.status.newTemplateHash.empty() || !scene.seen.app ||
+               !scene.seen.app->reconciling;
     }
 
     Plan plan(const Scene& scene, uint64_t) const override {
@@ -90,6 +102,9 @@ class External final : public Fault {
     }
 
     void watch(const Scene& scene, run::Status& status) const override {
+        if (!restored(scene)) {
+            status.wholeAt.reset();
+        }
         const auto text = "cause the fault now, and end it by " +
                           base::formatTime(status.deadline.value_or(scene.seen.now));
         if (status.phase == run::Phase::Observing &&
@@ -108,7 +123,7 @@ class External final : public Fault {
         // Pods that an autoscaler removed do not come back, and the tier counts as recovered.
         const auto full =
             status.wholeAt ? std::min(status.readyBefore, status.readyAtEnd) : status.readyBefore;
-        if (status.readyLowest < full || status.failoverAt ||
+        if (status.readyLowest < full || status.failoverAt || !status.newTemplateHash.empty() ||
             (status.measurements && clientsNoticed(*status.measurements))) {
             return "";
         }

@@ -48,6 +48,15 @@ std::string Fault::unproved(const run::Run& run, const probe::Series&) const {
     return "";
 }
 
+std::vector<std::string> Fault::serversHit(const api::ChaosExperimentSpec& spec,
+                                           const run::Status& status) const {
+    auto out = reach() == Reach::TargetTier ? std::vector{spec.target.tier} : tiersHit(status);
+    std::erase_if(out, [](const std::string& tier) {
+        return tier == "Web" || tier == "Workers" || tier == "LoadBalancer" || tier == "CDN";
+    });
+    return out;
+}
+
 std::string Fault::unreached(const api::ChaosExperimentSpec& spec,
                              const run::Status& status) const {
     return unusedWarning({spec.target.tier}, status);

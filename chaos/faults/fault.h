@@ -72,6 +72,11 @@ class Fault {
     // Whether its targets have to become unready, so that the number of ready pods can be predicted.
     virtual bool takesReadiness(const run::Status&) const { return true; }
     virtual run::Needs needs() const { return {}; }
+    // Whether a new template of the web pods may be what the run is to measure.
+    virtual bool acceptsRollout() const { return false; }
+    // The servers that the user's programs had to do without, such as "Database".
+    virtual std::vector<std::string> serversHit(const api::ChaosExperimentSpec& spec,
+                                                const run::Status& status) const;
     // What cannot be done with this spec, or not here, whatever the cluster looks like.
     virtual std::optional<Refusal> refuses(const api::ChaosExperimentSpec& spec,
                                            const run::Site& site) const = 0;

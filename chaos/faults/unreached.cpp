@@ -118,6 +118,12 @@ std::string unusedWarning(const std::vector<std::string>& disturbed, const run::
                             [&](const std::string& tier) { return isSentTo(status, tier); })) {
         return "";
     }
+    if (disturbed == std::vector<std::string>{"Workers"} &&
+        !status.measurements.value().journeys.empty()) {
+        return "nothing shows whether the workers lost jobs, because no request waits for one: add "
+               "a "
+               "journey with closingCheck that counts them";
+    }
     std::string names;
     for (const auto& name : disturbed) {
         names.append(names.empty() ? "" : " or ")

@@ -304,6 +304,9 @@ std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>
         if (const auto shared = all.tallies[probe::sharedSessionsOf(journey.name)].count) {
             measured.sharedSessions = shared;
         }
+        if (const auto rejected = all.tallies[probe::rejectedLoginsOf(journey.name)].count) {
+            measured.rejectedLogins = rejected;
+        }
         for (const auto* steps : {&journey.login, &journey.steps}) {
             for (const auto& one : *steps) {
                 const auto& tally = all.tallies[journey.name + "/" + one.name];

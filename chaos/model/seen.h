@@ -94,6 +94,7 @@ struct CreateProbe {
 struct RemoveProbe {
     std::string name;
     std::string uid;
+    std::optional<int64_t> graceSeconds = {};  // empty: the pod's own
 };
 struct KillPod {
     std::string namespace_;

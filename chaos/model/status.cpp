@@ -15,6 +15,9 @@ constexpr std::array kHits{"Pending", "Accepted", "Deleting", "Dead", "Missed"};
 constexpr std::array kStates{"Pending", "Applied", "Reverted"};
 constexpr std::array kStepOutcomes{"Held", "Latency", "Errors", "NotMeasured"};
 constexpr std::array kStrainKinds{"Restarted", "NotReady", "CPULimit"};
+constexpr std::array kHarmKinds{"Requests", "Writes", "Messages", "WebPods", "Workers"};
+constexpr std::array kRepairOutcomes{"Running", "Helped", "DidNotHelp", "Unfinished"};
+constexpr std::array kClosingOutcomes{"Running", "Passed", "Failed", "Unknown"};
 
 // The definition's bound on texts; what an API server says may be longer.
 constexpr size_t kMaxText = 1024;
@@ -61,6 +64,10 @@ class Writer {
     void clearedTime(const char* field, const std::optional<base::WallTime>& value) {
         out_[field] = nullptr;
         time(field, value);
+    }
+    void clearedText(const char* field, const std::string& value) {
+        out_[field] = nullptr;
+        text(field, value);
     }
     template <class Enum, size_t N>
     void word(const char* field, const Enum& value, const std::array<const char*, N>& names) {
@@ -129,6 +136,7 @@ class Reader {
         value = base::intAt(in_, pointer(field));
     }
     void text(const char* field, std::string& value) { value = at(field); }
+    void clearedText(const char* field, std::string& value) { text(field, value); }
     void boolean(const char* field, bool& value) {
         value = base::boolAt(in_, pointer(field)).value_or(false);
     }
@@ -369,6 +377,7 @@ void fields(IO& io, JourneyMeasure& x) {
     io.number("errorSeconds", x.errorSeconds);
     io.list("steps", x.steps);
     io.number("sharedSessions", x.sharedSessions);
+    io.number("rejectedLogins", x.rejectedLogins);
 }
 
 template <class IO>
@@ -518,6 +527,82 @@ void fields(IO& io, JudgedRelease& x) {
 }
 
 template <class IO>
+void fields(IO& io, Finding& x) {
+    io.text("reason", x.reason);
+    io.text("evidence", x.evidence);
+    io.text("remedy", x.remedy);
+    io.text("link", x.link);
+}
+
+template <class IO>
+void fields(IO& io, PodChange& x) {
+    io.text("name", x.name);
+    io.text("uid", x.uid);
+    io.text("worker", x.worker);
+    io.time("readyAt", x.readyAt);
+    io.time("unreadyAt", x.unreadyAt);
+    io.time("exitedAt", x.exitedAt);
+    io.number("exitCode", x.exitCode);
+    io.time("deletedAt", x.deletedAt);
+    io.time("goneAt", x.goneAt);
+}
+
+template <class IO>
+void fields(IO& io, Backlog& x) {
+    io.text("worker", x.worker);
+    io.number("jobs", x.jobs);
+    io.time("shrankAt", x.shrankAt);
+    io.time("grewAt", x.grewAt);
+    io.boolean("grewBeforeFault", x.grewBeforeFault);
+}
+
+template <class IO>
+void fields(IO& io, Harm& x) {
+    io.word("kind", x.kind, kHarmKinds);
+    io.text("worker", x.worker);
+    io.text("message", x.message);
+}
+
+template <class IO>
+void fields(IO& io, Repair& x) {
+    io.object("harm", x.harm);
+    io.time("startedAt", x.startedAt);
+    io.number("replaced", x.replaced);
+    io.text("podUID", x.podUid);
+    io.time("finishedAt", x.finishedAt);
+    io.word("outcome", x.outcome, kRepairOutcomes);
+}
+
+template <class IO>
+void fields(IO& io, ClosingCount& x) {
+    io.text("journey", x.journey);
+    io.number("counted", x.counted);
+    io.number("succeeded", x.succeeded);
+    io.number("begun", x.begun);
+}
+
+template <class IO>
+void fields(IO& io, Closing& x) {
+    io.time("startedAt", x.startedAt);
+    io.word("outcome", x.outcome, kClosingOutcomes);
+    io.clearedText("failedStep", x.failedStep);
+    io.list("counts", x.counts);
+    io.time("changedAt", x.changedAt);
+    io.time("endedAt", x.endedAt);
+}
+
+template <class IO>
+void fields(IO& io, Recovery& x) {
+    io.clearedTime("since", x.since);
+    io.list("harm", x.harm);
+    io.time("measuredAt", x.measuredAt);
+    io.text("unproved", x.unproved);
+    io.list("repairs", x.repairs);
+    io.object("closing", x.closing);
+    io.boolean("harmRemains", x.harmRemains);
+}
+
+template <class IO>
 void fields(IO& io, Status& x) {
     io.word("phase", x.phase, kPhases);
     io.time("startedAt", x.startedAt);
@@ -570,6 +655,13 @@ void fields(IO& io, Status& x) {
     io.word("verdict", x.verdict, kVerdicts);
     io.text("reason", x.reason);
     io.texts("reasons", x.reasons);
+    io.text("newTemplateHash", x.newTemplateHash);
+    io.number("webPodsBefore", x.webPodsBefore);
+    io.list("podChanges", x.podChanges);
+    io.list("backlogs", x.backlogs);
+    io.object("recovery", x.recovery);
+    io.list("findings", x.findings);
+    io.texts("caveats", x.caveats);
     io.list("timeline", x.timeline);
     io.conditions("conditions", x.conditions);
 }

@@ -18,6 +18,7 @@
 #include "api/condition.h"
 #include "base/clock.h"
 #include "base/json_fwd.h"
+#include "chaos/model/recovery.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/samples.h"
 
@@ -223,6 +224,7 @@ struct JourneyMeasure {
     int64_t errorSeconds = 0;  // from the first second with a failure to the last, inclusive
     std::vector<StepMeasure> steps = {};
     std::optional<int64_t> sharedSessions = {};
+    std::optional<int64_t> rejectedLogins = {};  // further ones, while other sessions worked
     bool operator==(const JourneyMeasure&) const = default;
 };
 
@@ -434,6 +436,14 @@ struct Status {
     std::string twinPodUid = {};
     std::optional<JudgedRelease> release = {};
     std::vector<std::string> requestTiers = {};  // that the HTTP requests are known to be sent to
+    std::string newTemplateHash = {};  // of a rollout that the fault accepts; empty: there was none
+    int64_t webPodsBefore = 0;         // that served at the intent
+    std::vector<PodChange> podChanges = {};
+    std::vector<Backlog> backlogs = {};
+    std::optional<Recovery> recovery =
+        {};                              // empty: the fault is not over, or a run of 0.7 or earlier
+    std::vector<Finding> findings = {};  // the worst first
+    std::vector<std::string> caveats = {};  // why the verdict may say less than it seems to
 
     bool operator==(const Status&) const = default;
     void tell(base::WallTime now, std::string what);  // onto the timeline

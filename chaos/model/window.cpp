@@ -96,6 +96,24 @@ Window worstOver(const probe::Series& series, base::WallTime from, base::WallTim
     return worst ? over(series, *worst, *worst + kPeak) : over(series, from, to);
 }
 
+std::vector<Window> eachSecond(const probe::Series& series, base::WallTime from,
+                               base::WallTime to) {
+    std::vector<Window> out;
+    for (const auto& second : series.seconds) {
+        if (!series.header || second.blind()) {
+            continue;
+        }
+        const auto begin = series.startOf(second);
+        if (const auto end = begin + std::chrono::seconds(1); begin >= from && end <= to) {
+            probe::Series alone;
+            alone.header = series.header;
+            alone.seconds = {second};
+            out.push_back(over(alone, begin, end));
+        }
+    }
+    return out;
+}
+
 Window over(const probe::Series& series, base::WallTime from, base::WallTime to) {
     Window window;
     if (!series.header || to <= from) {

@@ -15,6 +15,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "chaos/probe/samples.h"
 
@@ -61,6 +62,9 @@ inline constexpr std::chrono::seconds kPeak{5};
 
 // Of all stretches of kPeak inside the window, the one with the highest share of failed requests.
 Window worstOver(const probe::Series& series, base::WallTime from, base::WallTime to);
+
+// One Window for each second that the probe has seen between those moments.
+std::vector<Window> eachSecond(const probe::Series& series, base::WallTime from, base::WallTime to);
 
 // `to` later than the series' last second counts what is not there as missing.
 Window over(const probe::Series& series, base::WallTime from, base::WallTime to);

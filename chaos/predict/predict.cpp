@@ -187,10 +187,9 @@ std::optional<Refusal> withoutPrimary(const api::ChaosExperimentSpec& spec) {
 }
 
 std::optional<Refusal> unusableJourney(const api::ChaosExperimentSpec& spec) {
-    for (const auto& journey : spec.load.journeys) {
-        if (const auto usable = api::checkJourney(journey); !usable) {
-            return Refusal{"Contradiction", "spec.load.journeys: " + usable.error().message};
-        }
+    if (const auto usable = api::checkJourneys(spec.load.journeys, spec.load.closingChecks);
+        !usable) {
+        return Refusal{"Contradiction", "spec.load.journeys: " + usable.error().message};
     }
     for (const auto& expected : spec.expectations.journeys) {
         if (std::ranges::count(spec.load.journeys, expected.name, &api::ChaosJourney::name) == 0) {

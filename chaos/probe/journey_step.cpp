@@ -66,6 +66,9 @@ std::optional<std::string> valueInText(const std::string& body,
         return std::nullopt;
     }
     const auto begin = marker + capture.after.size();
+    if (capture.until.empty()) {  // a count of the closing check
+        return body.substr(begin, body.find_first_not_of("0123456789", begin) - begin);
+    }
     const auto end = body.find(capture.until, begin);
     return end == std::string::npos ? std::nullopt : std::optional(body.substr(begin, end - begin));
 }
@@ -88,7 +91,7 @@ std::optional<std::string> capturedValue(const api::JourneyCapture& capture, con
     if (!capture.header.empty()) {
         return valueInHeaders(reply, base::lowerCase(capture.header));
     }
-    if (capture.after.empty()) {
+    if (!capture.jsonPointer.empty()) {
         return valueInJson(reply.body, capture.jsonPointer);
     }
     const auto type = base::lowerCase(valueInHeaders(reply, "content-type").value_or("text/html"));
@@ -126,7 +129,7 @@ StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, co
     // A redirect is what a visitor without a session gets.
     out.exchange.redirectsFail = step.expectLocation.empty();
     const bool readsBody = std::ranges::any_of(step.captures, [](const api::JourneyCapture& one) {
-        return !one.jsonPointer.empty() || !one.after.empty();
+        return one.cookie.empty() && one.header.empty();
     });
     out.bodyBytes = readsBody ? kSearchedBodyBytes : 0;
     return out;

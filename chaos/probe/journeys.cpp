@@ -9,6 +9,8 @@
 namespace chaos::probe {
 namespace {
 
+constexpr std::chrono::minutes kPauseAfterRejectedLogin{1};
+
 // The steps of the login are numbered first.
 const api::JourneyStep& stepAt(const api::ChaosJourney& journey, size_t index) {
     return index < journey.login.size() ? journey.login[index]
@@ -94,11 +96,13 @@ std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     const size_t needed = track.sessionsNeeded(now);
     const bool overdue =
         now >= track.waiting.front() + std::chrono::seconds(journey.timeoutSeconds);
-    const bool tooFew = !sessions.empty() && (overdue || sessions.size() + track.logins < needed);
+    const bool mayLogIn = sessions.empty() || now >= track.noLoginBefore;
+    const bool tooFew =
+        !sessions.empty() && (!mayLogIn || overdue || sessions.size() + track.logins < needed);
 
     auto visit = std::make_shared<Visit>();
     visit->track = index;
-    if (!isFree && (track.logins == 0 || (tooFew && track.mayAddLogin()))) {
+    if (!isFree && mayLogIn && (track.logins == 0 || (tooFew && track.mayAddLogin()))) {
         visit->session = std::make_shared<Session>(Session{{}, track.script.secrets, 0});
         track.logins += journey.login.empty() ? 0 : 1;
     } else if (isFree || tooFew) {
@@ -149,7 +153,8 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
                     .timeout = now - intended + std::chrono::seconds(journey.timeoutSeconds),
                     .request = requestOfStep(stepAt(journey, visit->step), visit->values, common_,
                                              visit->session->cookies),
-                    .visit = visit};
+                    .visit = visit,
+                    .step = journey.name + "/" + stepAt(journey, visit->step).name};
     }
     return std::nullopt;
 }
@@ -173,7 +178,16 @@ Outcome Journeys::judge(const Call& call, const Reply& reply) {
     return Outcome::Ok;
 }
 
-Outcome Journeys::finished(const Call& call, const Reply& reply, Micros now, base::WallTime wall) {
+// Only a session that has worked shows that the site itself is well.
+bool Journeys::isRejectedLogin(const Visit& visit, Outcome outcome) const {
+    const auto& track = tracks_[visit.track];
+    return visit.step < track.script.journey.login.size() &&
+           (outcome == Outcome::Status4xx || outcome == Outcome::Unexpected) &&
+           std::ranges::any_of(track.sessions, [](const auto& one) { return one->hasWorked; });
+}
+
+std::optional<Outcome> Journeys::finished(const Call& call, const Reply& reply, Micros now,
+                                          base::WallTime wall) {
     auto& visit = *call.visit;
     auto& track = tracks_[visit.track];
     const auto& journey = track.script.journey;
@@ -188,7 +202,14 @@ Outcome Journeys::finished(const Call& call, const Reply& reply, Micros now, bas
     }
     const auto outcome = reply.outcome == Outcome::Ok ? judge(call, reply) : reply.outcome;
     const bool failed = outcome != Outcome::Ok;
-    recorder_.tally(call.intended, journey.name + "/" + stepAt(journey, visit.step).name, failed);
+    if (isRejectedLogin(visit, outcome)) {
+        recorder_.tally(call.intended, rejectedLoginsOf(journey.name), false);
+        --track.logins;
+        track.noLoginBefore = now + kPauseAfterRejectedLogin;
+        track.waiting.push_front(call.intended);
+        return std::nullopt;
+    }
+    recorder_.tally(call.intended, call.step, failed);
     if (failed || visit.step + 1 == journey.login.size() + journey.steps.size()) {
         end(call, reply, outcome);
         return outcome;
@@ -214,6 +235,15 @@ void Journeys::end(const Call& call, const Reply& reply, Outcome outcome) {
         track.loginLimit = std::max<size_t>(track.loginLimit - 1, 1);
     } else if (suggestsLostSession(outcome, reply.status)) {
         std::erase(track.sessions, visit.session);
+        if (visit.session->hasWorked && !track.script.journey.login.empty()) {
+            recorder_.tally(call.intended, kLostSessions, false);
+        }
+    }
+    visit.session->hasWorked = visit.session->hasWorked || outcome == Outcome::Ok;
+    if (track.script.onEnd) {
+        const auto how = reply.status == 0 ? name(outcome) : "HTTP " + std::to_string(reply.status);
+        track.script.onEnd(outcome == Outcome::Ok ? "" : call.step + " (" + how + ")",
+                           visit.values);
     }
 }
 

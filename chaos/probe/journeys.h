@@ -3,7 +3,7 @@
 //
 //   journeys.due(intended);                      // at the load's fixed rate
 //   while (auto call = journeys.next(now)) { send it }
-//   recorder.finished(call.intended, journeys.finished(call, reply, now, wall), latency);
+//   if (auto outcome = journeys.finished(call, reply, now, wall)) { record it }
 //
 // A request that is due continues a journey whose last step has succeeded, or else begins one, by
 // weight. The rate therefore stays that of requests, however many steps a journey has.
@@ -15,11 +15,15 @@
 // timeout starts when they get one. Only if no further login is allowed do journeys share a session,
 // and are counted: sending less would hide the site's errors. Without any session, one login runs,
 // and requests that wait for it longer than their timeout fail.
+//
+// Sites limit logins. If one rejects a further login while it accepts other sessions, that is the
+// probe's doing: the request is sent again with a shared session, and no visitor logs in for a minute.
 // Thread safety: none; one thread owns it.
 #pragma once
 
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -41,6 +45,9 @@ inline constexpr std::chrono::seconds kMaxLoginWork{6};
 struct Script {
     api::ChaosJourney journey;
     Values secrets = {};  // by placeholder, such as "secret.password"
+    // Is told how each journey ended, with the values that it has captured. `failure`: the step and
+    // its outcome; empty if the journey succeeded.
+    std::function<void(const std::string& failure, const Values& values)> onEnd = {};
 };
 
 class Journeys {
@@ -52,6 +59,7 @@ class Journeys {
         Micros timeout;  // counted from `intended`
         StepRequest request;
         std::shared_ptr<Visit> visit;
+        std::string step = {};  // JOURNEY/STEP
     };
 
     // `scripts` is not empty. Every {{unique}} begins with `uniquePrefix`. `recorder` outlives this.
@@ -63,13 +71,16 @@ class Journeys {
     // Also finishes, in the recorder, the requests that have waited for longer than their timeout.
     std::optional<Call> next(Micros now);
     // Returns the request's outcome, which also depends on the values that it had to capture.
-    Outcome finished(const Call& call, const Reply& reply, Micros now, base::WallTime wall);
+    // Empty: the request is due again.
+    std::optional<Outcome> finished(const Call& call, const Reply& reply, Micros now,
+                                    base::WallTime wall);
 
   private:
     struct Session {
         CookieJar cookies;
         Values values;
         int64_t visits = 0;  // that use it now
+        bool hasWorked = false;
     };
     struct Track {
         Script script;
@@ -82,6 +93,7 @@ class Journeys {
         // Of the steps in flight, by `requestsDue` when each was sent: until when logins may delay it.
         std::multimap<size_t, Micros> unanswered = {};
         std::optional<Micros> loginCost = {};  // the slowest step of the quickest login
+        Micros noLoginBefore{0};               // unless no session is left
 
         size_t sessionsNeeded(Micros now) const;
         bool mayAddLogin() const;
@@ -92,6 +104,7 @@ class Journeys {
     std::shared_ptr<Visit> visitFor(size_t index, Micros now);
     void expire(Track& track, Micros now);
     Outcome judge(const Call& call, const Reply& reply);
+    bool isRejectedLogin(const Visit& visit, Outcome outcome) const;
     void end(const Call& call, const Reply& reply, Outcome outcome);
 
     std::vector<Track> tracks_;

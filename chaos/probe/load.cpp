@@ -17,6 +17,7 @@
 #include <optional>
 
 #include "base/lower_case.h"
+#include "chaos/probe/pile_up.h"
 #include "chaos/probe/ramp.h"
 #include "chaos/probe/redirects.h"
 #include "chaos/probe/response.h"
@@ -44,6 +45,10 @@ constexpr uint32_t kMaxHeaderSize = 32'768;
 constexpr auto kPortRest = std::chrono::minutes(5);
 // In a long outage at a high rate, most ports rest.
 constexpr int kMostPortsSkipped = 16;
+
+// A connection that breaks sooner may have been closed before the server took the request.
+constexpr auto kInProgress = std::chrono::milliseconds(200);
+constexpr unsigned kBadGateway = 502;
 
 // SearchedBody as a body type of Beast.
 struct Discarded {
@@ -152,6 +157,7 @@ struct Load::Impl {
     int64_t launched = 0;
     int64_t inFlight = 0;
     std::optional<Journeys> journeys;
+    std::map<std::string, PileUp> pileUps;  // by step
     bool launchingSteps = false;
     std::atomic<bool> stopped = false;
     bool over = false;
@@ -165,7 +171,8 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
           deadline(owner.start + intended + (step ? step->timeout : owner.options.timeout)),
           alone(owner.options.newConnectionEvery > 0 &&
                 owner.launched++ % owner.options.newConnectionEvery == 0),
-          call(std::move(step)) {
+          call(std::move(step)),
+          pileUp(owner.pileUps[call ? call->step : ""]) {
         if (call) {
             call->request.exchange.fallbackStatus = load.options.exchange.fallbackStatus;
             call->request.exchange.fallbackBody = load.options.exchange.fallbackBody;
@@ -342,19 +349,33 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
         if (outcome == Outcome::Ok && now > deadline) {
             outcome = Outcome::Timeout;
         }
+        std::optional<Outcome> judged = outcome;
         if (call && load.journeys) {
             reply.outcome = outcome;
-            outcome = load.journeys->finished(*call, reply, load.since(now), load.clock.wall());
+            judged = load.journeys->finished(*call, reply, load.since(now), load.clock.wall());
         } else if (outcome == Outcome::Ok && isRedirect(reply.status)) {
             load.recorder.tally(intended, kUncheckedRedirects, false);
+        }
+        if (judged) {
+            record(*judged, now);
+        }
+        --load.inFlight;
+        load.launchSteps();
+        load.finishWhenDrained();
+    }
+
+    void record(Outcome outcome, Steady::time_point now) {
+        const auto took = std::chrono::duration_cast<Micros>(now - sentAt);
+        if ((outcome == Outcome::Broken || reply.status == kBadGateway) && took >= kInProgress) {
+            load.recorder.tally(intended, kCutOff, false);
+        }
+        if (pileUp.finished(numberInStep, outcome == Outcome::Ok, took, load.since(now))) {
+            load.recorder.tally(intended, kPiledUp, false);
         }
         if (reply.status != 0 && outcome != Outcome::Ok && outcome != Outcome::Timeout) {
             load.recorder.answeredWith(intended, reply.status);
         }
         load.recorder.finished(intended, outcome, load.since(now) - intended);
-        --load.inFlight;
-        load.launchSteps();
-        load.finishWhenDrained();
     }
 
     Impl& load;
@@ -362,6 +383,9 @@ struct Load::Impl::Request : std::enable_shared_from_this<Load::Impl::Request> {
     Steady::time_point deadline;
     bool alone;
     std::optional<Journeys::Call> call;
+    PileUp& pileUp;
+    int64_t numberInStep = pileUp.begun();
+    Steady::time_point sentAt = Steady::now();
     Reply reply;  // without a journey, only its status
     bool reconnected = false;
     bool skipsPort = false;

@@ -165,12 +165,16 @@ base::Result<chaos::probe::VisitorOptions> optionsOf(const Flags& flags) {
         }
         lines.push_back(flags.secretHeaders[i] + ": " + *value);
     }
-    for (const auto& text : flags.journeys) {
-        auto script = scriptOf(text, out.journeys.size());
+    for (size_t i = 0; i < flags.journeys.size(); ++i) {
+        auto script = scriptOf(flags.journeys[i], i);
         if (!script) {
             return base::fail("--journey: " + script.error().message);
         }
-        out.journeys.push_back(std::move(*script));
+        if (script->journey.closingCheck) {
+            out.closingCheck = std::move(*script);
+        } else {
+            out.journeys.push_back(std::move(*script));
+        }
     }
     auto headers = chaos::probe::parseHeaders(lines);
     if (!headers) {

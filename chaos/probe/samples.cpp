@@ -144,6 +144,15 @@ BurstProgress burstOf(const base::Json& json) {
     return out;
 }
 
+ClosingAttempt closingOf(const base::Json& json) {
+    ClosingAttempt out{.failedStep = base::textAt(json, "/failedStep"),
+                       .steady = base::boolAt(json, "/steady") == true};
+    for (const auto& count : base::arrayAt(json, "/counted")) {
+        out.counted.push_back(count.is_number_integer() ? count.get<int64_t>() : 0);
+    }
+    return out;
+}
+
 // Null: there are too many.
 Series* seriesOf(const std::string& view, Series& all) {
     if (view.empty()) {
@@ -187,6 +196,10 @@ bool takeLine(const base::Json& line, Series& all) {
     }
     if (const auto relayed = base::intAt(line, "/relayed")) {
         series.relayed = relayed;
+        return true;
+    }
+    if (const auto* closing = base::at(line, "/closing")) {
+        series.closing = closingOf(*closing);
         return true;
     }
     if (const auto* burst = base::at(line, "/burst")) {
@@ -314,6 +327,13 @@ std::string writeBurst(const BurstProgress& progress) {
 
 std::string writeRelayed(int64_t connections) {
     return base::dumpJson(base::Json{{"relayed", connections}});
+}
+
+std::string writeClosing(const ClosingAttempt& attempt) {
+    const base::Json closing{{"failedStep", attempt.failedStep},
+                             {"counted", attempt.counted},
+                             {"steady", attempt.steady}};
+    return base::dumpJson(base::Json{{"closing", closing}});
 }
 
 std::string writeEnd(const std::string& reason) {

@@ -19,6 +19,8 @@
 // "tallies":{"order":[5,1],"order/pay":[5,1]}. The pod of a Dependency fault writes how many
 // connections the relay has disturbed: {"relayed":12}
 //
+// After the load, each attempt of a closing check: {"closing":{"counted":[571],"steady":true}}
+//
 // "lateMs": how long after it was due the probe itself began a request. Over half a second it was
 // the probe that stood still, and nothing is known of the service in that second.
 //
@@ -150,6 +152,15 @@ struct BurstProgress {
     bool operator==(const BurstProgress&) const = default;
 };
 
+// The last attempt of the closing check (closing.h).
+struct ClosingAttempt {
+    std::string failedStep = {};  // empty: every step succeeded
+    // For each step with a count: by how much it has risen since the probe started.
+    std::vector<int64_t> counted = {};
+    bool steady = false;  // the counts have stopped changing
+    bool operator==(const ClosingAttempt&) const = default;
+};
+
 struct View;
 
 // One probe's whole output as far as it could be read.
@@ -162,6 +173,7 @@ struct Series {
     std::vector<View> views;                  // in the order in which they were named
     std::optional<BurstProgress> burst = {};  // the last one
     std::optional<int64_t> relayed = {};      // the last count
+    std::optional<ClosingAttempt> closing = {};
 
     // Wall time at which a second began, by the probe's anchor. Precondition: header.
     base::WallTime startOf(const Second& second) const;
@@ -180,6 +192,7 @@ std::string writeSecond(const Second& second, const std::string& view = "");
 std::string writeReadBack(const ReadBack& found, const std::string& view = "");
 std::string writeBurst(const BurstProgress& progress);
 std::string writeRelayed(int64_t connections);
+std::string writeClosing(const ClosingAttempt& attempt);
 std::string writeEnd(const std::string& reason);
 
 // Never fails as a whole: a log may be cut anywhere. A last line without its newline is not counted

@@ -8,6 +8,20 @@ namespace chaos::probe {
 // Redirects that counted as successes, although nothing checked where they lead.
 inline constexpr const char* kUncheckedRedirects = ":redirects";
 
+// Requests whose connection was closed, or that got a 502, after the server had worked on them.
+inline constexpr const char* kCutOff = ":cutOff";
+
+// Requests with a session that had worked, and that the site no longer accepted.
+inline constexpr const char* kLostSessions = ":lostSessions";
+
+// Slow requests that later ones have overtaken (pile_up.h).
+inline constexpr const char* kPiledUp = ":piledUp";
+
+// Further logins that the site rejected while it accepted other sessions.
+inline std::string rejectedLoginsOf(const std::string& journey) {
+    return journey + ":rejectedLogins";
+}
+
 // Journeys that began with a session which another journey was using.
 inline std::string sharedSessionsOf(const std::string& journey) {
     return journey + ":shared";

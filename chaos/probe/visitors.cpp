@@ -1,8 +1,11 @@
 #include "chaos/probe/visitors.h"
 
+#include <atomic>
+#include <map>
 #include <mutex>
 #include <thread>
 
+#include "chaos/probe/closing.h"
 #include "chaos/probe/load.h"
 #include "chaos/probe/recorder.h"
 #include "chaos/probe/samples.h"
@@ -42,6 +45,9 @@ struct Visitors::Impl {
 
         void record(const Second& second) {
             all.say(writeSecond(second, name));
+            for (const auto& [journey, tally] : second.tallies) {
+                succeeded[journey] += tally.count - tally.failed;
+            }
             if (!ramp) {
                 return;
             }
@@ -56,6 +62,7 @@ struct Visitors::Impl {
         std::string name;  // empty: the visitors
         std::optional<Ramp> ramp;
         std::vector<Second> seconds;  // only of a ramp
+        std::map<std::string, int64_t> succeeded;
         Header header;
         Recorder recorder;
         Load load;
@@ -82,6 +89,7 @@ struct Visitors::Impl {
     std::function<void(const std::string&)> write;
     const base::Clock& clock;
     std::mutex mutex;
+    std::atomic<bool> stopped = false;
     One visitors;
     std::vector<std::unique_ptr<One>> views;
 };
@@ -92,6 +100,18 @@ Visitors::Visitors(VisitorOptions options, std::function<void(const std::string&
 Visitors::~Visitors() = default;
 
 void Visitors::run() {
+    const auto& options = impl_->options;
+    std::optional<ClosingCheck> closing;
+    if (options.closingCheck) {
+        closing.emplace(LoadOptions{.host = options.url.host,
+                                    .port = options.url.port,
+                                    .headers = options.headers,
+                                    .exchange = options.exchange},
+                        *options.closingCheck, impl_->clock);
+        if (const auto ready = closing->readCountsBefore(); !ready) {
+            return impl_->say(writeEnd(ready.error().message));
+        }
+    }
     std::vector<std::string> names;
     for (const auto& view : impl_->views) {
         names.push_back(view->name);
@@ -109,10 +129,15 @@ void Visitors::run() {
             view->load.stop();
         }
     }
+    if (closing && impl_->stopped) {
+        closing->repeat(impl_->visitors.succeeded,
+                        [this](const std::string& line) { impl_->say(line); });
+    }
     impl_->say(writeEnd("Finished"));
 }
 
 void Visitors::stop() {
+    impl_->stopped = true;
     for (auto& view : impl_->views) {
         view->load.stop();
     }

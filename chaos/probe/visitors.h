@@ -42,7 +42,8 @@ struct VisitorOptions {
     // Each step adds `requestsPerSecond` at `url`, until one does not hold.
     std::optional<Ramp> ramp{};
     Exchange exchange{};
-    std::vector<Script> journeys{};  // at `url`; the views keep their one request
+    std::vector<Script> journeys{};        // at `url`; the views keep their one request
+    std::optional<Script> closingCheck{};  // at `url`, once the load has been stopped
 };
 
 class Visitors {

@@ -2,6 +2,8 @@
 
 #include "base/json.h"
 #include "chaos/faults/fault.h"
+#include "chaos/findings/caveats.h"
+#include "chaos/report/report.h"
 
 namespace chaos::report {
 namespace {
@@ -9,6 +11,15 @@ namespace {
 std::string failedOf(const base::Json& counts, const char* total) {
     return std::to_string(base::intAt(counts, "/failed").value_or(0)) + " of " +
            std::to_string(base::intAt(counts, total).value_or(0)) + " failed";
+}
+
+run::Status statusOfRun(const base::Json& object) {
+    return run::parseStatus(object.value("status", base::Json::object()));
+}
+
+const faults::Fault* faultOfRun(const base::Json& object, const api::ChaosExperimentSpec& spec) {
+    return base::boolAt(object, "/spec/withoutFault") == true ? nullptr
+                                                              : faults::named(spec.fault.type);
 }
 
 }  // namespace
@@ -32,14 +43,20 @@ std::vector<std::pair<std::string, std::string>> trafficLines(const base::Json& 
     return out;
 }
 
-std::string unreachedWarning(const base::Json& object, const run::Status& status) {
-    if (!status.measurements || status.verdict == run::Verdict::Inconclusive ||
-        base::boolAt(object, "/spec/withoutFault") == true) {
-        return "";
-    }
+std::string unreachedWarning(const base::Json& object) {
     const auto spec = api::parseChaosSpec(object);
-    const auto* fault = spec ? faults::named(spec->fault.type) : nullptr;
-    return fault == nullptr ? "" : fault->unreached(*spec, status);
+    return spec ? findings::unreachedCaveat(*spec, statusOfRun(object), faultOfRun(object, *spec))
+                : "";
+}
+
+std::vector<std::string> caveatsOf(const base::Json& run) {
+    const auto status = statusOfRun(run);
+    if (!status.caveats.empty()) {
+        return status.caveats;
+    }
+    const auto spec = api::parseChaosSpec(run);
+    return spec ? findings::caveatsOf(*spec, status, faultOfRun(run, *spec), nullptr)
+                : findings::caveatsOf({}, status, nullptr, nullptr);
 }
 
 }  // namespace chaos::report

@@ -15,6 +15,6 @@ namespace chaos::report {
 std::vector<std::pair<std::string, std::string>> trafficLines(const base::Json& document);
 
 // The fault's warning if the load may never have met it; otherwise empty. `object`: the ChaosRun.
-std::string unreachedWarning(const base::Json& object, const run::Status& status);
+std::string unreachedWarning(const base::Json& object);
 
 }  // namespace chaos::report

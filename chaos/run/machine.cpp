@@ -1,5 +1,6 @@
 #include "chaos/run/machine.h"
 
+#include "chaos/findings/caveats.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/steady.h"
 #include "chaos/run/turn.h"
@@ -91,6 +92,8 @@ void Turn::finish(Verdict verdict, const std::string& reason, std::vector<std::s
     status().verdict = verdict;
     status().reason = reason;
     status().completedAt = now();
+    status().caveats = findings::caveatsOf(spec_, status(), run_.withoutFault ? nullptr : fault_,
+                                           seen_.app ? &*seen_.app : nullptr);
     std::string text = name(verdict);
     text += " (" + reason + ")";
     if (!reasons.empty()) {

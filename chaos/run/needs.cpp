@@ -27,8 +27,9 @@ Needs needs(const Run& run) {
     // A long run has a long log: it is read as a whole before the fault and when all is over.
     out.series = phase == Phase::SteadyState ||
                  (phase == Phase::Verifying && run.status.observedUntil.has_value());
+    out.series = out.series || (active && run.status.recovery && run.status.recovery->since);
     bool during = phase == Phase::Injecting || phase == Phase::Observing;
-    out.tail = during && run.spec.safety.abortErrorPercent.has_value();
+    out.tail = during && (run.spec.safety.abortErrorPercent || run.spec.fault.oneAtATime);
     out.stepTail = during && fault != nullptr && fault->addsRequests() && !run.status.stepClockSeen;
     out.stepTail = out.stepTail || (out.twin && phase == Phase::Injecting);
     if (phase == Phase::Done) {

@@ -63,6 +63,8 @@ class Turn {
     bool nothingHeld() const;
     void leave();
     void leaveBehind();
+    // turn_rolling.cpp: spec.fault.oneAtATime
+    bool mustWaitForItsTurn(const Evidence& target);
     // turn_verify.cpp: what is seen, and what it means
     void watchProbe();
     void watchTargets();
@@ -72,6 +74,7 @@ class Turn {
     bool stillWithoutPower(const topology::Pod& pod) const;
     void beginScaling();
     void watchScaling();
+    std::optional<base::WallTime> faultOverAt() const;
     bool seenEnough() const;
     bool scaledIn() const;
     bool stillMoving() const;
@@ -80,7 +83,31 @@ class Turn {
     bool ledgerComplete(const std::string& view) const;
     void compareClocks();
     void verifying();
-    void measureAndJudge();
+    void takeMeasurements();
+    void addFindings(const probe::Series& series);
+    void giveVerdict();
+    // turn_recovery.cpp: whether the application works again
+    bool hasWatchedRecovery();
+    std::optional<base::WallTime> serversBackSince() const;
+    base::WallTime patienceEnd(base::WallTime since) const;
+    bool isCalledOff() const;
+    bool isOutOfTime() const;
+    Recovery& recovery() {
+        return status().recovery ? *status().recovery : status().recovery.emplace();
+    }
+    // turn_repair.cpp: spec.safety.replaceBrokenPods
+    bool mayRepair() const;
+    void planRepairs();
+    void addRepair(const Harm& harm);
+    std::vector<topology::Pod> podsToReplace(const Repair& repair) const;
+    bool isRepairing();
+    void replaceNextPod(Repair& repair);
+    void judgeRepair(Repair& repair);
+    // turn_closing.cpp: the closing check
+    bool isClosing();
+    void beginClosing();
+    bool noteAttempt(const probe::ClosingAttempt& attempt, Closing& state);
+    bool mayRepairIdleWorkers() const;
 
     Status& status() { return step_.status; }
     base::WallTime now() const { return seen_.now; }
@@ -90,6 +117,7 @@ class Turn {
     bool late() const { return run_.status.abortAt && now() >= *run_.status.abortAt; }
     bool overdue() const { return run_.status.deadline && now() >= *run_.status.deadline; }
     bool hitting(const topology::Pod& pod) const;
+    bool wasSpared(const topology::Pod& pod) const;
     bool returned(const topology::Pod& pod) const;
     void enter(Phase phase);
     void finish(Verdict verdict, const std::string& reason, std::vector<std::string> reasons);
@@ -103,6 +131,11 @@ class Turn {
     Step step_;
     std::string waiting_;
 };
+
+// Whether the run was ended early because too many requests failed.
+inline bool hasSuffered(const Status& status) {
+    return status.aborted.find("abortErrorPercent") != std::string::npos;
+}
 
 // A fault moves fast: what is observed by looking is stamped no later than this.
 inline constexpr std::chrono::milliseconds kWatchClosely{250};

@@ -154,10 +154,13 @@ bool Turn::strikeTargets() {
             continue;
         }
         auto look = fault_->look(scene(), evidence, subjects);
-        if (look == faults::Look::Apply) {
-            open = true;
+        if (look != faults::Look::Apply) {
+            continue;
+        }
+        if (!spec_.fault.oneAtATime || !mustWaitForItsTurn(evidence)) {
             step_.actions.push_back(std::move(*strike));
         }
+        open = true;
     }
     return !open;
 }
@@ -337,9 +340,9 @@ void Turn::observing() {
     if (fault_->lasts()) {
         return enter(Phase::Reverting);
     }
-    if (seenEnough() || late()) {
+    if (const bool watched = hasWatchedRecovery(); watched || isOutOfTime()) {
         status().observedUntil = now();
-        tell(late() && !seenEnough() ? "the run reached its time limit" : "observed long enough");
+        tell(!watched ? "the run reached its time limit" : "observed long enough");
         return enter(Phase::Reverting);
     }
     again(stillMoving() ? kWatchClosely : kWatch);

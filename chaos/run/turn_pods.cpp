@@ -73,6 +73,8 @@ probes::PodRequest Turn::probeRequest() const {
     pod.runUid = run_.uid;
     pod.url = probes::urlOf(spec_.app, run_.namespace_, spec_.load.path);
     probes::describeRequests(*seen_.app, spec_.load, pod);
+    pod.journeys.insert(pod.journeys.end(), spec_.load.closingChecks.begin(),
+                        spec_.load.closingChecks.end());
     pod.imagePullSecrets = seen_.app->imagePullSecrets;
     pod.tolerations = seen_.app->tolerations;
     pod.nodeSelector = seen_.app->nodeSelector;

@@ -3,6 +3,7 @@
 #include "chaos/faults/plan.h"
 #include "chaos/faults/unreached.h"
 #include "chaos/model/kinds.h"
+#include "chaos/model/programs.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/clearance.h"
 #include "chaos/run/exclusion.h"
@@ -148,7 +149,8 @@ std::string Turn::changeOfApp() const {
     }
     const bool known =
         noted.release && !noted.release->templateHash.empty() && !seen_.webTemplateHash.empty();
-    return known && noted.release->templateHash != seen_.webTemplateHash
+    const bool isMeasured = noted.intentAt && fault_->acceptsRollout();
+    return known && !isMeasured && noted.release->templateHash != seen_.webTemplateHash
                ? "the template of its web pods"
                : "";
 }
@@ -199,6 +201,7 @@ void Turn::steady() {
         return;
     }
     noteRelease();
+    noteBacklogs(seen_, status());
     startPods();
     // It may have been unwell while nobody watched.
     if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
@@ -262,6 +265,8 @@ void Turn::intend() {
         status().deadline =
             now() + seconds(spec_.fault.lasts()) + (fault_->endsItself() ? kSlack : 0s);
     }
+    status().webPodsBefore =
+        hasTwin() ? 1 : topology::readyCount(topology::ofTier(seen_.pods, "web"));
     status().primary = primaryAtStake();
     rememberConditions(status(), seen_.app->reports);
     beginScaling();

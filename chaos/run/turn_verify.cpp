@@ -2,12 +2,15 @@
 #include <algorithm>
 
 #include "chaos/faults/plan.h"
+#include "chaos/findings/findings.h"
 #include "chaos/model/measure.h"
+#include "chaos/model/programs.h"
 #include "chaos/model/sight.h"
 #include "chaos/run/reported.h"
 #include "chaos/run/scaling.h"
 #include "chaos/run/turn.h"
 #include "chaos/verdict/compare.h"
+#include "chaos/verdict/recovery.h"
 #include "chaos/verdict/starvation.h"
 #include "chaos/verdict/verdict.h"
 
@@ -62,6 +65,15 @@ void Turn::watchTargets() {
         status().detectedAt = now();
     }
     watchPrimary();
+    if (const auto& judged = status().release;
+        fault_->acceptsRollout() && judged && !judged->templateHash.empty() &&
+        !seen_.webTemplateHash.empty() && seen_.webTemplateHash != judged->templateHash &&
+        seen_.webTemplateHash != status().newTemplateHash) {
+        status().newTemplateHash = seen_.webTemplateHash;
+        tell("a rollout of the web pods has begun");
+    }
+    notePodChanges(seen_, status());
+    noteBacklogs(seen_, status());
     if (seen_.app) {
         watchConditions(status(), seen_.app->reports, now());
     }
@@ -124,7 +136,8 @@ void Turn::watchCapacity() {
     // Once the fault is over, a pod that came back with its node is as good as a new one.
     bool over = status().revertedAt.has_value();
     for (const auto& pod : subjects) {
-        bool counts = over ? !stillWithoutPower(pod) : !hitting(pod) || returned(pod);
+        bool counts =
+            over ? !stillWithoutPower(pod) : !hitting(pod) || returned(pod) || wasSpared(pod);
         serving += counts && pod.serving() ? 1 : 0;
     }
     status().readyLowest = std::min(status().readyLowest, topology::readyCount(subjects));
@@ -176,21 +189,28 @@ void Turn::watchScaling() {
     }
 }
 
-// When both the deaths and the recovery are known and visitors were watched for as long again.
-bool Turn::seenEnough() const {
+// Empty until both the deaths and the recovery are known.
+std::optional<base::WallTime> Turn::faultOverAt() const {
     const auto& s = step_.status;
     if (!s.wholeAt) {
-        return false;
+        return std::nullopt;
     }
     // The measurements count a recovery as lasting only from the end of the last observation gap.
     auto last = std::max(lastingSince(s, *s.wholeAt).latest, s.revertedAt.value_or(*s.wholeAt));
     for (const auto& evidence : s.evidence) {
         if (evidence.hit != Hit::Dead && evidence.hit != Hit::Missed) {
-            return false;
+            return std::nullopt;
         }
         last = std::max(last, evidence.deadAt.value_or(last));
     }
-    return now() >= last + std::max(seconds(spec_.steadyState.holdSeconds), seconds(5)) + 3s;
+    return last;
+}
+
+// Visitors were watched after the fault for as long as before it.
+bool Turn::seenEnough() const {
+    const auto over = faultOverAt();
+    return over &&
+           now() >= *over + std::max(seconds(spec_.steadyState.holdSeconds), seconds(5)) + 3s;
 }
 
 // An autoscaler that asked for more is watched until it asks for fewer, unless it lets the load be
@@ -240,16 +260,21 @@ bool Turn::ledgerComplete(const std::string& view) const {
 }
 
 void Turn::verifying() {
+    if (status().recovery && recovery().measuredAt) {
+        noteBacklogs(seen_, status());
+        return isRepairing() || isClosing() ? again(kWatch) : giveVerdict();
+    }
     watchProbe();
     if (!status().observedUntil) {
         heedEnd();
         watchTargets();
         watchCapacity();
         watchScaling();
-        bool enough = seenEnough() && scaledIn();
-        // Who wants it ended does not want to wait for a recovery either.
-        if (!enough && !late() && status().aborted.empty()) {
-            waiting_ = seenEnough() ? "watching the autoscaler" : "watching the recovery";
+        const bool watched = hasWatchedRecovery();
+        bool enough =
+            watched && (scaledIn() || !recovery().harm.empty() || !status().aborted.empty());
+        if (!enough && !isOutOfTime() && !isCalledOff()) {
+            waiting_ = watched ? "watching the autoscaler" : "watching the recovery";
             again(stillMoving() ? kWatchClosely : kWatch);
             return;
         }
@@ -270,7 +295,13 @@ void Turn::verifying() {
         return;
     }
     compareClocks();
-    measureAndJudge();
+    takeMeasurements();
+    planRepairs();
+    // The measurements have to be durable before a pod is replaced, or the probe is stopped.
+    if (recovery().repairs.empty() && spec_.load.closingChecks.empty()) {
+        return giveVerdict();
+    }
+    again(0ms);
 }
 
 // They agreed before the fault: a clock that jumped since, or a new leader's on another node, would
@@ -296,7 +327,7 @@ void Turn::compareClocks() {
     }
 }
 
-void Turn::measureAndJudge() {
+void Turn::takeMeasurements() {
     if (!seen_.series && status().probeProblem.empty()) {
         status().probeProblem = "its log could not be read";
     }
@@ -317,21 +348,51 @@ void Turn::measureAndJudge() {
     if (auto warning = verdict::starvation(status()); !warning.empty()) {
         tell(std::move(warning));
     }
+    Run judged = run_;
+    judged.status = status();
+    recovery().unproved = fault_->unproved(judged, step);
+    recovery().measuredAt = now();
+    // A twin is deleted with the run.
+    recovery().harmRemains = !recovery().harm.empty() && !hasTwin();
+    addFindings(status().probeProblem.empty() && status().clockProblem.empty() ? series
+                                                                               : probe::Series());
+}
+
+void Turn::addFindings(const probe::Series& series) {
+    const bool isOfTheFault =
+        status().aborted.empty() ? recovery().unproved.empty() : hasSuffered(status());
+    if (seen_.app && isOfTheFault) {
+        status().findings = findings::withNewFindings(
+            status().findings, {spec_, status(), *fault_, *seen_.app, series});
+    }
+}
+
+void Turn::giveVerdict() {
+    addFindings({});
+    for (const auto& finding : status().findings) {
+        step_.notes.push_back({true, "ChaosFinding", finding.reason + ": " + finding.evidence});
+    }
     if (!status().aborted.empty()) {
         // What a person ended proves nothing; what had to be ended because visitors suffered does.
-        bool suffered = status().aborted.find("abortErrorPercent") != std::string::npos;
+        bool suffered = hasSuffered(status());
         bool changed = status().aborted.starts_with(kAppChanged);
         const auto ofFault = run_.abort.empty() ? fault_->reasonOfEarlyEnd(status()) : "";
+        std::vector<std::string> reasons{"the run was ended early: " + status().aborted};
+        for (auto& harm : verdict::judgeRecovery({spec_, status()})) {
+            reasons.push_back(std::move(harm.message));
+        }
         return finish(suffered ? Verdict::Failed : Verdict::Inconclusive,
                       suffered          ? "TooManyErrors"
                       : changed         ? kAppChanged
                       : ofFault.empty() ? kAborted
                                         : ofFault,
-                      {"the run was ended early: " + status().aborted});
+                      std::move(reasons));
     }
-    Run judged = run_;
-    judged.status = status();
-    auto judgement = verdict::judge(spec_, status(), fault_->unproved(judged, step));
+    auto judgement = verdict::judge(spec_, status(), recovery().unproved);
+    if (const auto& release = status().release; release && !status().newTemplateHash.empty()) {
+        judgement.reasons.push_back("the run measured a rollout of the web pods, from template " +
+                                    release->templateHash + " to " + status().newTemplateHash);
+    }
     finish(judgement.verdict, judgement.reason, std::move(judgement.reasons));
 }
 

@@ -85,6 +85,8 @@ void readRequestPath(const api::ScalableApp& spec, App& out) {
             out.zones.push_back(zone.name);
         }
     }
+    out.stickyClients = spec.loadBalancer.algorithm == api::Algorithm::SourceIPHash;
+    out.drainSeconds = spec.web.drainSeconds;
     out.balancers = spec.loadBalancer.replicas;
     if (spec.cdn) {
         out.edges = spec.cdn->replicasPerZone * std::max<int64_t>(1, std::ssize(out.zones));
@@ -113,6 +115,22 @@ void readServers(const api::ScalableApp& spec, App& out) {
     }
     out.whyNoCacheFlush = cacheFlushObstacle(spec);
     out.ownServers = ownServersOf(spec);
+}
+
+void readBacklogs(const api::ScalableApp& spec, const base::Json& app, App& out) {
+    for (const auto& worker : spec.workers) {
+        if (!worker.queue.empty() || !worker.redisLists.empty()) {
+            out.backlogs[worker.name] = std::nullopt;
+        } else if (!worker.http) {
+            out.hasOtherWorkers = true;
+        }
+    }
+    for (const auto& item : base::arrayAt(app, "/status/workers/backlogs")) {
+        if (const auto known = out.backlogs.find(base::textAt(item, "/name"));
+            known != out.backlogs.end()) {
+            known->second = base::intAt(item, "/jobs");
+        }
+    }
 }
 
 void readServingRelease(const api::ScalableApp& spec, App& out) {
@@ -183,6 +201,7 @@ App parseApp(const base::Json& app) {
     }
     readRequestPath(*spec, out);
     readServers(*spec, out);
+    readBacklogs(*spec, app, out);
     readServingRelease(*spec, out);
     out.activity = parseActivity(app, *spec);
     return out;

@@ -33,6 +33,10 @@ void readContainer(const base::Json& pod, Pod& out) {
                      .imageId = status.imageId,
                      .restarts = status.restarts,
                      .startedAt = status.runningSince};
+    if (const auto& last = status.exit ? status.exit : status.lastExit) {
+        out.container.exitedAt = last->finishedAt;
+        out.container.exitCode = last->code;
+    }
     const auto* annotations = base::at(pod, "/metadata/annotations");
     out.annotated = annotations != nullptr;
     auto struck = out.annotated ? annotations->value(kStruckAnnotation, "") : "";

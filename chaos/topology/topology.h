@@ -46,7 +46,9 @@ struct Container {
     std::string image;
     std::string imageId;  // of what runs, as its status says
     int64_t restarts = 0;
-    std::optional<base::WallTime> startedAt;  // by its node's clock; empty: it does not run
+    std::optional<base::WallTime> startedAt;      // by its node's clock; empty: it does not run
+    std::optional<base::WallTime> exitedAt = {};  // the last time
+    int64_t exitCode = 0;
 };
 
 struct Pod {
@@ -139,6 +141,8 @@ struct App {
     // By the spec: a run may be created before the application has a status.
     bool hasDatabase = false;
     bool hasQueue = false;
+    bool hasOtherWorkers = false;  // whose jobs are somewhere else, such as in the database
+    bool stickyClients = false;    // the load balancer keeps each client on one web pod
     std::map<std::string, AppQueue> queues = {};  // by name
     std::vector<MemberSet> sets;
     std::map<int64_t, int64_t> shards;  // the cluster of each that has left the database `app`
@@ -154,6 +158,9 @@ struct App {
     // What serves, which is not the spec's release after a failed migration or canary.
     int64_t releaseNumber = 0;  // 0: the status lists none
     std::string image = {};
+    int64_t drainSeconds = 0;
+    // For each worker with a queue or with Redis lists; empty: the status does not say.
+    std::map<std::string, std::optional<int64_t>> backlogs = {};
 };
 
 // The tier label of the further clusters of a sharded database.

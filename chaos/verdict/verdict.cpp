@@ -6,6 +6,7 @@
 #include "chaos/model/measure.h"
 #include "chaos/model/window.h"
 #include "chaos/verdict/expectations.h"
+#include "chaos/verdict/recovery.h"
 
 namespace chaos::verdict {
 namespace {
@@ -211,7 +212,11 @@ Judgement grade(const std::vector<Assertion>& assertions) {
 }
 
 Judgement gradeAll(const api::ChaosExperimentSpec& spec, const run::Status& status) {
-    std::vector<Assertion> assertions;
+    // The first broken one gives the run its reason, and nothing is more urgent than a broken site.
+    auto assertions = judgeRecovery({spec, status});
+    for (auto& closing : judgeClosingCheck({spec, status})) {
+        assertions.push_back(std::move(closing));
+    }
     for (const auto& expectation : expectations()) {
         if (expectation.asked(spec)) {
             auto more = expectation.judge({spec, status});
@@ -286,7 +291,8 @@ Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
 
 bool asksAnything(const api::ChaosExperimentSpec& spec) {
     const auto& all = expectations();
-    return std::any_of(all.begin(), all.end(), [&](const auto& one) { return one.asked(spec); });
+    return !spec.load.closingChecks.empty() ||
+           std::any_of(all.begin(), all.end(), [&](const auto& one) { return one.asked(spec); });
 }
 
 }  // namespace chaos::verdict

@@ -23,6 +23,7 @@
 //     find again (ledger/ledger.h); its seconds and its rate have the same gates as the probe's.
 //   queue: the same of messages, of which some may also come twice.
 //   autoscaling: see run/scaling.h.
+// Whatever is expected, the application has to work again at the end (recovery.h).
 // And the word:
 //   Resilient: every expectation holds and the tier is whole.
 //   Degraded: the tier is whole at the end and visitors are served as expected again, but it was

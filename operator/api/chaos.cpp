@@ -51,7 +51,7 @@ void readRamp(Fields& from, ChaosRamp& out) {
     out.stepRequestsPerSecond = step.value_or(out.stepRequestsPerSecond);
     from.integer("steps", out.steps, 1, 50, "Maximum number of steps.");
     from.integer("stepSeconds", out.stepSeconds, 5, 600, "Duration of each step, in seconds.");
-    from.integer("maxP99Milliseconds", out.maxP99Milliseconds, 1, 2000,
+    from.integer("maxP99Milliseconds", out.maxP99Milliseconds, 1, 10000,
                  "The ramp ends after a step whose 99th percentile of latency exceeds this many "
                  "milliseconds.");
     from.integer("maxErrorPercent", out.maxErrorPercent, 0, 99,
@@ -138,6 +138,11 @@ void readFault(Fields& spec, ChaosFault& out) {
                      "Termination grace period of the pods, in seconds. Defaults to their own, as "
                      "in a rollout or a drain, and to 1 for `ZoneOutage` and `OperatorKill`. 1 is "
                      "equivalent to a crash.");
+        from.flag("oneAtATime", out.oneAtATime,
+                  "If true, a `PodKill` deletes its targets in turn, as a rollout does: the next "
+                  "one when the tier has been back at its size for five seconds.");
+        from.serverRule("`oneAtATime` may only be set when `type` is `PodKill`",
+                        {"!has(self.oneAtATime) || self.type == 'PodKill'"});
         from.integer("durationSeconds", out.durationSeconds, 5, kHour,
                      "Duration of a sustained fault, in seconds. Defaults to 60. The fault is "
                      "always reverted by then.");
@@ -250,6 +255,8 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
             from.integer("backlogClearedSeconds", out.backlogClearedSeconds, 1, kHour,
                          "Maximum time from the first message of a `QueueBurst` until no more "
                          "messages wait in the queue than before, in seconds.");
+            from.flag("noFindings", out.noFindings,
+                      "If true, a finding fails the run. By default, findings are only reported.");
             from.list(
                 "journeys", {.most = kMaxJourneys, .key = "name"},
                 "Limits for single journeys, so that the others cannot hide their failures.",
@@ -309,6 +316,10 @@ void readSafety(Fields& spec, ChaosSafety& out) {
                 "abortErrorPercent", out.abortErrorPercent, 1, 100,
                 "Reverts the fault immediately if more than this percentage of the requests in the "
                 "last five seconds failed. If unset, the fault lasts its full duration.");
+            from.flag("replaceBrokenPods", out.replaceBrokenPods,
+                      "If true, and the application stays broken after the fault, the run "
+                      "replaces its web pods or workers one at a time, and reports whether that "
+                      "helped.");
         },
         Absent::AllDefaults);
 }

@@ -83,6 +83,7 @@ struct ChaosFault {
     std::string part = {};                     // Freeze: "" or Server, Commits, Replication, Replay
     std::optional<int64_t> percent = {};       // Freeze: of each second; empty: 100
     std::optional<ChaosDependency> dependency = {};
+    bool oneAtATime = false;  // PodKill
     bool operator==(const ChaosFault&) const = default;
 
     int64_t lasts() const {
@@ -117,7 +118,8 @@ struct ChaosLoad {
     std::optional<int64_t> messagesPerSecond;  // the same through the queue
     std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
     ChaosRequest request = {};
-    std::vector<ChaosJourney> journeys = {};
+    std::vector<ChaosJourney> journeys = {};       // without the closing check
+    std::vector<ChaosJourney> closingChecks = {};  // checkJourneys allows one
     Overrides overrides = {};  // only labels, annotations, nodeSelector and tolerations
     bool operator==(const ChaosLoad&) const = default;
 };
@@ -162,6 +164,7 @@ struct ChaosExpectations {
     std::optional<int64_t> maxP99Milliseconds = {};
     std::optional<int64_t> reportedWithinSeconds = {};
     std::vector<ChaosJourneyExpectation> journeys = {};
+    bool noFindings = false;
     bool operator==(const ChaosExpectations&) const = default;
 };
 
@@ -173,6 +176,7 @@ struct ChaosSafety {
     bool allowSharedNodes = false;
     int64_t abortAfterSeconds = 300;
     std::optional<int64_t> abortErrorPercent;  // of the last seconds: the fault is taken back
+    bool replaceBrokenPods = false;
     bool operator==(const ChaosSafety&) const = default;
 };
 

@@ -1,5 +1,6 @@
 #include "api/chaos_journey.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "api/chaos_load.h"
@@ -76,6 +77,16 @@ void readJourney(Fields& from, ChaosJourney& out) {
     from.text("secretName", out.secretName, {1, 253},
               "Secret whose keys the steps use as `{{secret.KEY}}`. The experiment's author needs "
               "permission to read it.");
+    from.flag("closingCheck", out.closingCheck,
+              "If true, this journey is no part of the load. It runs after the load has stopped, "
+              "and is repeated until it passes. `{{succeeded.JOURNEY}}` in an `expectBody` "
+              "stands for a number that each such journey raises by one.");
+    from.integer("withinSeconds", out.withinSeconds, 10, 3600,
+                 "With `closingCheck`: the run fails if the check has not passed after this many "
+                 "seconds. Defaults to 60.");
+    from.rule(!out.withinSeconds || out.closingCheck,
+              "`withinSeconds` needs `closingCheck: true`: set that, or remove `withinSeconds`",
+              {"!has(self.withinSeconds) || (has(self.closingCheck) && self.closingCheck)"});
     from.list("login", {.most = 4},
               "Steps that start a session. Later journeys reuse its cookies and captured values.",
               [&](Fields& item) { readJourneyStep(item, out.login.emplace_back()); });
@@ -93,7 +104,8 @@ std::set<std::string> placeholdersOf(const JourneyStep& step) {
     std::set<std::string> out;
     addPlaceholders(step.path, out);
     addPlaceholders(step.body, out);
-    addPlaceholders(step.expectBody, out);
+    const auto count = expectedCountOf(step);
+    addPlaceholders(count ? count->before + " " + count->after : step.expectBody, out);
     addPlaceholders(step.expectLocation, out);
     for (const auto& [name, value] : step.headers) {
         addPlaceholders(value, out);
@@ -108,6 +120,9 @@ std::string placeholderProblem(const ChaosJourney& journey, const JourneyStep& s
     addPlaceholders(step.path, inPath);
     for (const auto& name : placeholdersOf(step)) {
         const auto written = "{{" + name + "}}";
+        if (name.starts_with(kSucceededPrefix)) {
+            return written + " may only stand in `expectBody`, once in each step";
+        }
         if (!name.starts_with(kSecretPrefix)) {
             if (!known.contains(name)) {
                 return written + " has no value: capture it in an earlier step";
@@ -124,7 +139,22 @@ std::string placeholderProblem(const ChaosJourney& journey, const JourneyStep& s
 
 }  // namespace
 
-void readJourneys(Fields& load, std::vector<ChaosJourney>& out) {
+std::optional<ExpectedCount> expectedCountOf(const JourneyStep& step) {
+    const auto opening = "{{" + std::string(kSucceededPrefix);
+    const auto& text = step.expectBody;
+    const auto begin = text.find(opening);
+    const auto end = text.find("}}", begin);
+    if (end == std::string::npos) {
+        return std::nullopt;
+    }
+    const auto name = begin + opening.size();
+    return ExpectedCount{text.substr(0, begin), text.substr(name, end - name),
+                         text.substr(end + 2)};
+}
+
+void readJourneys(Fields& load, std::vector<ChaosJourney>& journeys,
+                  std::vector<ChaosJourney>& closingChecks) {
+    std::vector<ChaosJourney> out;
     const auto* written = load.find("journeys");
     load.list("journeys", {.most = kMaxJourneys, .key = "name"},
               "What visitors do, in place of one fixed request. `requestsPerSecond` counts the "
@@ -132,6 +162,9 @@ void readJourneys(Fields& load, std::vector<ChaosJourney>& out) {
               [&](Fields& item) { readJourney(item, out.emplace_back()); });
     for (size_t i = 0; written != nullptr && i < out.size(); ++i) {
         out[i].json = base::dumpJson(written->at(i));
+    }
+    for (auto& journey : out) {
+        (journey.closingCheck ? closingChecks : journeys).push_back(std::move(journey));
     }
 }
 
@@ -162,6 +195,9 @@ base::Status checkJourney(const ChaosJourney& journey) {
     for (const auto* steps : {&journey.login, &journey.steps}) {
         for (const auto& step : *steps) {
             auto problem = placeholderProblem(journey, step, known);
+            if (expectedCountOf(step) && (!journey.closingCheck || steps == &journey.login)) {
+                problem = "{{succeeded.JOURNEY}} may only stand in the `steps` of a closing check";
+            }
             if (!names.insert(step.name).second) {
                 problem = "another step has the same name: rename one";
             }
@@ -170,6 +206,32 @@ base::Status checkJourney(const ChaosJourney& journey) {
             }
             for (const auto& capture : step.captures) {
                 known.insert(capture.name);
+            }
+        }
+    }
+    return {};
+}
+
+base::Status checkJourneys(const std::vector<ChaosJourney>& journeys,
+                           const std::vector<ChaosJourney>& closingChecks) {
+    for (const auto* all : {&journeys, &closingChecks}) {
+        for (const auto& journey : *all) {
+            if (auto usable = checkJourney(journey); !usable) {
+                return usable;
+            }
+        }
+    }
+    if (closingChecks.size() > 1) {
+        return base::fail("journeys \"" + closingChecks[0].name + "\" and \"" +
+                          closingChecks[1].name + "\" are both closing checks: join their steps");
+    }
+    for (const auto& check : closingChecks) {
+        for (const auto& step : check.steps) {
+            const auto count = expectedCountOf(step);
+            if (count && std::ranges::count(journeys, count->journey, &ChaosJourney::name) == 0) {
+                return base::fail("journey \"" + check.name + "\", step \"" + step.name +
+                                  "\": the load has no journey \"" + count->journey +
+                                  "\" to count: correct the name");
             }
         }
     }

@@ -27,6 +27,8 @@ class Fields;
 inline constexpr size_t kMaxJourneys = 8;
 inline constexpr std::string_view kSecretPrefix = "secret.";
 inline constexpr const char* kUniqueValue = "unique";
+inline constexpr std::string_view kSucceededPrefix = "succeeded.";
+inline constexpr int64_t kDefaultClosingSeconds = 60;
 
 // Exactly one of `cookie`, `header`, `jsonPointer` and `after` is set.
 struct JourneyCapture {
@@ -60,14 +62,28 @@ struct ChaosJourney {
     std::vector<JourneyStep> login;
     std::vector<JourneyStep> steps;
     std::string json;  // as it was written, for the probe
+    bool closingCheck = false;
+    std::optional<int64_t> withinSeconds = {};  // of a closing check
     bool operator==(const ChaosJourney&) const = default;
 };
 
-void readJourneys(Fields& load, std::vector<ChaosJourney>& out);
+// The {{succeeded.JOURNEY}} in a step's `expectBody`, with the text around it.
+struct ExpectedCount {
+    std::string before;
+    std::string journey;
+    std::string after;
+};
+std::optional<ExpectedCount> expectedCountOf(const JourneyStep& step);
+
+void readJourneys(Fields& load, std::vector<ChaosJourney>& journeys,
+                  std::vector<ChaosJourney>& closingChecks);
 base::Result<ChaosJourney> parseChaosJourney(const base::Json& item);
 
 // What the API server cannot check, such as a placeholder that nothing gives a value.
 base::Status checkJourney(const ChaosJourney& journey);
+// The same for all of a load, and that the closing check fits the journeys.
+base::Status checkJourneys(const std::vector<ChaosJourney>& journeys,
+                           const std::vector<ChaosJourney>& closingChecks);
 
 // Replaces each {{NAME}} by valueOf(NAME). Other braces are plain text.
 std::string withPlaceholders(std::string_view text,

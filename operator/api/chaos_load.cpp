@@ -122,7 +122,7 @@ void readLoad(Fields& spec, ChaosLoad& out) {
                       "Additional headers of every request.",
                       [&](Fields& item) { readLoadHeader(item, out.headers); });
             readLoadRequest(from, out.request);
-            readJourneys(from, out.journeys);
+            readJourneys(from, out.journeys, out.closingChecks);
             from.serverRule(
                 "`method`, `body`, `expectStatus` and `expectBody` may not be set beside "
                 "`journeys`: set them in the steps",

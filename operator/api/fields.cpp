@@ -234,6 +234,13 @@ void Fields::boolean(const char* name, bool& out, std::string_view about) {
     }
 }
 
+void Fields::flag(const char* name, bool& out, std::string_view about) {
+    if (describes(about)) {
+        description_->boolean(name, about, nullptr);
+    }
+    boolean(name, out, "");
+}
+
 void Fields::oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                    std::string_view about) {
     if (describes(about)) {

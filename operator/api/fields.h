@@ -78,6 +78,8 @@ class Fields {
     void integer(const char* name, std::optional<int64_t>& out, int64_t least, int64_t most,
                  std::string_view about);
     void boolean(const char* name, bool& out, std::string_view about);
+    // False if omitted, but without a default that the API server would add to stored objects.
+    void flag(const char* name, bool& out, std::string_view about);
     void oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                std::string_view about);
     // With a value for each word. Nothing: it may be left out, and then means neither of them.

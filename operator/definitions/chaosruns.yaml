@@ -87,6 +87,106 @@ spec:
                     image: {description: "Its web image.", type: string, maxLength: 1024}
                     templateHash: {description: "Digest of the web pods' templates. If it changes after `intentAt`, the run is inconclusive.", type: string, maxLength: 64}
                 requestTiers: {description: "The tiers that the HTTP requests are known to be sent to. `Workers` stands for a targeted worker.", type: array, maxItems: 8, x-kubernetes-list-type: atomic, items: {description: "A tier.", type: string, maxLength: 63}}
+                newTemplateHash: {description: "Digest of the web pods' templates after a rollout during an `External` run.", type: string, maxLength: 64}
+                findings:
+                  description: "Weaknesses of the application that the run has seen, the worst first."
+                  type: array
+                  maxItems: 32
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    required: [reason]
+                    properties:
+                      reason: {description: "The kind of weakness, in CamelCase.", type: string, maxLength: 64}
+                      evidence: {description: "What was measured.", type: string, maxLength: 1024}
+                      remedy: {description: "What to change.", type: string, maxLength: 1024}
+                      link: {description: "The section of the manual.", type: string, maxLength: 253}
+                caveats: {description: "Why the verdict may say less than it seems to.", type: array, maxItems: 32, x-kubernetes-list-type: atomic, items: {description: "One caveat.", type: string, maxLength: 1024}}
+                webPodsBefore: {<<: *count, description: "Web pods that served when the fault began."}
+                podChanges:
+                  description: "Web pods and workers to which something happened after the fault began."
+                  type: array
+                  maxItems: 64
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    properties:
+                      name: {description: "Name of the pod.", type: string, maxLength: 253}
+                      uid: {description: "UID of the pod.", type: string, maxLength: 64}
+                      worker: {description: "Its worker. Unset for a web pod.", type: string, maxLength: 63}
+                      readyAt: {<<: *time, description: "When a new pod was first seen to be ready."}
+                      unreadyAt: {<<: *time, description: "When an older pod was first seen to fail its health check."}
+                      exitedAt: {<<: *time, description: "When its container exited, the first time that this was seen."}
+                      exitCode: {description: "Exit code of that container.", type: integer, format: int64}
+                      deletedAt: {<<: *time, description: "When its deletion was first seen."}
+                      goneAt: {<<: *time, description: "When the deleted pod had stopped."}
+                backlogs:
+                  description: "Jobs that wait for each worker with a queue or with Redis lists."
+                  type: array
+                  maxItems: 64
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    properties:
+                      worker: {description: "Name of the worker.", type: string, maxLength: 63}
+                      jobs: {<<: *count, description: "The last reading."}
+                      shrankAt: {<<: *time, description: "When the backlog last shrank or was empty."}
+                      grewAt: {<<: *time, description: "When it last grew."}
+                      grewBeforeFault: {description: "True if it kept growing before the fault. It is then not judged.", type: boolean}
+                recovery:
+                  description: "Whether the application worked again after the fault."
+                  type: object
+                  properties:
+                    since: {<<: *time, description: "When the fault was over and the servers were back."}
+                    harm:
+                      description: "What worked before the fault, and did not when the observation ended."
+                      type: array
+                      maxItems: 80
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        properties: &harm
+                          kind: {description: "What does not work.", type: string, enum: [Requests, Writes, Messages, WebPods, Workers]}
+                          worker: {description: "Name of the worker, if it is known.", type: string, maxLength: 63}
+                          message: {description: "What was measured.", type: string, maxLength: 1024}
+                    measuredAt: {<<: *time, description: "When the measurements were taken. Repairs and the closing check follow."}
+                    unproved: {description: "Why nothing proves that the fault happened.", type: string, maxLength: 1024}
+                    repairs:
+                      description: "Replacements of pods under `safety.replaceBrokenPods`."
+                      type: array
+                      maxItems: 80
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        properties:
+                          harm: {description: "The harm that called for it.", type: object, properties: *harm}
+                          startedAt: {<<: *time, description: "When it began."}
+                          replaced: {<<: *count, description: "Pods that it has deleted."}
+                          podUID: {description: "UID of the last of them.", type: string, maxLength: 64}
+                          finishedAt: {<<: *time, description: "When the last replacement was ready."}
+                          outcome: {description: "Whether the application worked again afterwards.", type: string, enum: [Running, Helped, DidNotHelp, Unfinished]}
+                    closing:
+                      description: "The result of the closing check."
+                      type: object
+                      properties:
+                        startedAt: {<<: *time, description: "When the load was stopped for it."}
+                        outcome: {description: "`Unknown` if it did not report.", type: string, enum: [Running, Passed, Failed, Unknown]}
+                        failedStep: {description: "The step that failed in the last attempt, and how.", type: string, maxLength: 1024}
+                        counts:
+                          description: "The numbers that it read with `{{succeeded.JOURNEY}}`."
+                          type: array
+                          maxItems: 8
+                          x-kubernetes-list-type: atomic
+                          items:
+                            type: object
+                            properties:
+                              journey: {description: "Name of the journey.", type: string, maxLength: 32}
+                              counted: {description: "By how much the number has risen since the run began.", type: integer, format: int64}
+                              succeeded: {<<: *count, description: "Journeys that succeeded."}
+                              begun: {<<: *count, description: "Journeys that were begun."}
+                        changedAt: {<<: *time, description: "When one of the numbers last changed."}
+                        endedAt: {<<: *time, description: "When it got its outcome."}
+                    harmRemains: {description: "True if the application was still broken when the run ended.", type: boolean}
                 wholeAt: {<<: *time, description: "When the tier recovered."}
                 deadline: {<<: *time, description: "Time by which the fault is reverted, by the run or by another component."}
                 detectedAt: {<<: *time, description: "When no target was reported as serving any longer."}
@@ -354,6 +454,7 @@ spec:
                           failed: {<<: *count, description: "Journeys in which a step failed, or that could not log in."}
                           errorSeconds: {<<: *count, description: "Seconds from the first failure to the last, inclusive."}
                           sharedSessions: {<<: *count, description: "Journeys that shared a session, because too many logins were in progress."}
+                          rejectedLogins: {<<: *count, description: "Further logins that the application rejected while other sessions worked. They do not count as failures."}
                           steps:
                             description: "Its steps, those of the login first."
                             type: array

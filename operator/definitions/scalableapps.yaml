@@ -624,6 +624,17 @@ spec:
                   description: The pods of all workers.
                   type: object
                   properties:
+                    backlogs:
+                      description: "Jobs that wait for each worker with a queue or with Redis lists. Only during a chaos run."
+                      type: array
+                      maxItems: 64
+                      x-kubernetes-list-type: atomic
+                      items:
+                        type: object
+                        required: [name]
+                        properties:
+                          name: {description: "The worker.", type: string, maxLength: 63}
+                          jobs: {<<: *count, description: "Its backlog."}
                     unattended:
                       description: "Workers that run while messages wait in their queue without a consumer."
                       type: array

@@ -5,13 +5,13 @@ target_link_libraries(flaky_server PUBLIC sa_probe Boost::headers)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_test.cpp url_test.cpp
         load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp ledger_test.cpp ledger_queue_test.cpp burst_test.cpp
-        journeys_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
+        journeys_test.cpp pile_up_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 add_dependencies(chaos_probe_test scalableapp-probe)
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
         machine_test.cpp sight_test.cpp isolation_test.cpp window_test.cpp measure_test.cpp exclusion_test.cpp steady_test.cpp
         scaling_test.cpp topology_test.cpp places_test.cpp cron_test.cpp decide_test.cpp defects_test.cpp power_test.cpp ledger_run_test.cpp
-        throughput_test.cpp http_workers_test.cpp LINK sa_chaos)
+        throughput_test.cpp http_workers_test.cpp recovery_test.cpp findings_test.cpp LINK sa_chaos)
 # By hand: it measures time, which tests do not.
 add_executable(chaos_stopwatch stopwatch.cpp)
 target_link_libraries(chaos_stopwatch PRIVATE sa_chaos flaky_server)
@@ -42,7 +42,7 @@ foreach(site django rails)
   set_tests_properties(unit.ChaosPrograms.Orders.${site} PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)
 endforeach()
 
-foreach(case Journeys Responses Relay)
+foreach(case Journeys ClosingCheck Responses Relay)
   add_test(NAME unit.ChaosPrograms.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/traffic_test.py $<TARGET_FILE:scalableapp-probe> ${case})
   set_tests_properties(unit.ChaosPrograms.${case} PROPERTIES LABELS unit TIMEOUT 300)
 endforeach()

@@ -69,7 +69,7 @@ INSTANTIATE_TEST_SUITE_P(
                                      }
                                  };
                              }},
-                      Defect{"ReadyButAnswers500", Verdict::Failed, "WebErrors",
+                      Defect{"ReadyButAnswers500", Verdict::Failed, "NotRecovered",
                              [](World& w) {
                                  w.traffic = [](auto& second, const World& of) {
                                      if (afterTheFault(of)) {

@@ -49,9 +49,11 @@ class JourneyLoad : public testing::Test {
         return next();
     }
     std::optional<Journeys::Call> next() { return journeys_->next(now_); }
-    Outcome answer(const Journeys::Call& call, const Reply& reply = {}) {
+    std::optional<Outcome> answer(const Journeys::Call& call, const Reply& reply = {}) {
         const auto outcome = journeys_->finished(call, reply, now_, base::WallTime(500'000h));
-        recorder_.finished(call.intended, outcome, 1ms);
+        if (outcome) {
+            recorder_.finished(call.intended, *outcome, 1ms);
+        }
         return outcome;
     }
     std::vector<std::string> pathsOf(int requests) {
@@ -85,6 +87,45 @@ TEST_F(JourneyLoad, BeginsThemByWeightAndFinishesOneBeforeTheNext) {
          R"({"name": "b", "steps": [{"name": "x", "path": "/b1"}, {"name": "y", "path": "/b2/{{unique}}"}]})"});
     EXPECT_THAT(pathsOf(8), ElementsAre("/a", "/b1", "/b2/u2", "/a", "/a", "/b1", "/b2/u5", "/a"));
     EXPECT_EQ(tallyOf("a") + " " + tallyOf("b") + " " + tallyOf("b/y"), "0/4 0/2 0/2");
+}
+
+TEST_F(JourneyLoad, SharesTheSessionWhenTheSiteLimitsLogins) {
+    use({kAccount});
+    EXPECT_THAT(pathsOf(2), ElementsAre("/login", "/me"));
+    const auto slow = tick().value();
+    const auto further = tick().value();
+    ASSERT_EQ(further.request.path, "/login");
+    EXPECT_EQ(answer(further, {.outcome = Outcome::Status4xx, .status = 429}), std::nullopt);
+    const auto again = next().value();
+    EXPECT_EQ(again.intended, further.intended);
+    EXPECT_EQ(again.request.path, "/me");
+    answer(again);
+    EXPECT_THAT(pathsOf(2), ElementsAre("/me", "/me"));
+    // Without any session, a rejected login is a failure.
+    answer(slow, {.outcome = Outcome::Status4xx, .status = 401});
+    EXPECT_EQ(answer(tick().value(), {.outcome = Outcome::Status4xx, .status = 429}),
+              Outcome::Status4xx);
+    EXPECT_EQ(tallyOf("account") + " " + tallyOf("account:rejectedLogins") + " " +
+                  tallyOf(":lostSessions"),
+              "2/6 0/1 0/1");
+}
+
+TEST(ClosingCheckInALoad, IsRefusedWithTheRemedy) {
+    const auto problem = [](const std::string& step, bool closing = true, int checks = 1) {
+        auto check = journeyOf(R"({"name": "books", "steps": [{"name": "sum", )" + step + "}]}");
+        check.closingCheck = closing;
+        const auto usable = api::checkJourneys({journeyOf(kAccount)},
+                                               std::vector(static_cast<size_t>(checks), check));
+        return usable ? "" : usable.error().message;
+    };
+    const std::string counts = R"("path": "/", "expectBody": "n={{succeeded.account}};")";
+    EXPECT_EQ(problem(counts), "");
+    EXPECT_THAT(problem(counts, false), HasSubstr("of a closing check"));
+    EXPECT_THAT(problem(counts, true, 2), HasSubstr("join their steps"));
+    EXPECT_THAT(problem(R"("path": "/", "expectBody": "{{succeeded.order}}")"),
+                HasSubstr("no journey \"order\""));
+    EXPECT_THAT(problem(R"("path": "/{{succeeded.account}}")"),
+                HasSubstr("only stand in `expectBody`"));
 }
 
 TEST_F(JourneyLoad, LogsInAgainOnlyWhenTheSessionIsGone) {

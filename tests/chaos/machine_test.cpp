@@ -370,6 +370,7 @@ TEST(Machine, AnAutoscalerThatGrewIsWatchedUntilItAsksForFewerWhereThatIsSoon) {
     status.phase = Phase::Verifying;
     status.observedUntil.reset();
     status.verdict.reset();
+    status.recovery->measuredAt.reset();
     status.scaling = run::Scaling{};
     status.scaling->before = 3;
     status.scaling->peak = status.scaling->last = 5;
@@ -383,6 +384,8 @@ TEST(Machine, AnAutoscalerThatGrewIsWatchedUntilItAsksForFewerWhereThatIsSoon) {
         seen.probe.uid = status.probePodUid;
         seen.now = *status.revertedAt + after;
         seen.lastLook = seen.now - 1s;  // an observation gap would extend the run
+        seen.series =
+            fake::series((seen.now - *status.probeStartedAt) / 1s, 50, *status.probeStartedAt);
         run.status.abortAt = seen.now + 1min;
         status.scaling->peak = status.scaling->last = grown;
         return run::next(run, seen).status.observedUntil.has_value();

@@ -83,6 +83,28 @@ TEST_F(OneRelease, ARolloutForAConfigMapDuringTheFaultProvesNothing) {
     EXPECT_EQ(outcome(), "Inconclusive AppChanged");
 }
 
+TEST_F(OneRelease, AnExternalRunMeasuresARolloutButNoChangeOfTheSpec) {
+    cluster.addApp("shop", 3, true);
+    cluster.addDatabaseAndWebTemplate("shop");
+    auto spec = faultCase("PodKill").spec;
+    spec["fault"] = {{"type", "External"}, {"durationSeconds", 10}};
+    cluster.experiment("try", spec);
+    driveUntilSet("intentAt");
+    changeTemplate("shop:1", "restarted");
+    EXPECT_EQ(outcome(), "Resilient AllHold");
+    EXPECT_THAT(report::text(report::document(cluster.runs().front())),
+                HasSubstr(status("release/templateHash") + " to " + status("newTemplateHash")));
+
+    cluster.experiment("z-again", spec);
+    cluster.driveUntil([&] {
+        return base::at(cluster.runs().back(), "/status/completedAt") == nullptr &&
+               base::at(cluster.runs().back(), "/status/intentAt") != nullptr;
+    });
+    changeApp(R"({"spec": {"web": {"image": "shop:2"}}})");
+    cluster.drive();
+    EXPECT_EQ(base::textAt(cluster.runs().back(), "/status/reason"), "AppChanged");
+}
+
 TEST_F(OneRelease, EveryReportNamesTheReleaseThatServes) {
     apply("PodKill");
     changeApp(

@@ -61,6 +61,47 @@ class Site(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class Orders(Site):
+    """POST adds an order, and GET shows their number. The path /busy has other visitors."""
+    count = 1000
+
+    def do_POST(self) -> None:
+        Orders.count += 1
+        self.respond(200)
+
+    def do_GET(self) -> None:
+        Orders.count += self.path == "/busy"
+        self.respond(200, json.dumps({"done": Orders.count}) if self.path != "/empty" else "{}")
+
+
+class ClosingCheck(Case):
+    def probe(self, path: str) -> "subprocess.Popen[str]":
+        port = self.serve(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Orders))
+        order = {"name": "order", "steps": [{"name": "post", "method": "POST", "path": "/orders"}]}
+        books = {"name": "books", "closingCheck": True,
+                 "steps": [{"name": "sum", "path": path, "expectBody": '"done": {{succeeded.order}}}'}]}
+        return self.start(f"--url=http://127.0.0.1:{port}/", "--requests-per-second=10", "--duration-seconds=100",
+                          "--journey=" + json.dumps(order), "--journey=" + json.dumps(books))
+
+    def test_it_follows_the_load_and_counts_from_before_it(self) -> None:
+        probe = self.probe("/sum")
+        succeeded = 0
+        for line in map(json.loads, probe.stdout or []):
+            succeeded += line.get("tallies", {}).get("order", [0])[0]
+            if line.get("second") == 1:
+                probe.terminate()
+            if line.get("closing", {}).get("steady"):
+                self.assertGreaterEqual(succeeded, 20)
+                self.assertEqual(line["closing"]["counted"], [succeeded])
+                return
+        self.fail("the probe ended without a closing check")
+
+    def test_a_count_that_it_cannot_use_ends_the_probe_before_the_load(self) -> None:
+        probes = {"count only what": self.probe("/busy"), "needs a number": self.probe("/empty")}
+        for remedy, probe in probes.items():
+            self.assertIn(remedy, json.loads(probe.communicate(timeout=PATIENCE)[0])["end"])
+
+
 class Journeys(Case):
     def test_a_visitor_stays_logged_in_and_a_redirect_is_no_success(self) -> None:
         port = self.serve(http.server.ThreadingHTTPServer(("127.0.0.1", 0), Site))

@@ -29,18 +29,25 @@ std::string neededFor(const api::WorkerScaling& scaling, std::optional<int64_t> 
 
 std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const api::Worker& worker,
                                            const Observed& observed) {
+    const auto digestOf = [scaling = worker.scaling, exact = reportsBacklog(worker, observed)](
+                              std::optional<int64_t> backlog) {
+        return exact && backlog ? std::to_string(*backlog) : neededFor(scaling, backlog);
+    };
     if (worker.redisLists.empty()) {
         return backlogPolls(
             observed, kEvery,
-            [scaling = worker.scaling, queue = nameInBroker(app, worker.queue)](
-                const PodAnswer& answer) { return neededFor(scaling, backlogIn(answer, queue)); });
+            [digestOf, queue = nameInBroker(app, worker.queue)](const PodAnswer& answer) {
+                return digestOf(backlogIn(answer, queue));
+            });
     }
-    auto digest = [scaling = worker.scaling](const PodAnswer& answer) {
-        return neededFor(scaling, listsIn(answer).length);
-    };
+    auto digest = [digestOf](const PodAnswer& answer) { return digestOf(listsIn(answer).length); };
     return listPolls(app, observed,
                      {.id = listPollOf(worker), .path = "", .every = kEvery, .digest = digest},
                      worker.redisLists);
+}
+
+bool reportsBacklog(const api::Worker& worker, const Observed& observed) {
+    return observed.chaos && (!worker.queue.empty() || !worker.redisLists.empty());
 }
 
 std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,

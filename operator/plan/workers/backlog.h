@@ -17,8 +17,13 @@
 namespace plan {
 
 // Their digest is the number of workers needed, so a backlog that changes nothing causes no plan.
+// While the backlog is reported, it is the backlog itself.
 std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const api::Worker& worker,
                                            const Observed& observed);
+
+// A chaos run needs to see whether a worker takes jobs. Each change is a write of the status, so
+// the backlog is reported only while one runs.
+bool reportsBacklog(const api::Worker& worker, const Observed& observed);
 
 // Empty: not known.
 std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,

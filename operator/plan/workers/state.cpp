@@ -271,6 +271,11 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
             part.serving = false;
             part.doing = part.doing.empty() ? kNoConsumer : part.doing;
         }
+        if (const auto jobs = reportsBacklog(worker, observed)
+                                  ? workerBacklog(app, worker, observed)
+                                  : std::nullopt) {
+            out.summary["backlogs"].push_back({{"name", worker.name}, {"jobs", *jobs}});
+        }
         warnOfWorkerMaximum(app, worker, part.wanted, observed, out);
         sooner(all.requeueAfter, part.requeueAfter);
         all.wanted += part.wanted;

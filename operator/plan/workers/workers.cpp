@@ -271,7 +271,7 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
         }
     };
     for (const auto& worker : app.workers) {
-        if (worker.followsBacklog()) {
+        if (worker.followsBacklog() || reportsBacklog(worker, observed)) {
             add(workerBacklogPolls(app, worker, observed));
         }
         if (!worker.queue.empty()) {

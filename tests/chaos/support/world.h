@@ -43,6 +43,8 @@ class World {
     // The log of the pod that adds a fault's load, when it has run for so many seconds.
     std::function<probe::Series(base::WallTime start, int64_t seconds)> stepLog;
     std::chrono::seconds stepLasts{0};
+    // The last attempt of the closing check, once the probe's load has been stopped.
+    std::function<probe::ClosingAttempt(const World&)> closing;
     std::map<std::string, int64_t> desired;
     std::optional<std::vector<topology::CpuUse>> cpu;
     std::string otherRun;
@@ -58,7 +60,8 @@ class World {
     int acted = 0;
     bool probeThere = false;
     int probesMade = 0;
-    std::optional<probes::PodRequest> stepPod;  // the last one that was created
+    std::optional<base::WallTime> loadStoppedAt;  // for a closing check
+    std::optional<probes::PodRequest> stepPod;    // the last one that was created
     int stepPodsMade = 0;
     std::vector<run::Phase> phases;
     std::vector<run::Note> notes;
@@ -70,6 +73,10 @@ class World {
     }
     bool over() const { return over_; }
     int64_t serving() const { return topology::readyCount(pods); }
+    base::WallTime startOf(const probe::Second& second) const {
+        return probeCreated_ + probeStart + std::chrono::seconds(second.second);
+    }
+    const std::vector<probe::Second>& seconds() const { return history_; }
 
   private:
     void turn() {
@@ -121,6 +128,7 @@ class World {
             seen.probe.uid = "probe-" + std::to_string(probesMade);
             seen.probe.running = probeRuns();
             seen.probe.ended = probeDies && now >= *probeDies;
+            seen.probe.deleting = loadStoppedAt.has_value();
         }
         if (needs.series && seen.probe.running) {
             seen.series = log();
@@ -173,7 +181,8 @@ class World {
         auto start = probeCreated_ + probeStart;
         auto rate = run.spec.load.requestsPerSecond;
         auto out = series(0, rate, start + probeClock);
-        while (!(now < start + std::chrono::seconds(history_.size() + 1) + 1100ms)) {
+        while (!(loadStoppedAt.value_or(now) <
+                 start + std::chrono::seconds(history_.size() + 1) + 1100ms)) {
             probe::Second second;
             second.second = static_cast<int64_t>(history_.size());
             second.sent = rate;
@@ -191,6 +200,9 @@ class World {
             history_.push_back(second);
         }
         out.seconds = history_;
+        if (closing && loadStoppedAt && now >= *loadStoppedAt + 2s) {
+            out.closing = closing(*this);
+        }
         return out;
     }
 
@@ -234,6 +246,11 @@ class World {
                 stepStart_.reset();
                 return;
             }
+            if (remove->graceSeconds) {
+                loadStoppedAt = now;
+                probeGoneAt_ = now + std::chrono::seconds(*remove->graceSeconds);
+                return;
+            }
             bool ofLedger = remove->uid == ledgerUid_;
             ledgerUid_ = ofLedger ? "" : ledgerUid_;
             probeThere = probeThere && ofLedger;
@@ -250,6 +267,7 @@ class World {
     }
 
     void move() {
+        probeThere = probeThere && !(probeGoneAt_ && now >= *probeGoneAt_);
         std::erase_if(deaths_, [&](const auto& death) {
             if (now < death.second) {
                 return false;
@@ -262,8 +280,11 @@ class World {
                 return false;
             }
             pods.push_back(pod(100 + static_cast<int>(++born_)));
+            pods.back().createdAt = birth.second.deletedAt;
+            pods.back().readyChangedAt = now;
+            pods.back().tier = birth.second.tier;
+            pods.back().worker = birth.second.worker;
             if (const auto& like = birth.second; !like.role.empty()) {  // it keeps its name
-                pods.back().tier = like.tier;
                 pods.back().name = like.name;
                 pods.back().role = "Replica";
             }
@@ -282,6 +303,7 @@ class World {
     base::WallTime ledgerCreated_;
     int64_t born_ = 0;
     base::WallTime probeCreated_;
+    std::optional<base::WallTime> probeGoneAt_;
     std::vector<probe::Second> history_;
     std::optional<base::WallTime> outageFrom_;
     std::optional<base::WallTime> outageTo_;

@@ -523,6 +523,16 @@ TEST(Workers, ThatRunAndConsumeNothingAreReported) {
     EXPECT_EQ(reasonAfter(1s, 15, 1), "Serving");
 }
 
+TEST(Workers, ReportTheirBacklogOnlyDuringAChaosRun) {
+    const auto app = working(R"(,"replicas":1)");
+    auto seen = seenWorking(app, 1);
+    answer(seen, "queue/backlog/shop-rabbitmq-0",
+           "rabbitmq_detailed_queue_messages{vhost=\"/\",queue=\"orders\"} 20\n");
+    EXPECT_FALSE(plan::workersState(app, seen).summary.contains("backlogs"));
+    seen.chaos.emplace();
+    EXPECT_EQ(base::intAt(plan::workersState(app, seen).summary, "/backlogs/0/jobs"), 20);
+}
+
 TEST(Workers, WithoutAnyRequestGetAWarning) {
     auto seen = seenWorking(working(), 1);
     EXPECT_THAT(plan::workersState(working(), seen).warnings, IsEmpty());

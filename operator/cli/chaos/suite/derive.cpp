@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cli/chaos/suite/common_spec.h"
 #include "cli/chaos/suite/queue_burst.h"
+#include "cli/chaos/suite/weaknesses.h"
 #include "plan/database/cluster.h"
 #include "plan/database/patroni.h"
 
@@ -363,6 +364,18 @@ Experiment dependencyExperiment(const Subject& subject, Load load, const char* n
                 "to test it, give the suite a --path or a --load whose requests use that server"};
 }
 
+// No page has to work without its database: the pod only has to stay ready, and to recover.
+Experiment deadDatabaseExperiment(const Subject& subject, const Load& load) {
+    constexpr int64_t kDeadSeconds = 25;  // several health checks
+    auto out = dependencyExperiment(subject, load, "database-dead",
+                                    "reset the database connections of a copy of a web pod",
+                                    {{"name", "Database"}, {"effect", "Reset"}});
+    out.spec["fault"]["durationSeconds"] = kDeadSeconds;
+    out.spec["expectations"]["maxErrorSeconds"] = kDeadSeconds + kFailoverSeconds;
+    out.skipIfMissed = true;
+    return out;
+}
+
 // Errors have to end while the fault lasts. The session store has nothing to fall back on.
 void addDependencyFaults(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
     constexpr int64_t kSlowMilliseconds = 100;
@@ -409,8 +422,15 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
         out.push_back(surgeExperiment(subject, load));
     }
     addDependencyFaults(subject, load, out);
+    addWeaknessExperiments(subject, load, out);
+    if (subject.app.database) {
+        out.push_back(deadDatabaseExperiment(subject, load));
+    }
     for (size_t position = 0; position < out.size(); ++position) {
         out[position].position = position;
+        if (!out[position].skip) {
+            allowForRepairs(subject, load, out[position].spec);
+        }
     }
     return out;
 }

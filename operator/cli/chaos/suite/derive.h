@@ -36,6 +36,8 @@ struct Load {
     int64_t burstMessages = 100;
     int64_t surgeRequestsPerSecond = 0;  // 0: no surge, because it fails real visitors' requests
     base::Json fields = base::Json::object();  // further ones of every experiment's `load`
+    int64_t rampRequestsPerSecond = 0;         // 0: no ramp, for the same reason as the surge
+    bool failOnFindings = false;
 };
 
 struct Skip {
@@ -50,10 +52,11 @@ struct Experiment {
     std::optional<Skip> skip = {};
     size_t position = 0;           // in the whole suite, also after a selection
     std::string ifUnreached = {};  // advice for a run whose requests may not have met the fault
+    bool skipIfMissed = false;     // TargetMissed only means that the load has no use for it
 };
 
 // Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes, the
-// surge and the dependencies. The position decides a schedule's hour, so new ones come last.
+// surge, the dependencies, and those that look for weaknesses of the program. The position decides a schedule's hour, so new ones come last.
 std::vector<Experiment> derive(const Subject& subject, const Load& load);
 
 // Fails if the burst options do not fit the application.

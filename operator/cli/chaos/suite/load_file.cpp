@@ -30,10 +30,8 @@ base::Result<base::Json> parseLoadFile(const std::string& text) {
                               " is set by the suite: remove it, and use --rate for the requests");
         }
     }
-    for (const auto& journey : parsed.journeys) {
-        if (const auto usable = api::checkJourney(journey); !usable) {
-            return base::failWith(usable.error());
-        }
+    if (const auto usable = api::checkJourneys(parsed.journeys, parsed.closingChecks); !usable) {
+        return base::failWith(usable.error());
     }
     return fields;
 }

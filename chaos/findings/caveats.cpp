@@ -1,0 +1,110 @@
+#include "chaos/findings/caveats.h"
+
+#include <algorithm>
+
+#include "chaos/verdict/starvation.h"
+
+namespace chaos::findings {
+namespace {
+
+void addJourneyCaveats(const api::ChaosExperimentSpec& spec, const run::Measurements& all,
+                       std::vector<std::string>& out) {
+    if (all.uncheckedRedirects) {
+        out.push_back(
+            std::to_string(*all.uncheckedRedirects) +
+            " redirects counted as successes, although they may have led to a login: " +
+            (spec.load.journeys.empty()
+                 ? "set load.path to the page itself, or use a journey with expectLocation"
+                 : "set expectLocation in each step that expects a redirect"));
+    }
+    for (const auto& journey : all.journeys) {
+        if (journey.rejectedLogins) {
+            out.push_back("the application rejected " + std::to_string(*journey.rejectedLogins) +
+                          " further logins of the journey " + journey.name +
+                          ", so its visitors shared sessions: if that is a limit on logins, raise "
+                          "it for the test user");
+        } else if (journey.sharedSessions && journey.failed > 0) {
+            out.push_back("the journey " + journey.name + " shared a session " +
+                          std::to_string(*journey.sharedSessions) +
+                          " times, because too many logins were in progress: if that can fail its "
+                          "steps, lower its weight or load.requestsPerSecond");
+        }
+    }
+}
+
+// Behind SourceIPHash the probe is one client, and all of its sessions are on one pod.
+bool mayHaveSparedSessions(const api::ChaosExperimentSpec& spec, const run::Status& status,
+                           const topology::App& app) {
+    const auto deleted = std::ranges::count_if(status.podChanges, [](const run::PodChange& pod) {
+        return pod.worker.empty() && pod.deletedAt;
+    });
+    return app.stickyClients && deleted > 0 && deleted < status.webPodsBefore &&
+           std::ranges::any_of(spec.load.journeys,
+                               [](const auto& one) { return !one.login.empty(); }) &&
+           std::ranges::count(status.findings, "SessionsDieWithPod", &run::Finding::reason) == 0;
+}
+
+void addWorkerCaveats(const run::Status& status, const topology::App& app,
+                      std::vector<std::string>& out) {
+    std::string unseen;
+    std::string behind;
+    for (const auto& [worker, jobs] : app.backlogs) {
+        const auto known = std::ranges::find(status.backlogs, worker, &run::Backlog::worker);
+        if (known == status.backlogs.end()) {
+            unseen += (unseen.empty() ? "" : ", ") + worker;
+        } else if (known->grewBeforeFault) {
+            behind += (behind.empty() ? "" : ", ") + worker;
+        }
+    }
+    if (!unseen.empty()) {
+        out.push_back("the run could not see whether the worker " + unseen +
+                      " takes jobs, because the operator reported no backlog: see whether it can "
+                      "reach the queue or Redis");
+    }
+    if (!behind.empty()) {
+        out.push_back("the run could not see whether the worker " + behind +
+                      " takes jobs, because its backlog grew before the fault: lower the rate");
+    }
+}
+
+}  // namespace
+
+std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Status& status,
+                            const faults::Fault* fault) {
+    // What a finding or lasting harm shows was reached, whatever the requests met.
+    const bool showedSomething = !status.findings.empty() ||
+                                 status.reason == "ClosingCheckFailed" ||
+                                 (status.recovery && !status.recovery->harm.empty());
+    if (fault == nullptr || !status.measurements || status.verdict == run::Verdict::Inconclusive ||
+        showedSomething) {
+        return "";
+    }
+    // Requests never wait for a worker that takes jobs. A count of those jobs tests it.
+    const bool countsJobs = spec.target.tier == "Workers" && status.recovery &&
+                            status.recovery->closing && !status.recovery->closing->counts.empty();
+    return countsJobs ? "" : fault->unreached(spec, status);
+}
+
+std::vector<std::string> caveatsOf(const api::ChaosExperimentSpec& spec, const run::Status& status,
+                                   const faults::Fault* fault, const topology::App* app) {
+    if (!status.measurements) {
+        return {};
+    }
+    std::vector<std::string> out{verdict::starvation(status), unreachedCaveat(spec, status, fault)};
+    std::erase(out, "");
+    addJourneyCaveats(spec, *status.measurements, out);
+    if (app == nullptr || fault == nullptr) {
+        return out;
+    }
+    if (mayHaveSparedSessions(spec, status, *app)) {
+        out.emplace_back(
+            "all of the run's sessions may have been on a web pod that was not replaced: to see "
+            "whether they survive, delete every web pod with fault.oneAtATime");
+    }
+    if (status.twinPodUid.empty() && !fault->serversHit(spec, status).empty()) {
+        addWorkerCaveats(status, *app, out);
+    }
+    return out;
+}
+
+}  // namespace chaos::findings

@@ -1,0 +1,75 @@
+#include "chaos/findings/checks.h"
+
+#include <algorithm>
+
+#include "chaos/model/harm.h"
+
+namespace chaos::findings {
+
+std::string serversOf(const Observation& seen) {
+    std::string out;
+    for (const auto& server : seen.fault.serversHit(seen.spec, seen.status)) {
+        out += (out.empty() ? "" : " and ") + server;
+    }
+    return out;
+}
+
+bool onlyReplacedWebPods(const Observation& seen) {
+    const auto& changes = seen.status.podChanges;
+    const bool replaced = std::ranges::any_of(changes, [](const run::PodChange& pod) {
+        return pod.worker.empty() && (pod.deletedAt || pod.readyAt);
+    });
+    // A node's or a zone's fault also takes proxies away, and an autoscaler may act in any run.
+    const bool isOfWebPods = seen.fault.reach() == faults::Reach::TargetTier
+                                 ? seen.spec.target.tier == "Web"
+                                 : !seen.status.newTemplateHash.empty();
+    return replaced && isOfWebPods && serversOf(seen).empty();
+}
+
+std::vector<NewPod> newWebPods(const Observation& seen) {
+    std::vector<NewPod> out;
+    if (!onlyReplacedWebPods(seen)) {
+        return out;
+    }
+    const auto& changes = seen.status.podChanges;
+    for (const auto& pod : changes) {
+        if (!pod.worker.empty() || !pod.readyAt) {
+            continue;
+        }
+        NewPod added{pod.name, *pod.readyAt, *pod.readyAt, *pod.readyAt};
+        std::optional<base::WallTime> lastGone;
+        for (const auto& old : changes) {
+            if (old.worker.empty() && old.deletedAt && old.deletedAt <= pod.readyAt) {
+                lastGone = std::max(lastGone, old.goneAt ? old.goneAt : seen.status.observedUntil);
+            }
+        }
+        added.aloneFrom = std::max(added.readyAt, lastGone.value_or(added.readyAt));
+        added.missingFrom = std::min(added.readyAt, lastGone.value_or(added.readyAt));
+        out.push_back(std::move(added));
+    }
+    return out;
+}
+
+std::vector<const probe::Series*> seriesOfWebPods(const Observation& seen) {
+    std::vector<const probe::Series*> out;
+    if (seen.series.header) {
+        out.push_back(&seen.series);
+    }
+    for (const auto& view : seen.series.views) {
+        if (run::isOfWebPods(view) && view.series.header) {
+            out.push_back(&view.series);
+        }
+    }
+    return out;
+}
+
+int64_t countOf(const probes::Window& window, probe::Outcome outcome) {
+    return window.outcomes.at(static_cast<size_t>(outcome));
+}
+
+int64_t tallyOf(const probes::Window& window, const std::string& name) {
+    const auto found = window.tallies.find(name);
+    return found == window.tallies.end() ? 0 : found->second.count;
+}
+
+}  // namespace chaos::findings

@@ -1,0 +1,25 @@
+// A CPU limit that is the first thing to give way in a ramp.
+#include <algorithm>
+
+#include "chaos/findings/checks.h"
+
+namespace chaos::findings {
+
+std::string cpuLimit(const Observation& seen) {
+    const auto& ramp = seen.status.ramp;
+    if (!ramp || ramp->steps.empty()) {
+        return "";
+    }
+    // A throttled pod often fails its health check before the metrics show why.
+    const auto strain = std::ranges::find_if(ramp->strains, [&](const run::Strain& one) {
+        return one.kind == run::StrainKind::CpuLimit && one.tier == ramp->firstTier;
+    });
+    if (strain == ramp->strains.end()) {
+        return "";
+    }
+    return "the application did not sustain " +
+           std::to_string(ramp->steps.back().requestsPerSecond) + " requests a second, and " +
+           strain->message;
+}
+
+}  // namespace chaos::findings

@@ -1,0 +1,25 @@
+// A web pod or a worker whose process ends while a server is away.
+
+#include "chaos/findings/checks.h"
+#include "chaos/model/programs.h"
+
+namespace chaos::findings {
+
+std::string crashesWithoutServer(const Observation& seen) {
+    const auto servers = serversOf(seen);
+    const run::PodChange* first = nullptr;
+    int64_t crashed = 0;
+    for (const auto& pod : seen.status.podChanges) {
+        if (run::hasCrashed(pod) && crashed++ == 0) {
+            first = &pod;
+        }
+    }
+    if (servers.empty() || first == nullptr) {
+        return "";
+    }
+    return "pod " + first->name + " crashed with exit code " +
+           std::to_string(first->exitCode.value_or(0)) + " during the fault of " + servers +
+           (crashed == 1 ? "" : ", and so did " + std::to_string(crashed - 1) + " more");
+}
+
+}  // namespace chaos::findings

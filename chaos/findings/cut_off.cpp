@@ -1,0 +1,49 @@
+// Requests in progress that the graceful stop of a web pod cuts off.
+
+#include <algorithm>
+#include "chaos/findings/checks.h"
+#include "chaos/model/measure.h"
+#include "chaos/probe/tallies.h"
+
+namespace chaos::findings {
+namespace {
+
+// A request is counted in the second in which it began.
+constexpr std::chrono::seconds kLongestRequest{11};
+
+}  // namespace
+
+std::string requestsCutOffAtStop(const Observation& seen) {
+    if (!onlyReplacedWebPods(seen) || seen.spec.fault.graceSeconds) {
+        return "";
+    }
+    std::optional<base::WallTime> first;
+    std::optional<base::WallTime> last;
+    for (const auto& pod : seen.status.podChanges) {
+        if (pod.worker.empty() && pod.deletedAt && pod.goneAt) {
+            first = first ? std::min(first, pod.deletedAt) : pod.deletedAt;
+            last = std::max(last, pod.goneAt);
+        }
+    }
+    if (!first || !last || !seen.series.header) {
+        return "";
+    }
+    const auto from = *first - kLongestRequest;
+    const auto to = *last + run::kClocksApart;
+    const auto cutOff = [&](base::WallTime begin, base::WallTime end) {
+        return tallyOf(probes::over(seen.series, begin, end), probe::kCutOff);
+    };
+    const auto atStops = cutOff(from, to);
+    // Connections that break at other times too have another cause.
+    const auto otherwise = cutOff(seen.series.header->startedAt, from) +
+                           cutOff(to, seen.status.observedUntil.value_or(to));
+    if (atStops == 0 || otherwise > 0) {
+        return "";
+    }
+    return std::to_string(atStops) +
+           (atStops == 1 ? " request in progress was" : " requests in progress were") +
+           " cut off when a web pod was stopped gracefully, with SIGTERM after a drainSeconds of " +
+           std::to_string(seen.app.drainSeconds);
+}
+
+}  // namespace chaos::findings

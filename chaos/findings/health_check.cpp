@@ -1,0 +1,40 @@
+// A health check that fails while a server is away, and so takes every web pod out of service.
+#include <algorithm>
+
+#include "chaos/findings/checks.h"
+#include "chaos/model/programs.h"
+
+namespace chaos::findings {
+
+std::string healthCheckNeedsServer(const Observation& seen) {
+    const auto& status = seen.status;
+    const auto servers = serversOf(seen);
+    const auto count = [&](bool (*holds)(const run::PodChange&)) {
+        return std::ranges::count_if(status.podChanges, [&](const run::PodChange& pod) {
+            return pod.worker.empty() && holds(pod);
+        });
+    };
+    const auto unready =
+        count([](const run::PodChange& pod) { return pod.unreadyAt && !run::hasCrashed(pod); });
+    // Requests that hang can occupy every thread, whatever the health check does.
+    if (servers.empty() || unready == 0 || !missingTimeout(seen).empty()) {
+        return "";
+    }
+    if (!status.twinPodUid.empty()) {
+        // A slow server overloads a single pod in the same way.
+        const bool isSlow =
+            seen.spec.fault.dependency && seen.spec.fault.dependency->effect == "Delay";
+        return isSlow ? ""
+                      : "a copy of a web pod failed its health check while it could not reach " +
+                            servers;
+    }
+    // A node that is short of CPU makes some pods unready, but not all of them.
+    const auto deleted = count([](const run::PodChange& pod) { return pod.deletedAt.has_value(); });
+    if (unready + deleted < status.webPodsBefore) {
+        return "";
+    }
+    return "all " + std::to_string(unready) +
+           " web pods failed their health check during the fault of " + servers;
+}
+
+}  // namespace chaos::findings

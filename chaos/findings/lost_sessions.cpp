@@ -1,0 +1,31 @@
+// Sessions that are kept in the memory of a web pod.
+
+#include "chaos/findings/checks.h"
+#include "chaos/model/harm.h"
+#include "chaos/model/measure.h"
+#include "chaos/probe/tallies.h"
+
+namespace chaos::findings {
+
+std::string sessionsDieWithPod(const Observation& seen) {
+    const auto& status = seen.status;
+    if (!onlyReplacedWebPods(seen) || !status.intentAt || !status.observedUntil ||
+        tallyOf(run::usualIn(seen.series, status), probe::kLostSessions) > 0) {
+        return "";
+    }
+    const auto window =
+        probes::over(seen.series, *status.intentAt - run::kClocksApart, *status.observedUntil);
+    const auto lost = tallyOf(window, probe::kLostSessions);
+    // A pod that rejects everybody rejects new sessions too. A few of those may have begun on the
+    // old pod just before it stopped.
+    const auto others = countOf(window, probe::Outcome::Status4xx) +
+                        countOf(window, probe::Outcome::Unexpected) - lost;
+    if (lost == 0 || others > lost + 2) {
+        return "";
+    }
+    return "when a web pod was replaced, " + std::to_string(lost) +
+           (lost == 1 ? " request was" : " requests were") +
+           " rejected with a session that had worked before, and a new login worked";
+}
+
+}  // namespace chaos::findings

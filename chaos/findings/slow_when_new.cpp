@@ -1,0 +1,94 @@
+// A new web pod that answers slowly for its first seconds, while the older ones stay quick.
+#include <algorithm>
+#include <array>
+
+#include "chaos/findings/checks.h"
+#include "chaos/model/harm.h"
+#include "chaos/model/measure.h"
+
+namespace chaos::findings {
+namespace {
+
+constexpr std::chrono::seconds kFirstSecondsOfPod{15};
+constexpr std::chrono::seconds kOnsetWithin{7};
+constexpr int64_t kFewestSlowSeconds = 6;
+
+// Requests by their latency: from 0.5, 1, 2, 4 and 8 s, and timeouts. An export that always takes
+// 8 s then hides no page that takes 1 s.
+using SlowBands = std::array<int64_t, 6>;
+
+SlowBands slowBandsOf(const probes::Window& window, bool withTimeouts) {
+    SlowBands out{};
+    for (const auto& [bucket, count] : window.latency.buckets()) {
+        size_t band = 0;
+        for (std::chrono::milliseconds least{500};
+             probe::Histogram::upperEdge(bucket) >= least && band < out.size() - 1; least *= 2) {
+            ++band;
+        }
+        if (band > 0) {
+            out.at(band - 1) += count;
+        }
+    }
+    out.back() = withTimeouts ? countOf(window, probe::Outcome::Timeout) : 0;
+    return out;
+}
+
+int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
+                      bool withTimeouts) {
+    const auto now = slowBandsOf(window, withTimeouts);
+    const auto before = slowBandsOf(usual, withTimeouts);
+    int64_t out = 0;
+    for (size_t band = 0; band < now.size(); ++band) {
+        // A page near the edge of its band crosses it with little noise.
+        const auto near = before.at(band) + (band > 0 ? before.at(band - 1) : 0);
+        const auto allowed =
+            near == 0 ? 0 : 1 + 2 * near * window.sent / std::max<int64_t>(1, usual.sent);
+        out += std::max<int64_t>(0, now.at(band) - allowed);
+    }
+    return out;
+}
+
+// On a node that is short of CPU, or behind a slow server, every pod is slower.
+bool someStayedQuick(const probes::Window& window, const probes::Window& usual) {
+    constexpr double kQuartile = 0.25;
+    constexpr std::chrono::milliseconds kNoise{20};
+    return window.latency.count() > 0 &&
+           window.latency.quantile(kQuartile) <= 2 * usual.latency.quantile(kQuartile) + kNoise;
+}
+
+}  // namespace
+
+std::string slowWhenNew(const Observation& seen) {
+    for (const auto& pod : newWebPods(seen)) {
+        for (const auto* series : seriesOfWebPods(seen)) {
+            const auto usual = run::usualIn(*series, seen.status);
+            // A view keeps the address of a pod that has gone, where its requests time out.
+            const bool withTimeouts = series == &seen.series;
+            const auto slowSeconds = [&](base::WallTime from, base::WallTime to) {
+                return std::ranges::count_if(
+                    probes::eachSecond(*series, from, to), [&](const auto& one) {
+                        return unusuallySlow(one, usual, withTimeouts) > 0 &&
+                               someStayedQuick(one, usual);
+                    });
+            };
+            const auto from = pod.readyAt;
+            const auto window = probes::over(*series, from, from + kFirstSecondsOfPod);
+            const bool beganEarlier =
+                slowSeconds(pod.missingFrom + run::kClocksApart, from - run::kClocksApart) > 1;
+            const auto slow = unusuallySlow(window, usual, withTimeouts);
+            if (!beganEarlier && slow >= kFewestSlowSeconds &&
+                slowSeconds(from, from + kOnsetWithin) > 1 &&
+                slowSeconds(from, from + kFirstSecondsOfPod) >= kFewestSlowSeconds) {
+                return "in the first " + std::to_string(kFirstSecondsOfPod.count()) +
+                       " s of the new pod " + pod.name + ", " + std::to_string(slow) + " of " +
+                       std::to_string(window.sent) +
+                       " requests were unusually slow, at half a second or more; the median before "
+                       "was " +
+                       std::to_string((usual.latency.quantile(0.5).count() + 999) / 1000) + " ms";
+            }
+        }
+    }
+    return "";
+}
+
+}  // namespace chaos::findings

@@ -1,0 +1,184 @@
+#include "chaos/model/harm.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <ranges>
+
+#include "chaos/model/measure.h"
+#include "chaos/model/programs.h"
+
+namespace chaos::run {
+namespace {
+
+using std::to_string;
+
+// Only every fifth request opens a connection, and may so be the only kind that reaches a given pod.
+// With these many, a broken pod gets none in one of 20,000 cases.
+constexpr int64_t kRequestsPerPod = 50;
+constexpr int64_t kJourneysPerPod = 10;
+constexpr int64_t kFewestCleanSeconds = 5;
+constexpr int64_t kRecentSeconds = 10;
+constexpr int64_t kLongestStretchSeconds = 60;
+
+// One thing that a series counts.
+struct Signal {
+    HarmKind kind;
+    std::string what;  // "requests"
+    int64_t needed;    // so many have to be as before
+    std::function<probe::Tally(const probe::Second&)> in;
+};
+
+void addUp(probe::Tally& into, const probe::Tally& more) {
+    into.count += more.count;
+    into.failed += more.failed;
+}
+
+probe::Tally totalOf(const Signal& signal, const probe::Series& series, base::WallTime from,
+                     base::WallTime to) {
+    probe::Tally out;
+    for (const auto& second : series.seconds) {
+        const auto start = series.startOf(second);
+        if (!second.blind() && start >= from && start + std::chrono::seconds(1) <= to) {
+            addUp(out, signal.in(second));
+        }
+    }
+    return out;
+}
+
+void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTime from,
+                 const Status& status, Health& out) {
+    const auto intent = status.intentAt.value_or(from);
+    const auto usual =
+        totalOf(signal, series, status.steadySince.value_or(intent), intent - kClocksApart);
+    probe::Tally all;
+    probe::Tally recent;
+    int64_t seconds = 0;
+    bool enough = false;
+    for (const auto& second : series.seconds | std::views::reverse) {
+        if (enough || series.startOf(second) < from) {
+            break;
+        }
+        if (!second.blind()) {
+            addUp(all, signal.in(second));
+            recent = ++seconds <= kRecentSeconds ? all : recent;
+            enough = seconds >= kLongestStretchSeconds ||
+                     (seconds >= kFewestCleanSeconds && all.count >= signal.needed);
+        }
+    }
+    out.proven = out.proven && enough && !exceedsUsual(all, usual);
+    if (exceedsUsual(recent, usual)) {
+        out.harm.push_back({.kind = signal.kind,
+                            .message = to_string(recent.failed) + " of the last " +
+                                       to_string(recent.count) + " " + signal.what + " failed"});
+    }
+}
+
+probe::Tally everyRequestIn(const probe::Second& second) {
+    return {second.sent, second.failed()};
+}
+
+// A view keeps the addresses of pods that have gone, so only responses say something about a pod.
+probe::Tally serverErrorsIn(const probe::Second& second) {
+    return {second.sent, second.outcomes.at(static_cast<size_t>(probe::Outcome::Status5xx))};
+}
+
+void judgeRequests(const probe::Series& series, base::WallTime from,
+                   const api::ChaosExperimentSpec& spec, const Status& status, Health& out) {
+    const auto pods = std::max<int64_t>(1, status.webPodsBefore);
+    judgeSignal({HarmKind::Requests, "requests", kRequestsPerPod * pods, everyRequestIn}, series,
+                from, status, out);
+    for (const auto& journey : spec.load.journeys) {
+        Signal signal{HarmKind::Requests, "journeys " + journey.name, 0,
+                      [&](const probe::Second& second) {
+                          const auto found = second.tallies.find(journey.name);
+                          return found == second.tallies.end() ? probe::Tally() : found->second;
+                      }};
+        // A rare journey holds the run up only if the fault has made it fail.
+        if (totalOf(signal, series, status.intentAt.value_or(from), base::WallTime::max()).failed >
+            0) {
+            signal.needed = kJourneysPerPod * pods;
+            judgeSignal(signal, series, from, status, out);
+        }
+    }
+    for (const auto& view : series.views) {
+        if (isOfWebPods(view) && view.series.header) {
+            judgeSignal(
+                {HarmKind::Requests, "requests straight to the web pods", pods, serverErrorsIn},
+                view.series, from, status, out);
+        }
+    }
+}
+
+void judgePrograms(const Seen& seen, const Status& status, Health& out) {
+    const auto add = [&](HarmKind kind, const std::string& worker, std::string message) {
+        out.proven = false;
+        if (std::ranges::none_of(out.harm, [&](const Harm& known) {
+                return known.kind == kind && known.worker == worker;
+            })) {
+            out.harm.push_back({kind, worker, std::move(message)});
+        }
+    };
+    for (const auto& pod : unreadyBystanders(seen, status)) {
+        add(pod.worker.empty() ? HarmKind::WebPods : HarmKind::Workers, pod.worker,
+            "pod " + pod.name + " is not ready");
+    }
+    const auto pods = programsOf(seen, status);
+    for (const auto& backlog : status.backlogs) {
+        // A worker that has no pod yet is being scaled up.
+        const bool runs = std::ranges::any_of(pods, [&](const topology::Pod& pod) {
+            return pod.worker == backlog.worker && pod.serving();
+        });
+        if (runs && !backlog.grewBeforeFault && isPilingUp(backlog, seen.now)) {
+            const auto lasted =
+                std::chrono::duration_cast<std::chrono::seconds>(seen.now - backlog.shrankAt);
+            add(HarmKind::Workers, backlog.worker,
+                to_string(backlog.jobs) + " jobs wait for the worker " + backlog.worker +
+                    ", and their number has only grown for " + to_string(lasted.count()) + " s");
+        }
+    }
+}
+
+}  // namespace
+
+bool exceedsUsual(const probe::Tally& now, const probe::Tally& usual) {
+    if (usual.failed == 0 || now.count == 0) {
+        return now.failed > 0;
+    }
+    const double scale = static_cast<double>(now.count) / static_cast<double>(usual.count);
+    const double expected = scale * static_cast<double>(usual.failed);
+    // Two standard deviations of the difference: the usual rate is itself only an estimate.
+    return static_cast<double>(now.failed) > expected + 2 * std::sqrt(expected * (1 + scale));
+}
+
+probes::Window usualIn(const probe::Series& series, const Status& status) {
+    const auto intent = status.intentAt.value_or(base::WallTime());
+    return beforeFault(status.steadySince.value_or(intent), series, intent);
+}
+
+bool isOfWebPods(const probe::View& view) {
+    return view.name.starts_with("web");
+}
+
+Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, const Seen& seen,
+                   const Status& status) {
+    Health out{.proven = true, .harm = {}};
+    if (seen.series && seen.series->header) {
+        judgeRequests(*seen.series, from, spec, status, out);
+    } else {
+        out.proven = false;
+    }
+    for (const auto& view : ledgersOf(spec)) {
+        if (const auto* ledger = ledgerOf(seen, view); ledger != nullptr && ledger->header) {
+            judgeSignal({view == kWrites ? HarmKind::Writes : HarmKind::Messages,
+                         view + " of the ledger", 0, everyRequestIn},
+                        *ledger, from, status, out);
+        } else {
+            out.proven = false;
+        }
+    }
+    judgePrograms(seen, status, out);
+    return out;
+}
+
+}  // namespace chaos::run

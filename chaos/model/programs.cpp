@@ -1,0 +1,129 @@
+#include "chaos/model/programs.h"
+
+#include <algorithm>
+
+namespace chaos::run {
+namespace {
+
+// RabbitMQ updates its metrics every five seconds.
+constexpr std::chrono::seconds kNoJobLeftFor{8};
+constexpr std::chrono::seconds kJobsArrivedWithin{15};
+constexpr std::chrono::seconds kLivenessTakesAtLeast{15};
+
+base::WallTime wholeSecondOf(base::WallTime moment) {
+    return std::chrono::floor<std::chrono::seconds>(moment);
+}
+
+bool isBystander(const topology::Pod& pod, const Status& status) {
+    return status.intentAt && !pod.deletedAt && !isNewerThan(pod, *status.intentAt) &&
+           std::ranges::count(status.targets, pod.uid, &Target::uid) == 0;
+}
+
+bool becameUnready(const topology::Pod& pod, base::WallTime intent) {
+    return !pod.ready && pod.readyChangedAt >= wholeSecondOf(intent);
+}
+
+PodChange changeOf(const topology::Pod& pod, PodChange out, const Status& status,
+                   base::WallTime now) {
+    const auto intent = status.intentAt.value_or(now);
+    const auto once = [&](std::optional<base::WallTime>& moment, bool happened) {
+        moment = happened && !moment ? now : moment;
+    };
+    once(out.deletedAt, pod.deletedAt >= wholeSecondOf(intent));
+    once(out.goneAt, out.deletedAt && pod.ended);
+    once(out.readyAt, isNewerThan(pod, intent) && pod.serving());
+    if (isBystander(pod, status) && !out.exitedAt) {
+        if (pod.container.exitedAt >= wholeSecondOf(intent)) {
+            out.exitedAt = pod.container.exitedAt;
+            out.exitCode = pod.container.exitCode;
+        } else {
+            once(out.unreadyAt, becameUnready(pod, intent));
+        }
+    }
+    return out;
+}
+
+}  // namespace
+
+std::vector<topology::Pod> programsOf(const Seen& seen, const Status& status) {
+    if (!status.twinPodUid.empty()) {
+        return seen.twinPod ? std::vector{*seen.twinPod} : std::vector<topology::Pod>();
+    }
+    auto out = seen.pods;
+    std::erase_if(out, [](const auto& pod) { return pod.tier != "web" && pod.worker.empty(); });
+    return out;
+}
+
+bool isNewerThan(const topology::Pod& pod, base::WallTime moment) {
+    return pod.createdAt >= wholeSecondOf(moment);
+}
+
+std::vector<topology::Pod> unreadyBystanders(const Seen& seen, const Status& status) {
+    auto out = programsOf(seen, status);
+    std::erase_if(out, [&](const topology::Pod& pod) {
+        return !isBystander(pod, status) || !becameUnready(pod, status.intentAt.value_or(seen.now));
+    });
+    return out;
+}
+
+void notePodChanges(const Seen& seen, Status& status) {
+    const auto pods = programsOf(seen, status);
+    auto& all = status.podChanges;
+    for (const auto& pod : pods) {
+        if (const auto known = std::ranges::find(all, pod.uid, &PodChange::uid);
+            known != all.end()) {
+            *known = changeOf(pod, *known, status, seen.now);
+            continue;
+        }
+        const PodChange unchanged{.name = pod.name, .uid = pod.uid, .worker = pod.worker};
+        if (auto change = changeOf(pod, unchanged, status, seen.now);
+            change != unchanged && all.size() < kMaxPodChanges) {
+            all.push_back(std::move(change));
+        }
+    }
+    for (auto& change : all) {
+        if (change.deletedAt && !change.goneAt &&
+            std::ranges::count(pods, change.uid, &topology::Pod::uid) == 0) {
+            change.goneAt = seen.now;
+        }
+    }
+}
+
+bool hasCrashed(const PodChange& pod) {
+    return pod.exitedAt &&
+           (!pod.unreadyAt || *pod.exitedAt < *pod.unreadyAt + kLivenessTakesAtLeast);
+}
+
+void noteBacklogs(const Seen& seen, Status& status) {
+    if (!seen.app) {
+        return;
+    }
+    for (const auto& [worker, jobs] : seen.app->backlogs) {
+        if (!jobs) {
+            continue;
+        }
+        const auto known = std::ranges::find(status.backlogs, worker, &Backlog::worker);
+        if (known == status.backlogs.end()) {
+            status.backlogs.push_back({.worker = worker, .jobs = *jobs, .shrankAt = seen.now});
+            continue;
+        }
+        // An empty backlog is stamped when it ends: each change of the status is a write.
+        if (*jobs < known->jobs || (known->jobs == 0 && *jobs > 0)) {
+            known->shrankAt = seen.now;
+        }
+        if (*jobs > known->jobs) {
+            known->grewAt = seen.now;
+        }
+        known->jobs = *jobs;
+        if (!status.intentAt) {
+            known->grewBeforeFault = isPilingUp(*known, seen.now);
+        }
+    }
+}
+
+bool isPilingUp(const Backlog& backlog, base::WallTime now) {
+    return backlog.jobs > 0 && now >= backlog.shrankAt + kNoJobLeftFor &&
+           backlog.grewAt > backlog.shrankAt && backlog.grewAt >= now - kJobsArrivedWithin;
+}
+
+}  // namespace chaos::run

@@ -1,0 +1,150 @@
+// The closing check. Nothing can reach the probe, so the run deletes its pod with a long grace period:
+// at SIGTERM the probe ends the load and repeats the check, and its log stays readable meanwhile.
+#include <algorithm>
+
+#include "chaos/run/turn.h"
+#include "chaos/verdict/recovery.h"
+
+namespace chaos::run {
+namespace {
+
+// For the load's last requests, and for the log to arrive.
+constexpr std::chrono::seconds kLoadEndsWithin{12};
+constexpr std::chrono::seconds kWorkersReplacedWithin{240};
+// A count that has stood still for this long is not waiting for slow workers.
+constexpr std::chrono::seconds kWorkersIdleFor{20};
+
+std::chrono::seconds timeForCheck(const api::ChaosExperimentSpec& spec) {
+    return std::chrono::seconds(
+        spec.load.closingChecks.front().withinSeconds.value_or(api::kDefaultClosingSeconds));
+}
+
+// Also the seconds in which the probe stood still: their journeys have reached the application.
+probe::Tally totalTally(const Seen& seen, const std::string& name) {
+    probe::Tally out;
+    for (const auto* series : {&seen.series, &seen.stepSeries}) {
+        if (!*series) {
+            continue;
+        }
+        for (const auto& second : (*series)->seconds) {
+            if (const auto found = second.tallies.find(name); found != second.tallies.end()) {
+                out.count += found->second.count;
+                out.failed += found->second.failed;
+            }
+        }
+    }
+    return out;
+}
+
+std::vector<ClosingCount> closingCounts(const api::ChaosLoad& load,
+                                        const probe::ClosingAttempt& attempt, const Seen& seen) {
+    std::vector<ClosingCount> out;
+    for (const auto& step : load.closingChecks.front().steps) {
+        const auto count = api::expectedCountOf(step);
+        if (!count || out.size() == attempt.counted.size()) {
+            continue;
+        }
+        const auto journey =
+            std::ranges::find(load.journeys, count->journey, &api::ChaosJourney::name);
+        const auto ended = totalTally(seen, count->journey);
+        // The end of the load leaves journeys between two steps.
+        const auto begun =
+            journey == load.journeys.end()
+                ? 0
+                : totalTally(seen, journey->name + "/" + journey->steps.front().name).count;
+        out.push_back(
+            {count->journey, attempt.counted[out.size()], ended.count - ended.failed, begun});
+    }
+    return out;
+}
+
+bool isShort(const ClosingCount& count) {
+    return count.counted < count.succeeded;
+}
+
+}  // namespace
+
+// Workers whose backlog the run cannot see may have lost their server without a sign.
+bool Turn::mayRepairIdleWorkers() const {
+    const auto& s = step_.status;
+    return mayRepair() && seen_.app && !fault_->serversHit(spec_, s).empty() && s.recovery &&
+           std::ranges::none_of(s.recovery->repairs, &Repair::isOfWorkers) &&
+           (seen_.app->hasOtherWorkers || s.backlogs.size() < seen_.app->backlogs.size() ||
+            std::ranges::any_of(s.backlogs, [](const Backlog& one) { return one.jobs > 0; }));
+}
+
+void Turn::beginClosing() {
+    const auto checks = mayRepairIdleWorkers() ? 2 * timeForCheck(spec_) + kWorkersReplacedWithin
+                                               : timeForCheck(spec_);
+    const auto grace = checks + 2 * kLoadEndsWithin;
+    step_.actions.emplace_back(
+        RemoveProbe{probes::podName(run_.name), seen_.probe.uid, grace.count()});
+}
+
+// True while it goes on.
+bool Turn::isClosing() {
+    auto& state = recovery().closing;
+    const bool isUseless = isCalledOff() || !status().aborted.empty() || recovery().harmRemains ||
+                           !status().probeProblem.empty() || (!state && late());
+    if (spec_.load.closingChecks.empty() || isUseless ||
+        (state && state->outcome != ClosingOutcome::Running)) {
+        heedEnd();
+        return false;
+    }
+    if (!state) {
+        state = Closing{.startedAt = now()};
+        tell("stopping the load for the closing check");
+    }
+    waiting_ = "waiting for the closing check to pass";
+    const bool probeIsThere = seen_.probe.uid == status().probePodUid && !seen_.probe.ended;
+    if (probeIsThere && !seen_.probe.deleting) {
+        beginClosing();
+    }
+    const auto end = [&](ClosingOutcome outcome) {
+        state->outcome = outcome;
+        state->endedAt = now();
+        return false;
+    };
+    // The journeys of a pod that adds load count too, so they have to be known.
+    const bool isComplete =
+        seen_.series && seen_.series->header && (!fault_->addsRequests() || seen_.stepSeries);
+    const auto attempt = isComplete ? seen_.series->closing : std::nullopt;
+    if (attempt && noteAttempt(*attempt, *state)) {
+        const bool tooMany = std::ranges::any_of(
+            state->counts, [](const auto& one) { return one.counted > one.begun; });
+        return end(tooMany ? ClosingOutcome::Failed : ClosingOutcome::Passed);
+    }
+    auto from = state->startedAt + kLoadEndsWithin;
+    for (const auto& repair : recovery().repairs) {
+        from = std::max(from, repair.finishedAt.value_or(from));
+    }
+    if (now() < from + timeForCheck(spec_)) {
+        return (probeIsThere && !late()) || end(ClosingOutcome::Unknown);
+    }
+    if (!attempt) {
+        return end(ClosingOutcome::Unknown);
+    }
+    const auto missing = std::ranges::find_if(state->counts, isShort);
+    if (missing != state->counts.end() && state->changedAt <= now() - kWorkersIdleFor &&
+        mayRepairIdleWorkers()) {
+        const auto before = recovery().repairs.size();
+        addRepair({.kind = HarmKind::Workers, .message = verdict::countText(*missing)});
+        if (recovery().repairs.size() > before) {
+            return true;
+        }
+    }
+    return end(ClosingOutcome::Failed);
+}
+
+// True if nothing is missing any more.
+bool Turn::noteAttempt(const probe::ClosingAttempt& attempt, Closing& state) {
+    state.failedStep = attempt.failedStep;
+    if (auto counts = closingCounts(spec_.load, attempt, seen_);
+        attempt.failedStep.empty() && counts != state.counts) {
+        state.counts = std::move(counts);
+        state.changedAt = now();
+    }
+    return attempt.steady && std::ranges::none_of(state.counts, isShort);
+}
+
+}  // namespace chaos::run

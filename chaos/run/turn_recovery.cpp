@@ -1,0 +1,107 @@
+// After the fault: the run goes on watching until the application works as it did before, or until
+// its errors can no longer be a back-off.
+#include <algorithm>
+
+#include "chaos/model/harm.h"
+#include "chaos/model/measure.h"
+#include "chaos/model/programs.h"
+#include "chaos/run/turn.h"
+
+namespace chaos::run {
+namespace {
+
+// A circuit breaker commonly stays open for a minute.
+constexpr std::chrono::seconds kLeastPatience{75};
+// The kubelet waits up to five minutes before it restarts a container.
+constexpr std::chrono::seconds kPatienceWithCrashes{330};
+
+// The longest that the experiment lets anything fail; empty: only its time limit says.
+std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expected) {
+    auto out = std::max(
+        {expected.maxErrorSeconds, expected.maxReadOutageSeconds, expected.maxWriteOutageSeconds});
+    for (const auto& journey : expected.journeys) {
+        out = std::max(out, journey.maxErrorSeconds);
+    }
+    return out;
+}
+
+}  // namespace
+
+// Whoever ends a run does not want to wait for a recovery either. If the errors ended it, a run
+// that may repair the application stays to see whether that is needed.
+bool Turn::isCalledOff() const {
+    const auto& s = step_.status;
+    return !endedBy().empty() ||
+           (!s.aborted.empty() && !(hasSuffered(s) && spec_.safety.replaceBrokenPods));
+}
+
+// At the time limit, the run still takes the one poll that reads the logs for its last seconds.
+bool Turn::isOutOfTime() const {
+    const auto isWatched = [](const Status& one) { return one.recovery && one.recovery->since; };
+    return late() && (isWatched(run_.status) || !isWatched(step_.status));
+}
+
+// Empty while the fault itself explains errors, or has only just ended.
+std::optional<base::WallTime> Turn::serversBackSince() const {
+    const auto& s = step_.status;
+    if (s.wholeAt) {
+        return seenEnough() || late() ? faultOverAt() : std::nullopt;
+    }
+    // A fault of a node counts all pods, and web pods that have not reconnected may stay unready.
+    const auto subjects = fault_->subjects(scene());
+    const auto unready = std::ranges::count_if(unreadyBystanders(seen_, s), [&](const auto& pod) {
+        return std::ranges::count(subjects, pod.uid, &topology::Pod::uid) > 0;
+    });
+    if (!s.revertedAt || unready == 0 || s.readyAtEnd + unready < s.readyBefore) {
+        return std::nullopt;
+    }
+    return s.recovery && s.recovery->since ? s.recovery->since : now();
+}
+
+base::WallTime Turn::patienceEnd(base::WallTime since) const {
+    const auto& s = step_.status;
+    const auto limit = s.abortAt.value_or(since);
+    // A repair has to fit into the run's time limit too.
+    const auto latest = mayRepair() ? since + (limit - since) / 2 : limit;
+    const auto allowed = longestAllowedErrors(spec_.expectations);
+    const bool restarts = std::ranges::any_of(unreadyBystanders(seen_, s), [](const auto& pod) {
+        return pod.container.restarts > 0 && !pod.container.startedAt;
+    });
+    const auto patience = std::max(std::chrono::seconds(allowed.value_or(0)),
+                                   restarts ? kPatienceWithCrashes : kLeastPatience);
+    return std::max(since + kLeastPatience, allowed ? std::min(since + patience, latest) : latest);
+}
+
+// True when the application works again, or the run has waited long enough for that.
+bool Turn::hasWatchedRecovery() {
+    const auto since = serversBackSince();
+    const bool logsWereRead = run_.status.recovery && run_.status.recovery->since;
+    if (since || status().recovery) {
+        recovery().since = since;
+    }
+    if (!since) {
+        return false;
+    }
+    if (!status().probeProblem.empty()) {
+        return true;
+    }
+    if (!logsWereRead) {
+        return false;
+    }
+    auto health = healthSince(*since + kClocksApart, spec_, seen_, status());
+    if (health.proven && status().wholeAt) {
+        recovery().harm.clear();
+        return true;
+    }
+    const bool isOver = now() >= patienceEnd(*since) && (!health.harm.empty() || !seen_.series);
+    if (!isOver && !late()) {
+        return false;
+    }
+    recovery().harm = std::move(health.harm);
+    for (const auto& harm : recovery().harm) {
+        tell("the application has not recovered: " + harm.message);
+    }
+    return isOver;
+}
+
+}  // namespace chaos::run

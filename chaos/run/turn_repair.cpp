@@ -1,0 +1,175 @@
+// spec.safety.replaceBrokenPods: the pods of a program that stays broken are replaced one at a time,
+// and the run sees whether that has helped.
+#include <algorithm>
+
+#include "chaos/model/harm.h"
+#include "chaos/model/measure.h"
+#include "chaos/model/programs.h"
+#include "chaos/run/turn.h"
+#include "chaos/verdict/recovery.h"
+
+namespace chaos::run {
+namespace {
+
+// For the new pods to warm up, and for as many requests as prove that all of them work.
+constexpr std::chrono::seconds kRepairShowsWithin{75};
+
+std::vector<topology::Pod> podsOfRepair(const Repair& repair, std::vector<topology::Pod> pods) {
+    std::erase_if(pods, [&](const topology::Pod& pod) {
+        return repair.isOfWorkers() == pod.worker.empty() ||
+               (!repair.harm.worker.empty() && pod.worker != repair.harm.worker);
+    });
+    return pods;
+}
+
+bool isCuredBy(const Repair& repair, const Harm& harm) {
+    return repair.isOfWorkers() == (harm.kind == HarmKind::Workers) &&
+           (repair.harm.worker.empty() || harm.worker == repair.harm.worker);
+}
+
+}  // namespace
+
+bool Turn::mayRepair() const {
+    return spec_.safety.replaceBrokenPods && !hasTwin() && !run_.withoutFault && !late() &&
+           !isCalledOff() && !predict::permission(run_, seen_);
+}
+
+// The unready ones first, because deleting them takes no capacity.
+std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
+    const auto& s = step_.status;
+    // Otherwise only the new pods can be at fault, and more like them would make it worse.
+    const bool allWereExposed = fault_->addsRequests() || !fault_->serversHit(spec_, s).empty();
+    auto out = podsOfRepair(repair, programsOf(seen_, s));
+    std::erase_if(out, [&](const topology::Pod& pod) {
+        return pod.deletedAt || isNewerThan(pod, repair.startedAt) ||
+               (!allWereExposed && !isNewerThan(pod, s.intentAt.value_or(now())));
+    });
+    std::ranges::sort(out, {},
+                      [](const topology::Pod& pod) { return std::pair(pod.ready, pod.name); });
+    return out;
+}
+
+void Turn::addRepair(const Harm& harm) {
+    const Repair repair{.harm = harm, .startedAt = now()};
+    if (!podsToReplace(repair).empty()) {
+        recovery().repairs.push_back(repair);
+    }
+}
+
+void Turn::planRepairs() {
+    const auto all = recovery().harm;
+    // If the ledger fails too, the servers are broken, and new pods could not even start.
+    if (!mayRepair() || std::ranges::any_of(all, [](const Harm& harm) {
+            return harm.kind == HarmKind::Writes || harm.kind == HarmKind::Messages;
+        })) {
+        return;
+    }
+    for (const auto& harm : all) {
+        if (std::ranges::none_of(recovery().repairs,
+                                 [&](const Repair& known) { return isCuredBy(known, harm); })) {
+            addRepair(harm);
+        }
+    }
+}
+
+void Turn::replaceNextPod(Repair& repair) {
+    const auto pods = podsOfRepair(repair, programsOf(seen_, status()));
+    const auto last = std::ranges::find(pods, repair.podUid, &topology::Pod::uid);
+    if (last != pods.end() && !last->deletedAt) {
+        step_.actions.emplace_back(KillPod{run_.namespace_, last->name, last->uid, std::nullopt});
+        return;
+    }
+    // Only new pods count: a broken one may become ready and unready by turns.
+    const auto ready = std::ranges::count_if(pods, [&](const topology::Pod& pod) {
+        return pod.serving() && isNewerThan(pod, repair.startedAt);
+    });
+    const auto remaining = podsToReplace(repair);
+    // An autoscaler may have removed pods, which get no replacement.
+    const auto* tier = repair.isOfWorkers() ? "workers" : "web";
+    const auto desired = seen_.desired.find(tier);
+    const bool isScaledDown =
+        desired != seen_.desired.end() && last == pods.end() &&
+        topology::readyCount(topology::ofTier(seen_.pods, tier)) >= desired->second;
+    if (ready < repair.replaced && !isScaledDown) {
+        waiting_ = "waiting for the replacement of a broken pod";
+    } else if (remaining.empty()) {
+        repair.finishedAt = now();
+    } else {
+        const auto& next = remaining.front();
+        repair.podUid = next.uid;
+        ++repair.replaced;
+        tell("replacing pod " + next.name);
+        step_.notes.push_back(
+            {true, "ChaosRepairing", "replacing pod " + next.name + ": " + repair.harm.message});
+        step_.actions.emplace_back(KillPod{run_.namespace_, next.name, next.uid, std::nullopt});
+    }
+}
+
+void Turn::judgeRepair(Repair& repair) {
+    const auto finishedAt = repair.finishedAt.value_or(now());
+    const bool timeIsUp = now() >= finishedAt + kRepairShowsWithin;
+    waiting_ = "watching whether the new pods work";
+    // The load has stopped for the closing check, whose counts are the only evidence then.
+    if (auto& closing = recovery().closing) {
+        if (seen_.series && seen_.series->closing) {
+            noteAttempt(*seen_.series->closing, *closing);
+        }
+        if (closing->changedAt > repair.startedAt) {
+            repair.outcome = RepairOutcome::Helped;
+        } else if (timeIsUp) {
+            repair.outcome = RepairOutcome::DidNotHelp;
+        }
+        return;
+    }
+    const auto health = healthSince(finishedAt + kClocksApart, spec_, seen_, status());
+    const bool lasts =
+        std::ranges::any_of(health.harm, [&](const Harm& harm) { return isCuredBy(repair, harm); });
+    // The backlog also stops growing if no job arrives any more.
+    const bool takesJobs = std::ranges::none_of(status().backlogs, [&](const Backlog& backlog) {
+        return repair.isOfWorkers() && backlog.worker == repair.harm.worker && backlog.jobs > 0 &&
+               !backlog.grewBeforeFault && backlog.shrankAt < repair.startedAt;
+    });
+    const bool isSeen = seen_.series && clockProblem(*seen_.series, now()).empty();
+    if (isSeen && !lasts && takesJobs && (health.proven || timeIsUp)) {
+        repair.outcome = RepairOutcome::Helped;
+    } else if (timeIsUp) {
+        repair.outcome = isSeen ? RepairOutcome::DidNotHelp : RepairOutcome::Unfinished;
+    }
+}
+
+// True while one goes on.
+bool Turn::isRepairing() {
+    auto& all = recovery().repairs;
+    bool running = false;
+    for (auto& repair : all) {
+        if (repair.outcome != RepairOutcome::Running) {
+            continue;
+        }
+        if (!mayRepair()) {
+            repair.outcome = RepairOutcome::Unfinished;
+        } else if (!repair.finishedAt) {
+            replaceNextPod(repair);
+            return true;
+        } else if (std::ranges::all_of(all, [](const Repair& one) {
+                       return one.finishedAt || one.outcome != RepairOutcome::Running;
+                   })) {
+            judgeRepair(repair);
+        }
+        if (repair.outcome == RepairOutcome::Running) {
+            running = true;
+        } else {
+            tell("replacing " + verdict::replacedPods(repair) +
+                 (repair.outcome == RepairOutcome::Helped ? " has helped"
+                                                          : " was not seen to help"));
+        }
+    }
+    recovery().harmRemains =
+        !hasTwin() && std::ranges::any_of(recovery().harm, [&](const Harm& harm) {
+            return std::ranges::none_of(all, [&](const Repair& repair) {
+                return isCuredBy(repair, harm) && repair.outcome == RepairOutcome::Helped;
+            });
+        });
+    return running;
+}
+
+}  // namespace chaos::run

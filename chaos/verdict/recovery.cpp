@@ -1,0 +1,133 @@
+#include "chaos/verdict/recovery.h"
+
+#include <algorithm>
+#include <chrono>
+
+namespace chaos::verdict {
+namespace {
+
+constexpr const char* kNotRecovered = "NotRecovered";
+constexpr const char* kBrokenAfterFault = "the application is broken after the fault: ";
+// A client's back-off may take this long, so a shorter watch cannot call errors lasting.
+constexpr std::chrono::seconds kShortestFairWatch{30};
+
+std::chrono::seconds watchedAfterRecovery(const run::Status& status) {
+    const auto since = status.recovery ? status.recovery->since : std::nullopt;
+    return since && status.observedUntil
+               ? std::chrono::duration_cast<std::chrono::seconds>(*status.observedUntil - *since)
+               : std::chrono::seconds(0);
+}
+
+std::string outcomeOfRepair(const run::Repair& repair) {
+    const auto replacing = "; replacing " + replacedPods(repair);
+    switch (repair.outcome) {
+        case run::RepairOutcome::Helped:
+            return replacing + " helped";
+        case run::RepairOutcome::DidNotHelp:
+            return replacing + " did not help";
+        default:
+            return "; the run could not finish its repair after " + replacedPods(repair);
+    }
+}
+
+}  // namespace
+
+std::string replacedPods(const run::Repair& repair) {
+    const auto count = std::to_string(repair.replaced);
+    const std::string pods = repair.replaced == 1 ? " pod" : " pods";
+    if (!repair.isOfWorkers()) {
+        return count + " web" + pods;
+    }
+    return repair.harm.worker.empty() ? count + " worker" + pods
+                                      : count + pods + " of the worker " + repair.harm.worker;
+}
+
+std::string countText(const run::ClosingCount& count) {
+    const auto others = count.begun - count.succeeded;
+    return std::to_string(count.succeeded) + " journeys " + count.journey + " succeeded" +
+           (others > 0 ? " and " + std::to_string(others) + " did not" : "") +
+           ", and the count rose by " + std::to_string(count.counted);
+}
+
+std::string afterRecovery(const run::Status& status) {
+    return std::to_string(watchedAfterRecovery(status).count()) + " s after the recovery";
+}
+
+std::vector<Assertion> judgeRecovery(const Case& of) {
+    const auto& recovery = of.status.recovery;
+    if (!recovery) {
+        return {};
+    }
+    if (recovery->harm.empty()) {
+        // Only the closing check has shown that the workers were idle.
+        const auto repair =
+            std::ranges::find(recovery->repairs, run::RepairOutcome::Helped, &run::Repair::outcome);
+        if (repair == recovery->repairs.end()) {
+            return {};
+        }
+        return {{Grade::Broken, kNotRecovered,
+                 kBrokenAfterFault + repair->harm.message + outcomeOfRepair(*repair)}};
+    }
+    auto numbers = afterRecovery(of.status);
+    for (const auto& harm : recovery->harm) {
+        numbers += ", " + harm.message;
+    }
+    if (watchedAfterRecovery(of.status) < kShortestFairWatch) {
+        return {
+            {Grade::Unknown, "RecoveryNotSeen",
+             "it is not known whether the application recovers: the run reached its time limit " +
+                 numbers + "; raise spec.safety.abortAfterSeconds"}};
+    }
+    for (const auto& repair : recovery->repairs) {
+        numbers += outcomeOfRepair(repair);
+    }
+    if (recovery->harmRemains && recovery->repairs.empty()) {
+        numbers +=
+            "; if its clients do not reconnect, run: kubectl scalableapp restart " + of.spec.app;
+    }
+    return {{Grade::Broken, kNotRecovered, kBrokenAfterFault + numbers}};
+}
+
+std::vector<Assertion> judgeClosingCheck(const Case& of) {
+    const auto& recovery = of.status.recovery;
+    if (of.spec.load.closingChecks.empty()) {
+        return {};
+    }
+    const auto name = "closing check " + of.spec.load.closingChecks.front().name;
+    const auto closing = recovery && recovery->closing ? *recovery->closing : run::Closing();
+    std::string numbers =
+        closing.failedStep.empty() ? "" : "the step " + closing.failedStep + " failed";
+    for (const auto& count : closing.counts) {
+        numbers += (numbers.empty() ? "" : "; ") + countText(count);
+    }
+    switch (closing.outcome) {
+        case run::ClosingOutcome::Passed:
+            return {{Grade::Holds, "",
+                     name + " holds: " + (numbers.empty() ? "every step succeeded" : numbers)}};
+        case run::ClosingOutcome::Failed:
+            return {{Grade::Broken, "ClosingCheckFailed", name + " is broken: " + numbers}};
+        default:
+            return {{Grade::Unknown, "ClosingCheckUnknown",
+                     name + (recovery && recovery->harmRemains
+                                 ? " did not run, because the application does not work"
+                                 : " has no result: it needs its withinSeconds before "
+                                   "spec.safety.abortAfterSeconds, and the probe's log")}};
+    }
+}
+
+bool asksNoFindings(const api::ChaosExperimentSpec& spec) {
+    return spec.expectations.noFindings;
+}
+
+std::vector<Assertion> judgeNoFindings(const Case& of) {
+    std::string reasons;
+    for (const auto& finding : of.status.findings) {
+        reasons += (reasons.empty() ? "" : ", ") + finding.reason;
+    }
+    if (reasons.empty()) {
+        return {{Grade::Holds, "", "noFindings holds: no check saw a weakness"}};
+    }
+    return {{Grade::Broken, "HasFindings", "noFindings is broken: the run found " + reasons}};
+}
+
+}  // namespace chaos::verdict
