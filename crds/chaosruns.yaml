@@ -1402,6 +1402,14 @@ spec:
                       description: When the backlog last shrank or was empty.
                       type: string
                       format: date-time
+                    lowest:
+                      description: The backlog at that time.
+                      type: integer
+                      format: int64
+                      minimum: 0
+                    hasShrunk:
+                      description: True if it was ever seen to shrink.
+                      type: boolean
                     grewAt:
                       description: When it last grew.
                       type: string
@@ -1434,6 +1442,7 @@ spec:
                           - Messages
                           - WebPods
                           - Workers
+                          - WorkerPods
                         worker:
                           description: Name of the worker, if it is known.
                           type: string
@@ -1471,6 +1480,7 @@ spec:
                               - Messages
                               - WebPods
                               - Workers
+                              - WorkerPods
                             worker:
                               description: Name of the worker, if it is known.
                               type: string
@@ -1532,6 +1542,10 @@ spec:
                         items:
                           type: object
                           properties:
+                            step:
+                              description: Name of the step that reads it.
+                              type: string
+                              maxLength: 32
                             journey:
                               description: Name of the journey.
                               type: string

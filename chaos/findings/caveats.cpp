@@ -7,6 +7,8 @@
 namespace chaos::findings {
 namespace {
 
+constexpr std::chrono::seconds kLongWait{8};
+
 void addJourneyCaveats(const api::ChaosExperimentSpec& spec, const run::Measurements& all,
                        std::vector<std::string>& out) {
     if (all.uncheckedRedirects) {
@@ -48,18 +50,28 @@ void addWorkerCaveats(const run::Status& status, const topology::App& app,
                       std::vector<std::string>& out) {
     std::string unseen;
     std::string behind;
+    std::string waiting;
     for (const auto& [worker, jobs] : app.backlogs) {
         const auto known = std::ranges::find(status.backlogs, worker, &run::Backlog::worker);
         if (known == status.backlogs.end()) {
             unseen += (unseen.empty() ? "" : ", ") + worker;
         } else if (known->grewBeforeFault) {
             behind += (behind.empty() ? "" : ", ") + worker;
+        } else if (known->jobs > known->lowest &&
+                   known->shrankAt + kLongWait <= status.observedUntil &&
+                   (!status.recovery || status.recovery->harm.empty())) {
+            waiting += (waiting.empty() ? "" : ", ") + worker;
         }
     }
     if (!unseen.empty()) {
         out.push_back("the run could not see whether the worker " + unseen +
                       " takes jobs, because the operator reported no backlog: see whether it can "
                       "reach the queue or Redis");
+    }
+    if (!waiting.empty()) {
+        out.push_back("the worker " + waiting +
+                      " had finished no job for a while when the run ended, but too few waited to "
+                      "tell long jobs from a lost connection: use a load that sends it jobs");
     }
     if (!behind.empty()) {
         out.push_back("the run could not see whether the worker " + behind +

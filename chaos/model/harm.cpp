@@ -27,6 +27,7 @@ struct Signal {
     std::string what;  // "requests"
     int64_t needed;    // so many have to be as before
     std::function<probe::Tally(const probe::Second&)> in;
+    int64_t allowedPercent = 0;  // in the steady state
 };
 
 void addUp(probe::Tally& into, const probe::Tally& more) {
@@ -49,8 +50,12 @@ probe::Tally totalOf(const Signal& signal, const probe::Series& series, base::Wa
 void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTime from,
                  const Status& status, Health& out) {
     const auto intent = status.intentAt.value_or(from);
-    const auto usual =
+    auto usual =
         totalOf(signal, series, status.steadySince.value_or(intent), intent - kClocksApart);
+    // A short steady state can be clean by chance. That is unlikely only if three errors were due.
+    if (usual.failed == 0) {
+        usual.failed = std::min<int64_t>(3, usual.count * signal.allowedPercent / 100);
+    }
     probe::Tally all;
     probe::Tally recent;
     int64_t seconds = 0;
@@ -61,16 +66,19 @@ void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTi
         }
         if (!second.blind()) {
             addUp(all, signal.in(second));
-            recent = ++seconds <= kRecentSeconds ? all : recent;
-            enough = seconds >= kLongestStretchSeconds ||
+            // A rare journey is judged by its last attempt.
+            recent = ++seconds <= kRecentSeconds || recent.count == 0 ? all : recent;
+            enough = (seconds >= kLongestStretchSeconds && all.count > 0) ||
                      (seconds >= kFewestCleanSeconds && all.count >= signal.needed);
         }
     }
     out.proven = out.proven && enough && !exceedsUsual(all, usual);
-    if (exceedsUsual(recent, usual)) {
-        out.harm.push_back({.kind = signal.kind,
-                            .message = to_string(recent.failed) + " of the last " +
-                                       to_string(recent.count) + " " + signal.what + " failed"});
+    for (const auto& [tally, into] : {std::pair(recent, &out.harm), std::pair(all, &out.doubts)}) {
+        if (exceedsUsual(tally, usual)) {
+            into->push_back({.kind = signal.kind,
+                             .message = to_string(tally.failed) + " of the last " +
+                                        to_string(tally.count) + " " + signal.what + " failed"});
+        }
     }
 }
 
@@ -86,14 +94,16 @@ probe::Tally serverErrorsIn(const probe::Second& second) {
 void judgeRequests(const probe::Series& series, base::WallTime from,
                    const api::ChaosExperimentSpec& spec, const Status& status, Health& out) {
     const auto pods = std::max<int64_t>(1, status.webPodsBefore);
-    judgeSignal({HarmKind::Requests, "requests", kRequestsPerPod * pods, everyRequestIn}, series,
-                from, status, out);
+    const auto allowed = spec.steadyState.webErrorPercent;
+    judgeSignal({HarmKind::Requests, "requests", kRequestsPerPod * pods, everyRequestIn, allowed},
+                series, from, status, out);
     for (const auto& journey : spec.load.journeys) {
         Signal signal{HarmKind::Requests, "journeys " + journey.name, 0,
                       [&](const probe::Second& second) {
                           const auto found = second.tallies.find(journey.name);
                           return found == second.tallies.end() ? probe::Tally() : found->second;
-                      }};
+                      },
+                      allowed};
         // A rare journey holds the run up only if the fault has made it fail.
         if (totalOf(signal, series, status.intentAt.value_or(from), base::WallTime::max()).failed >
             0) {
@@ -103,14 +113,14 @@ void judgeRequests(const probe::Series& series, base::WallTime from,
     }
     for (const auto& view : series.views) {
         if (isOfWebPods(view) && view.series.header) {
-            judgeSignal(
-                {HarmKind::Requests, "requests straight to the web pods", pods, serverErrorsIn},
-                view.series, from, status, out);
+            judgeSignal({HarmKind::Requests, "requests straight to the web pods", pods,
+                         serverErrorsIn, allowed},
+                        view.series, from, status, out);
         }
     }
 }
 
-void judgePrograms(const Seen& seen, const Status& status, Health& out) {
+void judgePrograms(const Seen& seen, const Status& status, bool withBacklogs, Health& out) {
     const auto add = [&](HarmKind kind, const std::string& worker, std::string message) {
         out.proven = false;
         if (std::ranges::none_of(out.harm, [&](const Harm& known) {
@@ -119,23 +129,23 @@ void judgePrograms(const Seen& seen, const Status& status, Health& out) {
             out.harm.push_back({kind, worker, std::move(message)});
         }
     };
-    for (const auto& pod : unreadyBystanders(seen, status)) {
-        add(pod.worker.empty() ? HarmKind::WebPods : HarmKind::Workers, pod.worker,
-            "pod " + pod.name + " is not ready");
-    }
     const auto pods = programsOf(seen, status);
     for (const auto& backlog : status.backlogs) {
         // A worker that has no pod yet is being scaled up.
         const bool runs = std::ranges::any_of(pods, [&](const topology::Pod& pod) {
             return pod.worker == backlog.worker && pod.serving();
         });
-        if (runs && !backlog.grewBeforeFault && isPilingUp(backlog, seen.now)) {
+        if (withBacklogs && runs && !backlog.grewBeforeFault && isPilingUp(backlog, seen.now)) {
             const auto lasted =
                 std::chrono::duration_cast<std::chrono::seconds>(seen.now - backlog.shrankAt);
             add(HarmKind::Workers, backlog.worker,
                 to_string(backlog.jobs) + " jobs wait for the worker " + backlog.worker +
-                    ", and their number has only grown for " + to_string(lasted.count()) + " s");
+                    ", and their number has not fallen for " + to_string(lasted.count()) + " s");
         }
+    }
+    for (const auto& pod : unreadyBystanders(seen, status)) {
+        add(pod.worker.empty() ? HarmKind::WebPods : HarmKind::WorkerPods, pod.worker,
+            "pod " + pod.name + " is not ready");
     }
 }
 
@@ -161,8 +171,8 @@ bool isOfWebPods(const probe::View& view) {
 }
 
 Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, const Seen& seen,
-                   const Status& status) {
-    Health out{.proven = true, .harm = {}};
+                   const Status& status, bool withBacklogs) {
+    Health out{.proven = true, .harm = {}, .doubts = {}};
     if (seen.series && seen.series->header) {
         judgeRequests(*seen.series, from, spec, status, out);
     } else {
@@ -177,7 +187,7 @@ Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, co
             out.proven = false;
         }
     }
-    judgePrograms(seen, status, out);
+    judgePrograms(seen, status, withBacklogs, out);
     return out;
 }
 

@@ -18,13 +18,15 @@
 namespace chaos::run {
 
 struct Health {
-    bool proven = false;     // enough was seen, and all of it was as before
-    std::vector<Harm> harm;  // in the last seconds. Errors that have ended are not in here
+    bool proven = false;       // enough was seen, and all of it was as before
+    std::vector<Harm> harm;    // in the last seconds. Errors that have ended are not in here
+    std::vector<Harm> doubts;  // in all the seconds that have to be as before
 };
 
 // Judges nothing from before `from`. Precondition: status.intentAt.
+// `withBacklogs`: the fault may have affected the workers.
 Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, const Seen& seen,
-                   const Status& status);
+                   const Status& status, bool withBacklogs);
 
 // Whether `now` has more failures than chance explains, at the rate of `usual`.
 bool exceedsUsual(const probe::Tally& now, const probe::Tally& usual);

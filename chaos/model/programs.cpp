@@ -8,6 +8,9 @@ namespace {
 // RabbitMQ updates its metrics every five seconds.
 constexpr std::chrono::seconds kNoJobLeftFor{8};
 constexpr std::chrono::seconds kJobsArrivedWithin{15};
+// Fewer may be long jobs that workers are busy with.
+constexpr int64_t kManyJobs = 10;
+constexpr int64_t kJobsOfSlowWorkers = 5;
 constexpr std::chrono::seconds kLivenessTakesAtLeast{15};
 
 base::WallTime wholeSecondOf(base::WallTime moment) {
@@ -15,7 +18,8 @@ base::WallTime wholeSecondOf(base::WallTime moment) {
 }
 
 bool isBystander(const topology::Pod& pod, const Status& status) {
-    return status.intentAt && !pod.deletedAt && !isNewerThan(pod, *status.intentAt) &&
+    return status.intentAt && !pod.deletedAt && !pod.isFinished &&
+           !isNewerThan(pod, *status.intentAt) &&
            std::ranges::count(status.targets, pod.uid, &Target::uid) == 0;
 }
 
@@ -32,8 +36,10 @@ PodChange changeOf(const topology::Pod& pod, PodChange out, const Status& status
     once(out.deletedAt, pod.deletedAt >= wholeSecondOf(intent));
     once(out.goneAt, out.deletedAt && pod.ended);
     once(out.readyAt, isNewerThan(pod, intent) && pod.serving());
+    // Some workers end themselves after a number of jobs.
+    const bool recycles = pod.container.exitCode == 0 && pod.container.restarts > 1;
     if (isBystander(pod, status) && !out.exitedAt) {
-        if (pod.container.exitedAt >= wholeSecondOf(intent)) {
+        if (pod.container.exitedAt >= wholeSecondOf(intent) && !recycles) {
             out.exitedAt = pod.container.exitedAt;
             out.exitCode = pod.container.exitCode;
         } else {
@@ -104,26 +110,30 @@ void noteBacklogs(const Seen& seen, Status& status) {
         }
         const auto known = std::ranges::find(status.backlogs, worker, &Backlog::worker);
         if (known == status.backlogs.end()) {
-            status.backlogs.push_back({.worker = worker, .jobs = *jobs, .shrankAt = seen.now});
+            status.backlogs.push_back(
+                {.worker = worker, .jobs = *jobs, .shrankAt = seen.now, .lowest = *jobs});
             continue;
         }
         // An empty backlog is stamped when it ends: each change of the status is a write.
         if (*jobs < known->jobs || (known->jobs == 0 && *jobs > 0)) {
             known->shrankAt = seen.now;
+            known->lowest = std::min(*jobs, known->jobs);
+            known->hasShrunk = known->hasShrunk || *jobs < known->jobs;
         }
         if (*jobs > known->jobs) {
             known->grewAt = seen.now;
         }
         known->jobs = *jobs;
         if (!status.intentAt) {
-            known->grewBeforeFault = isPilingUp(*known, seen.now);
+            known->grewBeforeFault = !known->hasShrunk && known->jobs >= kJobsOfSlowWorkers;
         }
     }
 }
 
 bool isPilingUp(const Backlog& backlog, base::WallTime now) {
-    return backlog.jobs > 0 && now >= backlog.shrankAt + kNoJobLeftFor &&
-           backlog.grewAt > backlog.shrankAt && backlog.grewAt >= now - kJobsArrivedWithin;
+    const auto added = backlog.jobs - backlog.lowest;
+    return now >= backlog.shrankAt + kNoJobLeftFor &&
+           (added >= kManyJobs || (added > 1 && backlog.grewAt >= now - kJobsArrivedWithin));
 }
 
 }  // namespace chaos::run

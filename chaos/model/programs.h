@@ -28,7 +28,7 @@ bool hasCrashed(const PodChange& pod);
 
 void noteBacklogs(const Seen& seen, Status& status);
 
-// Jobs arrive, and none has left for a while. One long job in a list of active ones is no such case.
+// No job has left for a while, although many have arrived or some still do.
 bool isPilingUp(const Backlog& backlog, base::WallTime now);
 
 }  // namespace chaos::run

@@ -41,18 +41,21 @@ struct Backlog {
     std::string worker = {};
     int64_t jobs = 0;
     base::WallTime shrankAt = {};  // or was empty
+    int64_t lowest = 0;            // since then
     std::optional<base::WallTime> grewAt = {};
+    bool hasShrunk = false;
     bool grewBeforeFault = false;  // so that its growth says nothing about the fault
     bool operator==(const Backlog&) const = default;
 };
 
-enum class HarmKind { Requests, Writes, Messages, WebPods, Workers };
+enum class HarmKind { Requests, Writes, Messages, WebPods, Workers, WorkerPods };
 
 // Something that worked before the fault, and does not work now.
 struct Harm {
     HarmKind kind = HarmKind::Requests;
-    std::string worker = {};   // of Workers; empty: not known which
+    std::string worker = {};   // of Workers and WorkerPods; empty: not known which
     std::string message = {};  // "250 of the last 250 requests failed"
+    bool isOfWorkers() const { return kind == HarmKind::Workers || kind == HarmKind::WorkerPods; }
     bool operator==(const Harm&) const = default;
 };
 
@@ -68,11 +71,12 @@ struct Repair {
     RepairOutcome outcome = RepairOutcome::Running;
     bool operator==(const Repair&) const = default;
 
-    bool isOfWorkers() const { return harm.kind == HarmKind::Workers; }
+    bool isOfWorkers() const { return harm.isOfWorkers(); }
 };
 
 // A number that the closing check reads, against the journeys that should have raised it.
 struct ClosingCount {
+    std::string step = {};
     std::string journey = {};
     int64_t counted = 0;    // by how much it has risen since the run began
     int64_t succeeded = 0;  // journeys

@@ -15,7 +15,8 @@ constexpr std::array kHits{"Pending", "Accepted", "Deleting", "Dead", "Missed"};
 constexpr std::array kStates{"Pending", "Applied", "Reverted"};
 constexpr std::array kStepOutcomes{"Held", "Latency", "Errors", "NotMeasured"};
 constexpr std::array kStrainKinds{"Restarted", "NotReady", "CPULimit"};
-constexpr std::array kHarmKinds{"Requests", "Writes", "Messages", "WebPods", "Workers"};
+constexpr std::array kHarmKinds{"Requests", "Writes",  "Messages",
+                                "WebPods",  "Workers", "WorkerPods"};
 constexpr std::array kRepairOutcomes{"Running", "Helped", "DidNotHelp", "Unfinished"};
 constexpr std::array kClosingOutcomes{"Running", "Passed", "Failed", "Unknown"};
 
@@ -552,7 +553,9 @@ void fields(IO& io, Backlog& x) {
     io.text("worker", x.worker);
     io.number("jobs", x.jobs);
     io.time("shrankAt", x.shrankAt);
+    io.number("lowest", x.lowest);
     io.time("grewAt", x.grewAt);
+    io.boolean("hasShrunk", x.hasShrunk);
     io.boolean("grewBeforeFault", x.grewBeforeFault);
 }
 
@@ -575,6 +578,7 @@ void fields(IO& io, Repair& x) {
 
 template <class IO>
 void fields(IO& io, ClosingCount& x) {
+    io.text("step", x.step);
     io.text("journey", x.journey);
     io.number("counted", x.counted);
     io.number("succeeded", x.succeeded);

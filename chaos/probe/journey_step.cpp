@@ -59,6 +59,21 @@ std::optional<std::string> valueInJson(const std::string& body, const std::strin
     return value->is_string() ? value->get<std::string>() : base::dumpJson(*value);
 }
 
+// Its digits, without separators of thousands: "1,231" is 1231.
+std::string numberAt(std::string_view text) {
+    const auto digitsOf = [](std::string_view part) {
+        return part.substr(0, part.find_first_not_of("0123456789"));
+    };
+    std::string out(digitsOf(text));
+    text.remove_prefix(out.size());
+    while (!out.empty() && text.find_first_of(",. '") == 0 &&
+           digitsOf(text.substr(1)).size() == 3) {
+        out += text.substr(1, 3);
+        text.remove_prefix(4);
+    }
+    return out;
+}
+
 std::optional<std::string> valueInText(const std::string& body,
                                        const api::JourneyCapture& capture) {
     const auto marker = body.find(capture.after);
@@ -67,7 +82,7 @@ std::optional<std::string> valueInText(const std::string& body,
     }
     const auto begin = marker + capture.after.size();
     if (capture.until.empty()) {  // a count of the closing check
-        return body.substr(begin, body.find_first_not_of("0123456789", begin) - begin);
+        return numberAt(std::string_view(body).substr(begin));
     }
     const auto end = body.find(capture.until, begin);
     return end == std::string::npos ? std::nullopt : std::optional(body.substr(begin, end - begin));

@@ -5,7 +5,9 @@
 namespace chaos::probe {
 namespace {
 
-constexpr std::chrono::milliseconds kOvertakingMargin{500};
+// Visitors who wait for a lock may look for the result only once a second.
+constexpr std::chrono::milliseconds kOvertakingMargin{1200};
+constexpr std::chrono::milliseconds kSlowRequest{500};
 constexpr int64_t kSlowInARow = 4;
 // Longer than any timeout of a journey.
 constexpr std::chrono::seconds kQuickRemembered{12};
@@ -24,7 +26,7 @@ bool PileUp::finished(int64_t number, bool succeeded, Micros took, Micros now) {
     if (succeeded) {
         recent_.emplace_back(now, number);
     }
-    if (took < kOvertakingMargin) {
+    if (took < kSlowRequest) {
         quickByEnd_.emplace_back(now, number);
         quick_.insert(number);
         return false;

@@ -23,7 +23,7 @@ class PileUp {
     using Micros = std::chrono::microseconds;
 
     int64_t begun() { return next_++; }
-    // True if the request was overtaken by half a second, and the four before it were slow as well.
+    // True if the request was overtaken by over a second, and the four before it were slow as well.
     bool finished(int64_t number, bool succeeded, Micros took, Micros now);
 
   private:

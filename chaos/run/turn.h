@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "chaos/faults/fault.h"
+#include "chaos/model/harm.h"
 #include "chaos/predict/predict.h"
 #include "chaos/run/machine.h"
 
@@ -90,6 +91,7 @@ class Turn {
     bool hasWatchedRecovery();
     std::optional<base::WallTime> serversBackSince() const;
     base::WallTime patienceEnd(base::WallTime since) const;
+    Health healthFrom(base::WallTime moment) const;
     bool isCalledOff() const;
     bool isOutOfTime() const;
     Recovery& recovery() {

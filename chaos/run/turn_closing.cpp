@@ -52,8 +52,8 @@ std::vector<ClosingCount> closingCounts(const api::ChaosLoad& load,
             journey == load.journeys.end()
                 ? 0
                 : totalTally(seen, journey->name + "/" + journey->steps.front().name).count;
-        out.push_back(
-            {count->journey, attempt.counted[out.size()], ended.count - ended.failed, begun});
+        out.push_back({step.name, count->journey, attempt.counted[out.size()],
+                       ended.count - ended.failed, begun});
     }
     return out;
 }

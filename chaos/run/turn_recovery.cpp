@@ -15,6 +15,8 @@ constexpr std::chrono::seconds kLeastPatience{75};
 // The kubelet waits up to five minutes before it restarts a container.
 constexpr std::chrono::seconds kPatienceWithCrashes{330};
 
+constexpr std::chrono::seconds kLastPollWithin{5};
+
 // The longest that the experiment lets anything fail; empty: only its time limit says.
 std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expected) {
     auto out = std::max(
@@ -38,7 +40,9 @@ bool Turn::isCalledOff() const {
 // At the time limit, the run still takes the one poll that reads the logs for its last seconds.
 bool Turn::isOutOfTime() const {
     const auto isWatched = [](const Status& one) { return one.recovery && one.recovery->since; };
-    return late() && (isWatched(run_.status) || !isWatched(step_.status));
+    // A CRD of an earlier release drops the field, so that poll would never come.
+    return late() && (isWatched(run_.status) || !isWatched(step_.status) ||
+                      step_.status.abortAt <= now() - kLastPollWithin);
 }
 
 // Empty while the fault itself explains errors, or has only just ended.
@@ -72,6 +76,13 @@ base::WallTime Turn::patienceEnd(base::WallTime since) const {
     return std::max(since + kLeastPatience, allowed ? std::min(since + patience, latest) : latest);
 }
 
+Health Turn::healthFrom(base::WallTime moment) const {
+    const auto& s = step_.status;
+    const bool reachesWorkers =
+        !hasTwin() && (spec_.target.tier == "Workers" || !fault_->serversHit(spec_, s).empty());
+    return healthSince(moment + kClocksApart, spec_, seen_, s, reachesWorkers);
+}
+
 // True when the application works again, or the run has waited long enough for that.
 bool Turn::hasWatchedRecovery() {
     const auto since = serversBackSince();
@@ -88,7 +99,7 @@ bool Turn::hasWatchedRecovery() {
     if (!logsWereRead) {
         return false;
     }
-    auto health = healthSince(*since + kClocksApart, spec_, seen_, status());
+    auto health = healthFrom(*since);
     if (health.proven && status().wholeAt) {
         recovery().harm.clear();
         return true;
@@ -97,7 +108,7 @@ bool Turn::hasWatchedRecovery() {
     if (!isOver && !late()) {
         return false;
     }
-    recovery().harm = std::move(health.harm);
+    recovery().harm = std::move(health.harm.empty() ? health.doubts : health.harm);
     for (const auto& harm : recovery().harm) {
         tell("the application has not recovered: " + harm.message);
     }

@@ -14,6 +14,9 @@ namespace {
 // For the new pods to warm up, and for as many requests as prove that all of them work.
 constexpr std::chrono::seconds kRepairShowsWithin{75};
 
+// A count that moves later may be of jobs that were waiting for their retry.
+constexpr std::chrono::seconds kWorkersResumeWithin{20};
+
 std::vector<topology::Pod> podsOfRepair(const Repair& repair, std::vector<topology::Pod> pods) {
     std::erase_if(pods, [&](const topology::Pod& pod) {
         return repair.isOfWorkers() == pod.worker.empty() ||
@@ -22,8 +25,17 @@ std::vector<topology::Pod> podsOfRepair(const Repair& repair, std::vector<topolo
     return pods;
 }
 
+bool mostRequestsFail(const Seen& seen) {
+    constexpr double kMostPercent = 80;
+    if (!seen.series || !seen.series->header || seen.series->seconds.empty()) {
+        return false;
+    }
+    const auto end = seen.series->startOf(seen.series->seconds.back());
+    return probes::over(*seen.series, end - probes::kPeak, end).errorPercent() >= kMostPercent;
+}
+
 bool isCuredBy(const Repair& repair, const Harm& harm) {
-    return repair.isOfWorkers() == (harm.kind == HarmKind::Workers) &&
+    return repair.isOfWorkers() == harm.isOfWorkers() &&
            (repair.harm.worker.empty() || harm.worker == repair.harm.worker);
 }
 
@@ -40,8 +52,11 @@ std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
     // Otherwise only the new pods can be at fault, and more like them would make it worse.
     const bool allWereExposed = fault_->addsRequests() || !fault_->serversHit(spec_, s).empty();
     auto out = podsOfRepair(repair, programsOf(seen_, s));
+    const bool onlyUnready =
+        repair.harm.kind == HarmKind::WebPods || repair.harm.kind == HarmKind::WorkerPods;
     std::erase_if(out, [&](const topology::Pod& pod) {
-        return pod.deletedAt || isNewerThan(pod, repair.startedAt) ||
+        return pod.deletedAt || pod.isFinished || (onlyUnready && pod.ready) ||
+               isNewerThan(pod, repair.startedAt) ||
                (!allWereExposed && !isNewerThan(pod, s.intentAt.value_or(now())));
     });
     std::ranges::sort(out, {},
@@ -51,7 +66,11 @@ std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
 
 void Turn::addRepair(const Harm& harm) {
     const Repair repair{.harm = harm, .startedAt = now()};
-    if (!podsToReplace(repair).empty()) {
+    const auto pods = podsToReplace(repair);
+    // Deleting the only web pod would also stop what still works.
+    const bool takesLastPod = !repair.isOfWorkers() && pods.size() == 1 && pods.front().ready &&
+                              topology::readyCount(topology::ofTier(seen_.pods, "web")) == 1;
+    if (!pods.empty() && (!takesLastPod || mostRequestsFail(seen_))) {
         recovery().repairs.push_back(repair);
     }
 }
@@ -116,21 +135,21 @@ void Turn::judgeRepair(Repair& repair) {
         }
         if (closing->changedAt > repair.startedAt) {
             repair.outcome = RepairOutcome::Helped;
-        } else if (timeIsUp) {
+        } else if (now() >= finishedAt + kWorkersResumeWithin) {
             repair.outcome = RepairOutcome::DidNotHelp;
         }
         return;
     }
-    const auto health = healthSince(finishedAt + kClocksApart, spec_, seen_, status());
+    const auto health = healthFrom(finishedAt);
     const bool lasts =
         std::ranges::any_of(health.harm, [&](const Harm& harm) { return isCuredBy(repair, harm); });
     // The backlog also stops growing if no job arrives any more.
     const bool takesJobs = std::ranges::none_of(status().backlogs, [&](const Backlog& backlog) {
-        return repair.isOfWorkers() && backlog.worker == repair.harm.worker && backlog.jobs > 0 &&
-               !backlog.grewBeforeFault && backlog.shrankAt < repair.startedAt;
+        return repair.harm.kind == HarmKind::Workers && backlog.worker == repair.harm.worker &&
+               backlog.jobs > 0 && !backlog.grewBeforeFault && backlog.shrankAt < repair.startedAt;
     });
     const bool isSeen = seen_.series && clockProblem(*seen_.series, now()).empty();
-    if (isSeen && !lasts && takesJobs && (health.proven || timeIsUp)) {
+    if (isSeen && !lasts && takesJobs && (health.proven || (timeIsUp && repair.isOfWorkers()))) {
         repair.outcome = RepairOutcome::Helped;
     } else if (timeIsUp) {
         repair.outcome = isSeen ? RepairOutcome::DidNotHelp : RepairOutcome::Unfinished;
@@ -168,6 +187,11 @@ bool Turn::isRepairing() {
             return std::ranges::none_of(all, [&](const Repair& repair) {
                 return isCuredBy(repair, harm) && repair.outcome == RepairOutcome::Helped;
             });
+        });
+    recovery().harmRemains =
+        recovery().harmRemains || std::ranges::any_of(all, [](const Repair& repair) {
+            return repair.outcome == RepairOutcome::Unfinished && repair.replaced > 0 &&
+                   !repair.finishedAt;
         });
     return running;
 }

@@ -97,6 +97,8 @@ Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zo
     }
     out.ready = api::isReadyPod(pod);
     out.ended = endedPod(pod);
+    const auto phase = base::viewAt(pod, "/status/phase");
+    out.isFinished = phase == "Failed" || phase == "Succeeded";
     readContainer(pod, out);
     readPodTimes(pod, out);
     out.injection = parseInjection(pod);

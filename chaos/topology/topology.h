@@ -75,6 +75,7 @@ struct Pod {
     Injection injection = {};
     std::string worker = {};  // the name of its worker; empty: it is of another tier
     bool isHttpWorker = false;
+    bool isFinished = false;  // no container will start again, as after an eviction
 
     bool serving() const { return ready && !deletedAt; }
 };

@@ -46,7 +46,8 @@ std::string countText(const run::ClosingCount& count) {
     const auto others = count.begun - count.succeeded;
     return std::to_string(count.succeeded) + " journeys " + count.journey + " succeeded" +
            (others > 0 ? " and " + std::to_string(others) + " did not" : "") +
-           ", and the count rose by " + std::to_string(count.counted);
+           ", and the count of the step " + count.step + " rose by " +
+           std::to_string(count.counted);
 }
 
 std::string afterRecovery(const run::Status& status) {
@@ -60,8 +61,9 @@ std::vector<Assertion> judgeRecovery(const Case& of) {
     }
     if (recovery->harm.empty()) {
         // Only the closing check has shown that the workers were idle.
-        const auto repair =
-            std::ranges::find(recovery->repairs, run::RepairOutcome::Helped, &run::Repair::outcome);
+        const auto repair = std::ranges::find_if(recovery->repairs, [](const run::Repair& one) {
+            return one.outcome != run::RepairOutcome::DidNotHelp;
+        });
         if (repair == recovery->repairs.end()) {
             return {};
         }

@@ -19,7 +19,7 @@ std::vector<Assertion> judgeNoFindings(const Case& of);
 
 // "2 web pods", "1 pod of the worker mail"
 std::string replacedPods(const run::Repair& repair);
-// "571 journeys order succeeded, and the count rose by 534"
+// "571 journeys order succeeded, and the count of the step done rose by 534"
 std::string countText(const run::ClosingCount& count);
 // "75 s after the recovery". Precondition: status.recovery.
 std::string afterRecovery(const run::Status& status);

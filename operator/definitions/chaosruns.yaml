@@ -131,6 +131,8 @@ spec:
                       worker: {description: "Name of the worker.", type: string, maxLength: 63}
                       jobs: {<<: *count, description: "The last reading."}
                       shrankAt: {<<: *time, description: "When the backlog last shrank or was empty."}
+                      lowest: {<<: *count, description: "The backlog at that time."}
+                      hasShrunk: {description: "True if it was ever seen to shrink.", type: boolean}
                       grewAt: {<<: *time, description: "When it last grew."}
                       grewBeforeFault: {description: "True if it kept growing before the fault. It is then not judged.", type: boolean}
                 recovery:
@@ -146,7 +148,7 @@ spec:
                       items:
                         type: object
                         properties: &harm
-                          kind: {description: "What does not work.", type: string, enum: [Requests, Writes, Messages, WebPods, Workers]}
+                          kind: {description: "What does not work.", type: string, enum: [Requests, Writes, Messages, WebPods, Workers, WorkerPods]}
                           worker: {description: "Name of the worker, if it is known.", type: string, maxLength: 63}
                           message: {description: "What was measured.", type: string, maxLength: 1024}
                     measuredAt: {<<: *time, description: "When the measurements were taken. Repairs and the closing check follow."}
@@ -180,6 +182,7 @@ spec:
                           items:
                             type: object
                             properties:
+                              step: {description: "Name of the step that reads it.", type: string, maxLength: 32}
                               journey: {description: "Name of the journey.", type: string, maxLength: 32}
                               counted: {description: "By how much the number has risen since the run began.", type: integer, format: int64}
                               succeeded: {<<: *count, description: "Journeys that succeeded."}

@@ -31,10 +31,15 @@ bool findsCacheEmpty(milliseconds start) {
 }
 
 TEST(PileUp, CountsVisitorsWhoEachRebuildAnEntry) {
-    EXPECT_GE(piledUp([](milliseconds start) { return findsCacheEmpty(start) ? 1000ms : 2ms; }), 5);
+    EXPECT_GE(piledUp([](milliseconds start) {
+                  return findsCacheEmpty(start) ? 1000ms + 2 * (start - 1s) : 2ms;
+              }),
+              5);
 }
 
 TEST(PileUp, CountsNobodyWhoWaitsForOneRebuild) {
+    EXPECT_EQ(piledUp([](milliseconds start) { return findsCacheEmpty(start) ? 1000ms : 2ms; }), 0)
+        << "they poll once a second";
     EXPECT_EQ(
         piledUp([](milliseconds start) { return findsCacheEmpty(start) ? 2000ms - start : 2ms; }),
         0);

@@ -156,6 +156,92 @@ TEST(LastingHarm, ABacklogThatCannotBeJudgedIsACaveat) {
     EXPECT_THAT(unseen.run.status.caveats, testing::Contains(HasSubstr("reported no backlog")));
 }
 
+TEST(LastingHarm, OfARareJourneyIsSeenAndNotCalledRepaired) {
+    for (const int64_t every : {15, 30}) {
+        Site site;
+        site.run.spec.expectations = {};
+        site.run.spec.expectations.webErrorPercent = 1;
+        site.addJourney(R"({"name": "pay", "steps": [{"name": "post", "path": "/pay"}]})");
+        site.traffic = [&](probe::Second& second, const auto&) {
+            const int64_t broken = site.age(site.startOf(second)) >= 0s ? 1 : 0;
+            if (second.second % every == 5 || second.second == 20) {
+                fake::fail(second, broken, probe::Outcome::Status5xx);
+                second.tallies["pay"] = {1, broken};
+            }
+        };
+        EXPECT_EQ(site.outcome(), "Failed NotRecovered") << every;
+        EXPECT_TRUE(site.run.status.recovery.value().harmRemains) << every;
+    }
+}
+
+TEST(LastingHarm, RareUsualErrorsAreNoneEvenIfTheSteadyStateHadNone) {
+    for (unsigned seed = 0; seed < 40; ++seed) {
+        Site site(12);
+        site.run.spec.steadyState.webErrorPercent = 1;
+        site.run.spec.expectations = {};
+        site.run.spec.expectations.maxReadOutageSeconds = 30;
+        failAtRandom(site, seed, [](seconds age) { return age < 0s ? 0 : 0.005; });
+        EXPECT_EQ(site.outcome(), kResilient) << seed;
+    }
+}
+
+TEST(LastingHarm, SlowWorkersAreNoneEvenIfTheirBacklogIsReportedLate) {
+    Site site;
+    withBacklog(site, [&](seconds) {
+        return std::max<int64_t>(0, (site.now - fake::kStart) / 5s * 10 - 10);
+    });
+    EXPECT_EQ(site.outcome(), kResilient);
+}
+
+TEST(LastingHarm, JobsThatNobodyTakesAreEvenIfNoMoreArrive) {
+    Site site;
+    withBacklog(site,
+                [&](seconds age) { return age < 0s || site.oldPods("workers") < 2 ? 0 : 500; });
+    EXPECT_EQ(site.outcome(), "Failed NotRecovered, WorkerDoesNotReconnect");
+}
+
+TEST(Repair, ReplacesOnlyAnUnreadyPodAndNoEvictedOne) {
+    for (const bool evicted : {true, false}) {
+        Site site(8);
+        site.eachLook = [&](auto&) {
+            if (auto& pod = site.pods.front(); site.age(site.now) == 1s) {
+                pod.ready = false;
+                pod.readyChangedAt = site.now;
+                pod.isFinished = evicted;
+            }
+        };
+        EXPECT_THAT(site.outcome(),
+                    testing::StartsWith(evicted ? kResilient : "Failed NotRecovered"));
+        EXPECT_EQ(site.oldPods("web"), evicted ? 8 : 7);
+    }
+}
+
+TEST(Repair, DeletesTheOnlyWebPodOnlyIfItServesAlmostNothing) {
+    for (const int64_t failing : {1, 50}) {
+        Site site(1);
+        site.failWhile([&](seconds age) { return age >= 0s && site.oldPods("web") > 0; }, failing);
+        site.runToEnd();
+        EXPECT_EQ(site.oldPods("web"), failing == 50 ? 0 : 1);
+    }
+}
+
+TEST(Repair, OfWorkersThatDoNotComeBackLeavesHarm) {
+    Site site;
+    site.app->hasOtherWorkers = true;
+    site.countOrders([] { return -200; });
+    site.eachLook = [&](auto&) { site.replacement = site.killed.empty() ? 3000ms : 0ms; };
+    EXPECT_THAT(site.outcome(), testing::StartsWith("Failed NotRecovered"));
+    EXPECT_TRUE(site.run.status.recovery.value().harmRemains);
+}
+
+TEST(LastingHarm, ARunEndsEvenIfItsCrdDropsTheRecovery) {
+    Site site;
+    site.run.spec.safety.abortAfterSeconds = 100;
+    site.eachLook = [&](auto&) { site.run.status.recovery.reset(); };
+    site.runToEnd();
+    EXPECT_LE(site.run.status.completedAt.value(), fake::kStart + 120s);
+}
+
 TEST(Repair, ReplacesTheWebPodsOneAtATime) {
     Site site;
     neverReconnects(site);

@@ -71,7 +71,7 @@ class Orders(Site):
 
     def do_GET(self) -> None:
         Orders.count += self.path == "/busy"
-        self.respond(200, json.dumps({"done": Orders.count}) if self.path != "/empty" else "{}")
+        self.respond(200, f'{{"done": {Orders.count:,}}}' if self.path != "/empty" else "{}")
 
 
 class ClosingCheck(Case):
