@@ -175,13 +175,12 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
     auto family = observer_.family(object->meta());
     auto runs = observer_.chaosRuns(key);
     auto fingerprint = fingerprintOf(*object, family, runs);
-    plan::Observed seen = observe(*object, *app, std::move(family),
+    plan::Observed seen = observe(*object, *app, std::move(family), runs,
                                   std::get<plan::Environment>(environment), context.stop);
     plan::useFullImageNames(*app, before, seen.children, images_.registry);
     if (auto outcome = recover(*object, before, *app, seen, context)) {
         return *outcome;
     }
-    seen.chaos = chaosOn(runs, seen.now);
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
     measureSpec(metrics_, key, *app);
     plan::Plan plan = plan::planApp(*app, seen);
@@ -268,10 +267,12 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
 
 plan::Observed Reconciler::observe(const kube::Object& object, const api::ScalableApp& app,
                                    std::vector<kube::ObjectPtr> family,
+                                   const std::vector<kube::ObjectPtr>& runs,
                                    plan::Environment environment, const std::stop_token& stop) {
     plan::Observed out;
     out.now = clock_.wall();
     out.environment = std::move(environment);
+    out.chaos = chaosOn(runs, out.now);  // before the polls, which depend on it
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
     out.overdueNodes = nodeLeases_.overdueFor(object.meta().key, out.children);

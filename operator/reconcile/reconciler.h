@@ -77,7 +77,8 @@ class Reconciler {
                                             const std::vector<plan::EventIntent>& events,
                                             const runtime::ReconcileContext& context);
     plan::Observed observe(const kube::Object& object, const api::ScalableApp& app,
-                           std::vector<kube::ObjectPtr> family, plan::Environment environment,
+                           std::vector<kube::ObjectPtr> family,
+                           const std::vector<kube::ObjectPtr>& runs, plan::Environment environment,
                            const std::stop_token& stop);
     void poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
               const std::stop_token& stop);

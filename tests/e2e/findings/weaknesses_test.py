@@ -1,6 +1,6 @@
 """weaknesses_test.py PLUGIN: one `chaos suite` command names the weakness of each site, and nothing that is untrue of it.
 
-WEAKNESSES=a,b chooses sites, of which SITES_AT_ONCE (6) run side by side. suites.py lists further variables.
+WEAKNESSES=a,b chooses sites, of which SITES_AT_ONCE (3) run side by side. suites.py lists further variables.
 """
 import json
 import os
@@ -113,6 +113,9 @@ def problems_of(site: Site, suite: Suite) -> list[str]:
         problems.append(f"no run has the finding {site.finding}")
     elif site.finding not in json.dumps(suite.scorecard):
         problems.append(f"the scorecard lacks {site.finding}")
+    # The closing check would find these workers too, but most loads have none.
+    if site.name == "worker-never-reconnects" and not any("jobs wait" in run.findings.get(site.finding, "") for run in suite.runs):
+        problems.append("no run has seen the backlog")
     if site.name == "healthy" and (suite.scorecard["verdict"] != "Resilient" or any(run.verdict != "Resilient" for run in suite.runs)):
         problems.append(f"it is not Resilient: {suite.verdicts()}")
     return [f"{site.name}: {problem}" for problem in problems]
@@ -122,7 +125,7 @@ def main() -> int:
     need_local_cluster()
     names = chosen("WEAKNESSES", [site.name for site in SITES])
     sites = [site for site in SITES if site.name in names]
-    with dependency_faults(), ThreadPoolExecutor(int(os.environ.get("SITES_AT_ONCE", "6"))) as pool:
+    with dependency_faults(), ThreadPoolExecutor(int(os.environ.get("SITES_AT_ONCE", "3"))) as pool:
         results = list(pool.map(run_suite, sites))
 
     table = [["WEAKNESS", "FINDINGS", "EXPERIMENTS", "VERDICTS", "SECONDS"]]
