@@ -98,6 +98,9 @@ class Waits(TwoPoolers):
         self.assertRegex(" ".join(direct["clients"]), r"^127\.[\d. ]+$")
 
     def test_a_locked_table_fills_the_pool(self) -> None:
+        # The pooler's first poll of the settings sends RECONNECT, after which PgBouncer opens a connection even if the pool is full.
+        self.primary.session(URL, "SELECT 1;")
+        eventually("the pooler has reconnected", lambda: "RECONNECT 'app'" in self.poolers[0].read("log"))
         self.primary.session("postgresql://app:of-clients@pooler-2/app", "BEGIN; SELECT pg_advisory_xact_lock(1);")
         self.primary.start("psql", "-h", self.primary.folder, "-U", "app", "-c", "SELECT pg_advisory_lock(1)")
         eventually("it has waited", lambda: self.primary.sql("SELECT pid FROM pg_locks WHERE waitstart < now() - interval '0.5 s'"))

@@ -94,7 +94,7 @@ Json leftBroken(Json object) {
         .harm = {harm},
         .repairs = {{.harm = harm, .replaced = 3, .outcome = run::RepairOutcome::DidNotHelp}},
         .closing = run::Closing{.outcome = run::ClosingOutcome::Failed,
-                                .counts = {{"order", 534, 571, 580}}},
+                                .counts = {{"done", "order", 534, 571, 580}}},
         .harmRemains = true};
     object["status"] = run::toJson(status);
     return object;
