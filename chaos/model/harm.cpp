@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
-#include <ranges>
 
 #include "chaos/model/measure.h"
 #include "chaos/model/programs.h"
@@ -60,8 +59,9 @@ void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTi
     probe::Tally recent;
     int64_t seconds = 0;
     bool enough = false;
-    for (const auto& second : series.seconds | std::views::reverse) {
-        if (enough || series.startOf(second) < from) {
+    for (size_t left = series.seconds.size(); left > 0 && !enough; --left) {
+        const auto& second = series.seconds[left - 1];
+        if (series.startOf(second) < from) {
             break;
         }
         if (!second.blind()) {
