@@ -1344,6 +1344,8 @@ spec:
                 x-kubernetes-list-type: atomic
                 items:
                   type: object
+                  required:
+                  - name
                   properties:
                     name:
                       description: Name of the pod.
@@ -1373,6 +1375,8 @@ spec:
                       description: Exit code of that container.
                       type: integer
                       format: int64
+                      minimum: -2147483648
+                      maximum: 4294967295
                     deletedAt:
                       description: When its deletion was first seen.
                       type: string
@@ -1388,6 +1392,8 @@ spec:
                 x-kubernetes-list-type: atomic
                 items:
                   type: object
+                  required:
+                  - worker
                   properties:
                     worker:
                       description: Name of the worker.
@@ -1432,6 +1438,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
+                      required:
+                      - kind
                       properties:
                         kind:
                           description: What does not work.
@@ -1466,6 +1474,8 @@ spec:
                     x-kubernetes-list-type: atomic
                     items:
                       type: object
+                      required:
+                      - outcome
                       properties:
                         harm:
                           description: The harm that called for it.
@@ -1541,6 +1551,8 @@ spec:
                         x-kubernetes-list-type: atomic
                         items:
                           type: object
+                          required:
+                          - journey
                           properties:
                             step:
                               description: Name of the step that reads it.
@@ -1554,6 +1566,8 @@ spec:
                               description: By how much the number has risen since the run began.
                               type: integer
                               format: int64
+                              minimum: -9007199254740991
+                              maximum: 9007199254740991
                             succeeded:
                               description: Journeys that succeeded.
                               type: integer

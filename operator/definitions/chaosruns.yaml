@@ -110,6 +110,7 @@ spec:
                   x-kubernetes-list-type: atomic
                   items:
                     type: object
+                    required: [name]
                     properties:
                       name: {description: "Name of the pod.", type: string, maxLength: 253}
                       uid: {description: "UID of the pod.", type: string, maxLength: 64}
@@ -117,7 +118,7 @@ spec:
                       readyAt: {<<: *time, description: "When a new pod was first seen to be ready."}
                       unreadyAt: {<<: *time, description: "When an older pod was first seen to fail its health check."}
                       exitedAt: {<<: *time, description: "When its container exited, the first time that this was seen."}
-                      exitCode: {description: "Exit code of that container.", type: integer, format: int64}
+                      exitCode: {description: "Exit code of that container.", type: integer, format: int64, minimum: -2147483648, maximum: 4294967295}
                       deletedAt: {<<: *time, description: "When its deletion was first seen."}
                       goneAt: {<<: *time, description: "When the deleted pod had stopped."}
                 backlogs:
@@ -127,6 +128,7 @@ spec:
                   x-kubernetes-list-type: atomic
                   items:
                     type: object
+                    required: [worker]
                     properties:
                       worker: {description: "Name of the worker.", type: string, maxLength: 63}
                       jobs: {<<: *count, description: "The last reading."}
@@ -147,6 +149,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       items:
                         type: object
+                        required: [kind]
                         properties: &harm
                           kind: {description: "What does not work.", type: string, enum: [Requests, Writes, Messages, WebPods, Workers, WorkerPods]}
                           worker: {description: "Name of the worker, if it is known.", type: string, maxLength: 63}
@@ -160,6 +163,7 @@ spec:
                       x-kubernetes-list-type: atomic
                       items:
                         type: object
+                        required: [outcome]
                         properties:
                           harm: {description: "The harm that called for it.", type: object, properties: *harm}
                           startedAt: {<<: *time, description: "When it began."}
@@ -181,10 +185,11 @@ spec:
                           x-kubernetes-list-type: atomic
                           items:
                             type: object
+                            required: [journey]
                             properties:
                               step: {description: "Name of the step that reads it.", type: string, maxLength: 32}
                               journey: {description: "Name of the journey.", type: string, maxLength: 32}
-                              counted: {description: "By how much the number has risen since the run began.", type: integer, format: int64}
+                              counted: {description: "By how much the number has risen since the run began.", type: integer, format: int64, minimum: -9007199254740991, maximum: 9007199254740991}
                               succeeded: {<<: *count, description: "Journeys that succeeded."}
                               begun: {<<: *count, description: "Journeys that were begun."}
                         changedAt: {<<: *time, description: "When one of the numbers last changed."}

@@ -33,7 +33,8 @@ struct ControlledRun {
         cluster.addDatabaseAndWebTemplate("shop");
         cluster.addOperators();
         changeApp(R"({"spec": {"cache": {}, "queue": {"queues": [{"name": "orders"}]},
-                      "workers": [{"name": "orders", "args": ["work"], "queue": "orders"}]}})");
+                      "workers": [{"name": "orders", "args": ["work"], "queue": "orders"}]},
+                      "status": {"workers": {"backlogs": [{"name": "orders", "jobs": 0}]}}})");
     }
 
     void change(const std::string& patch) { spec.merge_patch(base::parseJson(patch).value()); }

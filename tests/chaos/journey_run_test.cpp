@@ -26,9 +26,10 @@ class JourneyRun : public testing::Test {
         one.spec["expectations"]["webErrorPercent"] = 5;
         one.spec["expectations"]["journeys"].push_back(base::parseJson(expectation).value());
         prepare(cluster, one);
-        // One request in fifty fails, and it is every checkout.
+        // For six seconds, one request in fifty fails, and it is every checkout.
         cluster.traffic = [this](probe::Second& second) {
-            const bool broken = cluster.podDeletes() > 0 && second.second >= brokenFrom_;
+            const bool broken = cluster.podDeletes() > 0 && second.second >= brokenFrom_ &&
+                                second.second < brokenFrom_ + 6;
             brokenFrom_ =
                 cluster.podDeletes() > 0 ? brokenFrom_ : std::max(brokenFrom_, second.second + 1);
             fail(second, broken ? 1 : 0, probe::Outcome::Status5xx);
@@ -49,10 +50,10 @@ class JourneyRun : public testing::Test {
 };
 
 TEST_F(JourneyRun, BrowsingDoesNotHideABrokenCheckout) {
-    start(R"({"name": "checkout", "errorPercent": 10, "maxErrorSeconds": 2})");
+    start(R"({"name": "checkout", "errorPercent": 5, "maxErrorSeconds": 2})");
     EXPECT_THAT(finalReport(),
                 AllOf(HasSubstr("Failed (JourneyFailed)"), HasSubstr("webErrorPercent 5 holds"),
-                      HasSubstr("journey checkout: errorPercent 10 is broken"),
+                      HasSubstr("journey checkout: errorPercent 5 is broken"),
                       HasSubstr("journey checkout: maxErrorSeconds 2 is broken"),
                       HasSubstr("at the step pay"), HasSubstr("step checkout/login")));
     EXPECT_THAT(report::html(report::document(cluster.runs().front())),
