@@ -1,7 +1,7 @@
 """examples_test.py PLUGIN: no suite has a finding for the shop, or for the Django, Rails and Node examples.
 
-EXAMPLES=a,b chooses some, which run side by side. Each gets SUITES (3) suites, of which the last BUSY_SUITES (1) compete with a busy loop
-for each CPU. suites.py lists further variables.
+EXAMPLES=a,b chooses some. They run side by side, one for each CPU: with more, most runs find no steady state. Each gets SUITES (3) suites,
+of which the last BUSY_SUITES (1) compete with a busy loop for each CPU. suites.py lists further variables.
 """
 import json
 import os
@@ -98,20 +98,27 @@ def problems_of(suite: Suite) -> list[str]:
     return problems
 
 
-def main() -> int:
-    need_local_cluster()
-    examples = chosen("EXAMPLES", ["shop", "django", "rails", "node"])
+def run_suites(examples: list[str], cpus: int) -> Iterator[tuple[str, int, bool, Suite]]:
+    """Yields the example, the suite's number, whether the CPUs were busy, and the result."""
     suites, busy_suites = int(os.environ.get("SUITES", "3")), int(os.environ.get("BUSY_SUITES", "1"))
-    table = [["EXAMPLE", "SUITE", "CPUS", "FINDINGS", "VERDICTS", "SECONDS"]]
-    problems = []
-    with dependency_faults(), ExitStack() as stack, ThreadPoolExecutor(len(examples)) as pool:
+    with ExitStack() as stack, ThreadPoolExecutor(len(examples)) as pool:
         apps = [stack.enter_context(Application(f"e2e-sound-{example}", "shop" if example == "shop" else "words")) for example in examples]
-        loads = list(map(deploy, examples, apps))
+        loads = list(pool.map(deploy, examples, apps))
         for number in range(1, suites + 1):
             busy = number > suites - busy_suites
-            with busy_loops(len(os.sched_getaffinity(0)) if busy else 0):
+            with busy_loops(cpus if busy else 0):
                 results = list(pool.map(run_suite, apps, loads, [number] * len(apps)))
-            for example, suite in zip(examples, results):
+            yield from ((example, number, busy, suite) for example, suite in zip(examples, results))
+
+
+def main() -> int:
+    need_local_cluster()
+    examples, cpus = chosen("EXAMPLES", ["shop", "rails", "django", "node"]), len(os.sched_getaffinity(0))
+    table = [["EXAMPLE", "SUITE", "CPUS", "FINDINGS", "VERDICTS", "SECONDS"]]
+    problems = []
+    with dependency_faults():
+        for first in range(0, len(examples), cpus):
+            for example, number, busy, suite in run_suites(examples[first:first + cpus], cpus):
                 problems += [f"{example}, suite {number}: {problem}" for problem in problems_of(suite)]
                 findings = ", ".join(sorted({reason for run in suite.runs for reason in run.findings}))
                 table.append([example, str(number), "busy" if busy else "-", findings or "none", suite.verdicts(), f"{suite.seconds:.0f}"])
