@@ -62,6 +62,7 @@ class Restore:
     source: RestoreSource
     target_time: str  # empty: the end of the archive
     for_: str  # the namespace and the name of the application that restores
+    allow_damaged: bool = False
 
 
 # Settings of a member's duties.
@@ -266,6 +267,13 @@ class ArchiveTag:
     stalled_since: int | None = None
     minutes_left: int | None = None
     credentials: str | None = None  # their kind
+    refuses_writes_since: int | None = None
+
+
+@dataclass(frozen=True)
+class ChecksumFailureTag:
+    database: str  # empty: a catalog that all databases share
+    at: int  # seconds since 1970
 
 
 @dataclass(frozen=True)
@@ -482,6 +490,8 @@ class Tags:
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
     completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
     unarchived_wal: bool | None = None  # the same, but it outlasts an outage of the repository
+    wal_fills_volume: bool | None = None  # that WAL leaves it too little room to follow
+    checksum_failure: ChecksumFailureTag | None = None  # the last one
     instance: str | None = None  # changes when the namespace is restored from a snapshot
     certificate: CertificateTag | None = None
 

@@ -1,6 +1,7 @@
 """What a member does because the spec asks for it: certificates, logins, WAL archiving, declared objects, disk usage, imports,
 shards, the guard of a migration. The operator stores these settings in Patroni's dynamic configuration, so every member has them, also
 while the operator is down. Results are tags."""
+import dataclasses
 import functools
 import logging
 import math
@@ -16,8 +17,8 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-from . import age, certificates, collation, contract, declared_objects, login_check, logins
-from .backup import archiver, leftover, progress, restore
+from . import age, certificates, checksums, collation, contract, declared_objects, login_check, logins
+from .backup import archiver, leftover, progress, restore, write_stop
 from .copies.mask import Masking
 from .guard.member import Guard
 from .mover import importer
@@ -43,6 +44,12 @@ def settings_of(ha: Any) -> contract.MemberSettings:
 def is_primary(ha: Any) -> bool:
     server = ha.state_handler
     return bool(server.state == "running" and server.role == "primary" and not server.bootstrapping)
+
+
+def keeps_wal(ha: Any) -> bool:
+    """`whenStalled: KeepWAL`."""
+    settings = settings_of(ha)
+    return bool(settings.archive) and settings.most_waiting_mib is None
 
 
 def sharding_of(ha: Any) -> contract.Sharding | None:
@@ -79,6 +86,8 @@ class Duties:
         self._serves_tls = serves_tls
         self._archiver = archiver.Archiver(data)
         self.leftover = leftover.Leftover(data)
+        self.write_stop = write_stop.WriteStop(data)
+        self._checksums = checksums.Watch()
         self._logins = logins.Follower(login_check.BINDING)
         self._collation = collation.Keeper(data)
         self._importer = importer.Importer()
@@ -106,12 +115,14 @@ class Duties:
 
     def tags(self) -> list[contract.Tags]:
         mover = self._coordinator.tag if self._coordinator else None
+        archive = self._archive and dataclasses.replace(self._archive, refuses_writes_since=self.write_stop.since())
         # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
-        own = contract.Tags(tls=self._tls, archive=self._archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
+        own = contract.Tags(tls=self._tls, archive=archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
                             shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag(),
-                            instance=self._instance, certificate=self._certificates.users_dates if self._certificates else None)
+                            instance=self._instance, certificate=self._certificates.users_dates if self._certificates else None,
+                            checksum_failure=self._checksums.tag)
         return [own, kept.tags(self._data), self._collation.tags(), self.leftover.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -209,8 +220,15 @@ class Duties:
     def watch_age(self, ha: Any, _: contract.MemberSettings) -> None:
         self._age.follow(is_primary(ha), time.monotonic())
 
+    def watch_checksums(self, ha: Any, _: contract.MemberSettings) -> None:
+        if ha.state_handler.state == "running" and not ha.state_handler.bootstrapping:
+            self._checksums.follow(time.monotonic())
+
     def watch_locks(self, _ha: Any, _: contract.MemberSettings) -> None:
         self._guard.watch_locks()
+
+    def report_archived(self, request: Any) -> None:
+        request._write_json_response(200, archiver.archived(self._data))
 
     def list_statements(self, request: Any) -> None:
         """POST /statements. Their texts may have constants, so it needs the password."""
@@ -261,11 +279,11 @@ class Duties:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
-                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,), (self.watch_age,),
-                           (self.leftover.follow,)):
+                           (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,),
+                           (self.watch_checksums, self.watch_age), (self.leftover.follow,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)
-        add_route(api_class, "do_GET_archived", archiver.report_archived)
+        add_route(api_class, "do_GET_archived", self.report_archived)
         add_route(api_class, "do_POST_password", self.set_password)
         add_route(api_class, "do_POST_statements", self.list_statements)

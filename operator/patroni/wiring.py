@@ -18,8 +18,8 @@ from patroni.request import PatroniRequest
 from patroni.utils import cluster_as_json
 
 from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               late_renewal, logins, missed_reload, paths, patient_streams, preparation, primary_health, primary_watch, quiet_lock,
-               quiet_pods, release, server_log, short_waits, time_zone)
+               late_renewal, logins, missed_reload, parameter_overrides, paths, patient_streams, preparation, primary_health, primary_watch,
+               quiet_lock, quiet_pods, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -97,6 +97,8 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     own_duties = duties.Duties(data, own, serves_tls, namespace)
     own_duties.install(Ha, RestApiHandler)
     own_duties.leftover.install(Ha, Postgresql, Rewind)
+    own_duties.write_stop.install(Ha, ConfigHandler, lambda ha: duties.is_primary(ha) and duties.keeps_wal(ha))
+    parameter_overrides.install(Ha, ConfigHandler, own_duties.write_stop.parameters, own_duties.leftover.parameters)
     checks = agent.install(Ha, RestApiHandler)
     watch = primary_watch.install(Ha, SyncHandler, checks)
     planned = preparation.install(Postgresql, RestApiHandler, watch)

@@ -1,6 +1,6 @@
 # The programs of operator/patroni, as built, against real servers on loopback.
 # These guard data, so a plain tests/run has them, as the stage bundle. The others belong to the stage component.
-set(guarding_data Backup.ToAMoment Import.Guards Privileges Shards.Crashes Shards.Moves Twin)
+set(guarding_data Backup.ToAMoment ArchiveJudge Import.Guards Privileges Shards.Crashes Shards.Moves Twin)
 
 # bundle_test(NAME FILE [CLASSES CLASS...] [ENVIRONMENT NAME=VALUE...])
 function(bundle_test name file)
@@ -30,7 +30,9 @@ target_link_libraries(planned-objects PRIVATE sa_plan)
 foreach(class OnAVolume InS3 InGcs InAzure)
   bundle_test(Backup.Files.${class} files CLASSES ${class} ENVIRONMENT PLANNED=$<TARGET_FILE:planned-objects>)
 endforeach()
-bundle_test(Backup.BesideAnUpload backup CLASSES BesideAnUpload)
+foreach(class BesideAnUpload LateUploads Idle SmallVolume)
+  bundle_test(Backup.${class} backup CLASSES ${class})
+endforeach()
 foreach(class LongArchive FullVolume AbsentRepository)
   bundle_test(Backup.Size.${class} backup_size CLASSES ${class})
 endforeach()
@@ -87,8 +89,17 @@ foreach(class Archive Switchover Drain StandbyRestart DeadPrimary LostPackets Ne
   bundle_test(Backlogs.${class} backlogs CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 foreach(class OnlyMember NoSuccessor Failover FailoverOfTwo RepositoryDown RepositoryDownForTwo LostLock InterruptedRewind NearlyFull
-              NoRoom FailedLink TwoFailovers ScaleDown OlderSnapshot)
+              NoRoom PrimaryAgain FailedLink TwoFailovers ScaleDown OlderSnapshot)
   bundle_test(WholeArchive.${class} whole_archive CLASSES ${class} ENVIRONMENT ${whole_members})
+endforeach()
+# The seed has a repository that is down until writes stop, a restore while the archive is behind, and a damaged page.
+bundle_test(ArchiveJudge archive_judge ENVIRONMENT ${whole_members} SEEDS=159 EPISODES=2)
+bundle_test(ArchiveJudge.NewSeeds archive_judge ENVIRONMENT ${whole_members} MINUTES=20)
+foreach(class WaysOut InsistentClient FormerPrimary)
+  bundle_test(WriteStop.${class} write_stop CLASSES ${class} ENVIRONMENT ${whole_members})
+endforeach()
+foreach(class InBackups OnMembers)
+  bundle_test(Damage.${class} damage CLASSES ${class} ENVIRONMENT ${whole_members})
 endforeach()
 bundle_test(QuietPods quiet_pods ENVIRONMENT ${whole_members})
 bundle_test(ShortWaits short_waits CLASSES InASwitchover InAnElection ENVIRONMENT ${whole_members})

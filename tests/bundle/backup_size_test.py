@@ -26,8 +26,8 @@ class LongArchive(OwnVolume, backup_test.VolumeBackups):
     def test_a_million_segments_take_no_more_memory_and_a_deleted_one_is_reported(self) -> None:
         def listing() -> list[object]:
             return list(self.backup.evaluate(
-                "from scalableapp.backup import catalog, pgbackrest\n"
-                "result = [gap['missing'] for gap in catalog.gaps_of(catalog.read(pgbackrest.Configuration('repository')))]"))
+                "from scalableapp.backup import catalog, pgbackrest, restorable\n"
+                "result = [gap['missing'] for gap in restorable.gaps_of(catalog.read(pgbackrest.Configuration('repository')))]"))
 
         def peak_mib() -> int:
             """Of the largest process that has ended so far, which includes those of the listing."""

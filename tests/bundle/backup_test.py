@@ -3,6 +3,7 @@ import glob
 import http.server
 import json
 import os
+import re
 import shutil
 import threading
 import time
@@ -10,10 +11,11 @@ import unittest
 from dataclasses import replace
 from typing import Any
 
-from lab import HOSTS, Lab, Pod, eventually, get
+from lab import HOSTS, USER, Lab, Pod, eventually, get, sh
 from scalableapp import contract
 
 PASSPHRASE = {"passphrase": b"\xef\xbb\xbfopen # sesame=1\r\n"}  # as an editor on Windows saves it
+RESTORE = "from scalableapp.backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)"
 
 
 class Backups(Lab):
@@ -77,19 +79,20 @@ class Backups(Lab):
         time.sleep(0.1)
         return out
 
-    def restore(self, target: str = "", secrets: dict[str, dict[str, str]] = {}, **source: Any) -> str:
-        """The restored rows, or why there are none."""
+    def restore(self, target: str = "", secrets: dict[str, dict[str, str]] = {}, allow_damaged: bool = False, check: str = "SELECT",
+                program: str = RESTORE, **source: Any) -> str:
+        """The restored rows, or why there are none. check: a query that has to succeed on them."""
         pod = self.pod(f"restore-{time.monotonic_ns()}", "restore-")
         for mount, secret in secrets.items():
             pod.mount(mount, secret)
-        if not pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()\nresult = restore.try_restore(*values)",
-                            contract.Restore(replace(self.source, **source), target, "ns/new"), pod.data):
+        if not pod.evaluate(program, contract.Restore(replace(self.source, **source), target, "ns/new", allow_damaged), pod.data):
             self.assertFalse(os.path.exists(pod.data))
             return pod.read("last-words")
         self.assertFalse(os.path.exists(pod.path("work/restore.pem")))  # with which it could delete the source's backups
         self.assertNotIn("archive_command", pod.read("pgdata/postgresql.auto.conf"))
         pod.start_postgres()
         rows = pod.sql("SELECT string_agg(n::text, ',' ORDER BY n) FROM orders WHERE NOT pg_is_in_recovery()")
+        pod.sql(check)
         pod.stop_postgres()
         return rows
 
@@ -147,6 +150,64 @@ class ToAMoment(VolumeBackups):
         self.assertEqual(self.ask("list")["gaps"], [])
 
 
+class LateUploads(VolumeBackups):
+    def test_the_time_of_an_upload_proves_nothing_but_an_idle_primary_does(self) -> None:
+        self.insert(2)
+        idle = self.moment()
+        self.assertGreaterEqual(self.ask("list")["latest"], idle)
+
+        # Only the first of two segments arrives, long after both were written.
+        self.primary.sql("ALTER SYSTEM SET archive_command = 'false'", "SELECT pg_reload_conf()")
+        self.primary.stop_postgres()
+        self.primary.start_postgres("archive_mode=on")
+        late = self.primary.sql("INSERT INTO orders VALUES (3)", "SELECT pg_walfile_name(pg_switch_wal())")
+        self.primary.sql("INSERT INTO orders VALUES (4)", "SELECT pg_switch_wal()")
+        behind = self.moment()
+        time.sleep(1)
+        for marker in sorted(glob.glob(self.primary.data + "/pg_wal/archive_status/*.ready")):
+            if (name := os.path.basename(marker)[:24]) <= late:
+                self.primary.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('archive').run(*values)",
+                                      "archive-push", "--no-archive-async", f"{self.primary.data}/pg_wal/{name}")
+        self.assertLess(self.ask("list")["latest"], behind)
+        self.primary.stop_postgres()
+        refusal = self.restore(behind)
+        nearest = re.search(r"after the last archived WAL, whose last commit is of .*: set it to (\S+) or earlier", refusal)
+        self.assertTrue(nearest, refusal)
+        self.assertEqual([self.restore(nearest[1]), self.restore(idle)], ["1,2,3", "1,2"])
+
+
+class Idle(VolumeBackups):
+    def test_a_moment_long_after_the_last_commit_is_restored_without_the_primary(self) -> None:
+        self.assertEqual(self.restore(self.ask("list")["earliest"]), "1")
+        self.insert(2)
+        time.sleep(2)
+        idle = self.moment()
+        self.assertGreaterEqual(self.ask("list")["latest"], idle)
+        self.primary.stop_postgres()
+        self.assertEqual(self.restore(idle), "1,2")
+
+    def test_a_backup_without_notes_as_of_earlier_releases_restores_its_last_commit(self) -> None:
+        self.insert(2)
+        self.primary.stop_postgres()
+        self.backup.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('repository').run(*values)", "annotate",
+                             "--set=" + self.ask("list")["last"]["name"], "--annotation=idle=", "--annotation=member=")
+        nearest = re.search(r"set it to (\S+) or earlier", self.restore("2200-01-01T00:00:00Z"))
+        self.assertEqual([self.restore(nearest[1]), self.restore()], ["1,2", "1,2"])
+
+
+class SmallVolume(VolumeBackups):
+    def pod(self, name: str, prefix: str = "") -> Pod:
+        out = super().pod(name, prefix)
+        if prefix:
+            out.data = out.path("volume/pgdata")
+            sh("mount", "--mkdir", "-t", "tmpfs", "-o", f"size=60m,uid={USER}", "none", out.path("volume"))
+            self.addCleanup(sh, "umount", "--lazy", out.path("volume"))
+        return out
+
+    def test_a_member_names_the_size_before_it_copies(self) -> None:
+        self.assertRegex(self.restore(), r"has 60 MiB free: raise `database.storage.sizeGiB` to 1 \(needsGiB=1\)$")
+
+
 class OnAVolume(VolumeBackups):
     def test_a_missing_or_damaged_wal_file_fails_the_rehearsal(self) -> None:
         self.insert(2)
@@ -155,7 +216,7 @@ class OnAVolume(VolumeBackups):
         self.insert(4)
         self.assertEqual(self.rehearse("SELECT count(*) FROM orders"), "4")
         self.assertEqual(self.rehearse("SELECT count(*) > 4 FROM orders"), "the query returned false")
-        self.assertRegex(self.rehearse("COPY orders TO PROGRAM 'true'"), "the query failed: must be superuser")
+        self.assertRegex(self.rehearse("COPY orders TO PROGRAM 'true'"), "the query failed: (must be superuser|permission denied to COPY)")
         os.truncate(self.archived(lost), 100)
         self.assertRegex(self.rehearse("SELECT 1"), "a file before it is damaged")
         os.remove(self.archived(lost))

@@ -27,7 +27,7 @@ TAGS = {
         certificate=contract.CertificateTag(not_before=1798761600, not_after=1806537600),
         age=(contract.Finding(reason="SequenceRunningOut", message="public.orders.id in the database app has used 75 % of integer"),),
         archive=contract.ArchiveTag(id="5f0c3a1e", error="the bucket does not answer", keeps_serving=True, discarded_at=1801387000,
-                                    stalled_since=1801387800, minutes_left=64, credentials="AccessKey"),
+                                    stalled_since=1801387800, minutes_left=64, credentials="AccessKey", refuses_writes_since=1801388000),
         objects=contract.ObjectsTag(id="9b7d2c44", reason="ExtensionMissing", subject="postgis", message="the image does not have it",
                                     need_password=("billing", "reports")),
         restored=contract.RestoredTag(backup="20270130-020000F", last_transaction_at="2027-01-31T09:29:58Z", for_="shop/shop",
@@ -35,6 +35,7 @@ TAGS = {
     "standby": dataclasses.replace(
         MEMBER, login="Checking", waiting="waiting for leader to bootstrap", no_data=True, stalled=True, disk_full=True,
         restoring="replaying WAL, 40 % of 1200 files", preparing="Checkpoint", completes_archive=True, unarchived_wal=True,
+        wal_fills_volume=True, checksum_failure=contract.ChecksumFailureTag(database="app", at=1801387000),
         diverged_wal=contract.DivergedWalTag(path="/data/diverged-wal/0000000003000100-2", timeline=2, fork_lsn="0/3000100", bytes=8192,
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(

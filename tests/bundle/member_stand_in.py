@@ -9,7 +9,7 @@ from scalableapp.backup import archiver
 certificates.Certificates(["pg-0.pg"]).refresh(time.time())
 archiver.STALLED_SECONDS, archiver.CHECK_EVERY_SECONDS = 3, 1
 own, member = archiver.Archiver(sys.argv[2]), {"name": "pg-0", "role": "leader", "state": "running", "timeline": 1}
-http_api.serve({"GET /cluster": lambda _: (200, {"members": [member]})})
+http_api.serve({"GET /cluster": lambda _: (200, {"members": [member]}), "GET /archived": lambda _: (200, archiver.archived(sys.argv[2]))})
 while True:
     settings = contract.load(contract.MemberSettings, sys.argv[1])
     try:

@@ -214,6 +214,9 @@ class Failovers(WholeArchive):
         self.addCleanup(sh, "umount", "--lazy", member.folder)
         self.addCleanup(member.end)
         sh("cp", "-a", member.folder + ".before/.", member.folder)
+        for name in ("log", "work"):  # in a pod, they are not on the volume
+            sh("rm", "-r", member.path(name))
+            os.symlink(f"{member.folder}.before/{name}", member.path(name))
         sh("mount", "-o", f"remount,size={shutil.disk_usage(member.folder).used + (mib << 20)}", member.folder)
 
 
@@ -309,8 +312,8 @@ class NearlyFull(Failovers):
 
 
 class NoRoom(Failovers):
-    def test_it_gives_up_its_newest_segments_to_follow_and_the_gap_is_reported(self) -> None:
-        former, successor = self.begin(replicas=1)
+    def return_without_room(self, when_stalled: str) -> tuple[Member, Member]:
+        former, successor = self.begin(replicas=1, backup={"whenStalled": when_stalled})
         self.take_repository_down(former)
         self.fail_over(former, successor)
         self.leave_free(former, 48)
@@ -319,12 +322,45 @@ class NoRoom(Failovers):
             file.truncate((len(glob.glob(former.data + "/pg_wal/0*")) - BACKLOG_SEGMENTS // 2 - 3) << 24)
         os.chown(file.name, USER, USER)
         former.launch()
+        return former, successor
+
+    def test_with_keep_wal_it_keeps_every_segment_and_follows_when_it_has_sent_them(self) -> None:
+        former, successor = self.return_without_room("KeepWAL")
+        eventually("it says that it lacks room", lambda: self.published(former).get("tags", {}).get("walFillsVolume"))
+        eventually("its volume is full", lambda: "No space left on device" in former.read("log"))
+        self.start_backup_pod()
+        self.archive_all_of(successor)
+        self.await_following(former, successor)
+        eventually("it has sent its WAL", lambda: not glob.glob(former.path("unarchived-wal/*")))
+        self.assertEqual(set(self.backlog) - self.archived(), set())
+
+    def test_with_keep_serving_it_gives_up_its_newest_segments_to_follow_and_the_gap_is_reported(self) -> None:
+        former, successor = self.return_without_room("KeepServing")
         self.await_following(former, successor)
         self.let_it_send(former, successor)
         arrived = [name for name in self.backlog if name in self.archived()]
         self.assertIn(len(arrived), range(1, len(self.backlog)))
         self.assertEqual(arrived, self.backlog[:len(arrived)])
         self.assertEqual(self.backups()["gaps"][0]["missing"], self.backlog[len(arrived)][:24])
+
+
+class PrimaryAgain(Failovers):
+    def test_the_segments_that_it_kept_through_a_rewind_outlast_its_checkpoints(self) -> None:
+        first, second = self.begin(replicas=1)
+        self.take_repository_down(first)
+        self.fail_over(first, second)
+        first.launch()
+        self.await_following(first, second)
+        eventually("it has taken over", lambda: self.leader() is first or second.status_of("/switchover", {"leader": second.name}) == 200)
+        self.await_promotion(first)
+        eventually("the segments are in pg_wal again", lambda: not glob.glob(first.path("unarchived-wal/0*")))
+        self.await_following(second, first)
+        for _ in range(10):  # more than wal_keep_size
+            self.order(first)
+        first.sql("CHECKPOINT", "CHECKPOINT")
+        self.start_backup_pod()
+        self.archive_all_of(first)
+        self.assertEqual(set(self.backlog) - self.archived(), set())
 
 
 class FailedLink(WholeArchive):

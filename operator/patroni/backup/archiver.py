@@ -10,7 +10,8 @@ from typing import Any
 import psycopg2
 
 from .. import contract, paths, sql
-from . import backlog, pgbackrest, stores
+from ..diverged_wal import position_of
+from . import backlog, catalog, pgbackrest, stores, wal_times
 
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
@@ -19,14 +20,30 @@ OTHER_INSTANCE = ("the database seems to be restored from a snapshot, so it does
                   "the backup pod has opened its own")
 
 
-def report_archived(request: Any) -> None:
-    """GET /archived: PostgreSQL's count is in order, so the archive must have every segment up to that one."""
+def idle_after(data: str, timeline: int, position: int) -> str | None:
+    """The last finished segment, if it is archived and nothing has been committed after it. position: the end of the WAL."""
+    number, length = divmod(position, catalog.SEGMENT_BYTES)
+    try:
+        if length:
+            with open(os.path.join(data, "pg_wal", catalog.name_of((timeline, number))), "rb") as file:
+                if wal_times.may_have_commit(file.read(length + wal_times.PAGE_BYTES), position - length):
+                    return None
+    except FileNotFoundError:
+        return None
+    return None if backlog.measure(data).markers else catalog.name_of((timeline, number - 1))
+
+
+def archived(data: str) -> dict[str, Any]:
+    """GET /archived. PostgreSQL's count is in order, so the archive must have every segment up to `last`."""
+    now = int(time.time())
     try:
         with sql.superuser() as cursor:
-            last = sql.rows(cursor, "SELECT last_archived_wal FROM pg_stat_archiver")[0][0]
+            last, position, name = sql.rows(cursor, "SELECT last_archived_wal, pg_current_wal_lsn()::text, "
+                                                    "pg_walfile_name(pg_current_wal_lsn()) FROM pg_stat_archiver")[0]
     except psycopg2.Error:
-        last = None
-    request._write_json_response(200, {"last": last})
+        return {"last": None}
+    segment = idle_after(data, catalog.segment_of(name)[0], position_of(position))
+    return {"last": last, **({"idle": {"after": segment, "until": now}} if segment else {})}
 
 
 class Archiver:
@@ -86,7 +103,8 @@ class Archiver:
         waiting = backlog.measure(self._data)
         tag = contract.ArchiveTag(keeps_serving=self._most_bytes is not None or None, discarded_at=backlog.discarded_at(self._data) or None)
         if waiting.since is not None and time.time() - waiting.since >= STALLED_SECONDS:
-            return dataclasses.replace(tag, stalled_since=int(waiting.since), minutes_left=waiting.minutes_left(self._most_bytes))
+            return dataclasses.replace(tag, stalled_since=int(waiting.since),
+                                       minutes_left=waiting.minutes_left(self._most_bytes, backlog.reserve_of(self._data)))
         return tag
 
     def _check(self, repository: str) -> contract.ArchiveTag:

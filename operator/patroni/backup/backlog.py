@@ -11,6 +11,7 @@ from .. import data_directory, sql
 
 SEGMENT_BYTES = 16 << 20
 LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # a healthy archive is never that far behind
+LEAST_RESERVE_BYTES, MOST_RESERVE_BYTES = 128 << 20, 4 << 30
 DISCARDED = ".wal-discarded"  # suffix of the data directory's path: its modification time says when
 
 logger = logging.getLogger(__name__)
@@ -32,10 +33,24 @@ class Backlog:
             return self.free_bytes
         return max(min(most_bytes, (self.bytes + self.free_bytes) // 2), LEAST_LIMIT_BYTES) - self.bytes
 
-    def minutes_left(self, most_bytes: int | None) -> int:
+    def minutes_left(self, most_bytes: int | None, reserve: int = 0) -> int:
         """At the rate so far, rounded down to a power of two, because a tag is an annotation."""
         waited = max(time.time() - (self.since or 0), 1)
-        return 1 << int(max(self.room(most_bytes), 0) / max(self.bytes, 1) * waited / 60).bit_length() >> 1
+        room = self.room(most_bytes) - (min(reserve, (self.bytes + self.free_bytes) // 2) if most_bytes is None else 0)
+        return 1 << int(max(room, 0) / max(self.bytes, 1) * waited / 60).bit_length() >> 1
+
+
+def reserve_of(volume: str) -> int:
+    """The room that `KeepWAL` leaves free: a tenth of the volume."""
+    return min(max(shutil.disk_usage(volume).total // 10, LEAST_RESERVE_BYTES), MOST_RESERVE_BYTES)
+
+
+def recycled_bytes(data: str) -> int:
+    """Of the files that PostgreSQL has ready for its next segments. Only they and the current one have no marker."""
+    wal = os.path.join(data, "pg_wal")
+    marked = {name[:24] for name in os.listdir(os.path.join(wal, "archive_status"))}
+    newest = max(marked, default="")
+    return max(sum(len(name) == 24 and name > newest for name in os.listdir(wal)) - 1, 0) * SEGMENT_BYTES
 
 
 def measure(data: str) -> Backlog:

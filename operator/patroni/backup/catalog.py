@@ -1,6 +1,8 @@
-"""What a repository can restore. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
+"""What a repository has. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
 PostgreSQL ends a recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
 import dataclasses
+import datetime
+import enum
 import functools
 import json
 import re
@@ -9,14 +11,18 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from ..diverged_wal import position_of
-from . import pgbackrest
+from . import pgbackrest, wal_times
 
 SEGMENT_BYTES = 16 << 20
 SEGMENTS_PER_LOG = 256
 NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
-LINEAGE = "lineage"  # an annotation of each backup
+# Annotations of a backup.
+LINEAGE = "lineage"
+MEMBER = "member"  # that it was copied from
+IDLE = "idle"  # SEGMENT@SECONDS: the primary had committed nothing after that segment until then
+SEGMENTS_TO_LAST_COMMIT = 8  # a long transaction may have written thousands after it
 UPLOAD_SECONDS = 2
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
@@ -28,12 +34,22 @@ def text_of(moment: float) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(moment))
 
 
+def exact_text_of(moment: float) -> str:
+    return datetime.datetime.fromtimestamp(moment, datetime.UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+
+
 def segment_of(name: str) -> Segment:
     return int(name[:8], 16), int(name[8:16], 16) * SEGMENTS_PER_LOG + int(name[16:24], 16)
 
 
 def name_of(segment: Segment) -> str:
     return "%08X%08X%08X" % (segment[0], *divmod(segment[1], SEGMENTS_PER_LOG))
+
+
+class State(enum.Enum):
+    SOUND = "Sound"
+    DAMAGED = "Damaged"  # pgBackRest has copied a page with a wrong checksum
+    INCOMPLETE = "Incomplete"  # the archive lacks WAL that it needs to start
 
 
 @dataclasses.dataclass
@@ -50,11 +66,27 @@ class Backup:
     is_current: bool = True  # false: the database has been recreated or upgraded since
     database: int = 1  # pgBackRest counts one up at each of those
     lineage: int = 1  # the same for the databases that major upgrades connect
+    member: str = ""  # earlier releases noted none
+    has_damaged_pages: bool = False
     # The rest is what the archive adds to it.
-    latest: int = 0  # 0: it lacks WAL that it needs to start
+    latest: float = 0  # its WAL has every commit that was acknowledged until then. 0: it is incomplete
+    last_commit_at: float = 0  # 0: there is none near the end of its WAL
+    unchanged_since: float = 0  # before `earliest`: the backup itself has no later commit. 0: not known
+    uploaded_at: int = 0  # of its last segment, which may be hours after the time of its contents
     last: Segment = (0, 0)
     missing: str = ""  # the file at which its WAL ends before the archive does
     hole: Segment | None = None  # that file, if it is a segment of the newest timeline and could still be on its way
+
+    @property
+    def state(self) -> State:
+        return State.INCOMPLETE if not self.latest else State.DAMAGED if self.has_damaged_pages else State.SOUND
+
+
+@dataclasses.dataclass(frozen=True)
+class Stored:
+    """A segment in the repository. All is 0 if it has expired meanwhile."""
+    uploaded_at: int = 0
+    times: wal_times.Times = wal_times.Times()
 
 
 def in_effect(ends: dict[int, int]) -> dict[int, int]:
@@ -75,9 +107,11 @@ class Archive:
     """The WAL of one cluster, as runs, because it may have millions of segments."""
 
     def __init__(self, segments: Iterable[Segment], histories: dict[int, dict[int, int]],
-                 archived_at: Callable[[Segment], int] = lambda _: 0) -> None:
-        """segments: in ascending order. histories: by timeline, where each ancestor ended."""
-        self._archived_at = functools.cache(archived_at)
+                 stored: Callable[[Segment], Stored] = lambda _: Stored(), idle_until: dict[Segment, int] | None = None) -> None:
+        """segments: in ascending order. histories: by timeline, where each ancestor ended. idle_until: see IDLE."""
+        self._stored = functools.cache(stored)
+        self._idle_until = idle_until or {}
+        self._reached: set[Segment] = set()
         self.histories = {timeline: in_effect(ends) for timeline, ends in histories.items()}
         # Runs are split at forks, so that a recovery reads each of them entirely or not at all.
         forks = {end // SEGMENT_BYTES for ends in self.histories.values() for end in ends.values()}
@@ -94,6 +128,27 @@ class Archive:
         """The segment in which a timeline begins is read from that timeline."""
         ancestors = sorted(self.histories.get(timeline, {}).items())
         return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
+
+    def _times_until(self, timeline: int, last: int) -> wal_times.Times:
+        """Of the WAL that ends with that segment."""
+        latest = 0.0
+        for number in range(last, max(last - SEGMENTS_TO_LAST_COMMIT, 0), -1):
+            times = self._stored(self.segment_on(timeline, number)).times
+            latest = max(latest, times.latest)
+            if times.last_commit:
+                return wal_times.Times(times.last_commit, latest)
+        return wal_times.Times(latest=latest)
+
+    def _date(self, backup: Backup, timeline: int) -> None:
+        """By the contents of its last segments. The time of an upload proves nothing, because the archive may be behind."""
+        times = self._times_until(timeline, backup.last[1])
+        idle = [until for segment, until in self._idle_until.items()
+                if segment[1] <= backup.last[1] and self.segment_on(timeline, segment[1]) == segment]
+        backup.latest, backup.last_commit_at = max([times.latest, *idle]) or backup.started, times.last_commit
+        backup.uploaded_at = self._stored(backup.last).uploaded_at
+        if backup.last not in self._reached:  # for later ones, an earlier backup restores those moments
+            self._reached.add(backup.last)
+            backup.unchanged_since = self._times_until(timeline, (backup.stop_position - 1) // SEGMENT_BYTES).latest
 
     def follow(self, backup: Backup) -> None:
         own = backup.first[0]
@@ -112,7 +167,7 @@ class Archive:
         elif timeline != max(self.ends):
             backup.missing = "the WAL that leads to timeline %d" % max(self.ends)
         if hole * SEGMENT_BYTES >= backup.stop_position:
-            backup.latest = max(self._archived_at(backup.last), backup.earliest)
+            self._date(backup, timeline)
 
 
 def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[Segment]:
@@ -123,11 +178,25 @@ def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterato
             yield segment_of(found[1])
 
 
-def time_of(configuration: pgbackrest.Configuration, folder: str, segment: Segment) -> int:
-    """When it was archived; 0 if it has expired meanwhile."""
+@functools.lru_cache(maxsize=256)
+def times_of(configuration: pgbackrest.Configuration, path: str) -> wal_times.Times:
+    """The path has the checksum of the contents. A damaged file has no times, and the recovery that needs it reports it."""
+    position = segment_of(path.rpartition("/")[2])[1] * SEGMENT_BYTES
+    return wal_times.times_in(configuration.read_file(path), position)
+
+
+def stored_in(configuration: pgbackrest.Configuration, folder: str, segment: Segment) -> Stored:
     name = name_of(segment)
     listing = json.loads(configuration.run("repo-ls", "--output=json", "--filter=^" + name, f"{folder}/{name[:16]}"))
-    return max((int(entry["time"]) for file, entry in listing.items() if SEGMENT_FILE.fullmatch(file)), default=0)
+    for file, entry in listing.items():
+        if SEGMENT_FILE.fullmatch(file):
+            return Stored(int(entry["time"]), times_of(configuration, f"{folder}/{name[:16]}/{file}"))
+    return Stored()
+
+
+def idle_times_in(items: list[Any]) -> dict[Segment, int]:
+    notes = (re.fullmatch(r"([0-9A-F]{24})@(\d+)", item.get("annotation", {}).get(IDLE, "")) for item in items)
+    return dict(sorted((segment_of(note[1]), int(note[2])) for note in notes if note))
 
 
 def ends_in(history: str) -> dict[int, int]:
@@ -135,7 +204,7 @@ def ends_in(history: str) -> dict[int, int]:
     return {int(ancestor): position_of(lsn) for ancestor, lsn in re.findall(r"^(\d+)\s+(\w+/\w+)", history, re.MULTILINE)}
 
 
-def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
+def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until: dict[Segment, int]) -> Archive:
     folder = f"archive/{pgbackrest.STANZA}/{name}"
     histories = {int(path[:8], 16): path for path in configuration.run("repo-ls", r"--filter=^[0-9A-F]{8}\.history$", folder).split()}
     # Each history has those before it, so that many failovers cost one request.
@@ -144,7 +213,7 @@ def read_archive(configuration: pgbackrest.Configuration, name: str) -> Archive:
         if timeline not in read:
             ends = ends_in(configuration.run("repo-get", f"{folder}/{histories[timeline]}"))
             read.update({one: {older: end for older, end in ends.items() if older < one} for one in (*ends, timeline)})
-    return Archive(segments_in(configuration, folder), read, functools.partial(time_of, configuration, folder))
+    return Archive(segments_in(configuration, folder), read, functools.partial(stored_in, configuration, folder), idle_until)
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
@@ -172,13 +241,15 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
         version = versions[item["database"]["id"]]
         name = f"{version}-{item['database']['id']}"
         if name not in archives:
-            archives[name] = read_archive(configuration, name)
+            archives[name] = read_archive(configuration, name,
+                                          idle_times_in([one for one in stanza["backup"] if one["database"] == item["database"]]))
         backups.append(Backup(label=item["label"], type="Full" if item["type"] == "full" else "Incremental", version=version,
                               started=item["timestamp"]["start"], earliest=item["timestamp"]["stop"] + 1,
                               database_bytes=item["info"]["size"], stored_bytes=item["info"]["repository"]["delta"],
                               first=segment_of(item["archive"]["start"]), stop_position=position_of(item["lsn"]["stop"]),
                               is_current=item["database"]["id"] == max(versions), database=item["database"]["id"],
-                              lineage=lineage_of(item, version, backups)))
+                              lineage=lineage_of(item, version, backups), member=item.get("annotation", {}).get(MEMBER, ""),
+                              has_damaged_pages=bool(item.get("error"))))
         archives[name].follow(backups[-1])
     return backups
 
@@ -204,52 +275,6 @@ def read(configuration: pgbackrest.Configuration, archived: Segment | None = Non
     return [dataclasses.replace(one, missing="") if one.latest and one.hole == backups[-1].hole else one for one in backups]
 
 
-def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
-    """The ranges of time that no backup reaches. The last one has no `to` until a new backup is made."""
-    usable = [backup for backup in backups if backup.latest]
-    gaps = []
-    for backup, following in zip(usable, [*usable[1:], None]):
-        if backup.missing and (following is None or backup.latest < following.earliest):
-            gaps.append({"from": text_of(backup.latest), "missing": backup.missing,
-                         **({"to": text_of(following.earliest)} if following else {})})
-    return gaps
-
-
-def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
-    """An application that is deleted with its data and created again finds these on the retained PVC. They may be all that is left."""
-    return [backup for backup in backups if backup.lineage != backups[-1].lineage]
-
-
-def expired(backups: list[Backup], oldest_needed: float) -> list[Backup]:
-    """The full backups before the newest one that can be restored and is old enough. None until the current database has a backup,
-    because only that tells which of them are of a replaced database."""
-    if not any(backup.is_current and backup.latest for backup in backups):
-        return []
-    fulls = [backup for backup in backups if backup.lineage == backups[-1].lineage and backup.type == "Full"]
-    return fulls[:max((index for index, full in enumerate(fulls) if full.latest and full.earliest <= oldest_needed), default=0)]
-
-
-def databases_of(backups: list[Backup]) -> list[dict[str, Any]]:
-    replaced = {backup.database for backup in of_replaced_databases(backups)}
-    found: dict[int, dict[str, Any]] = {}
-    for backup in backups:
-        if backup.latest:
-            found.setdefault(backup.database, {"number": backup.database, "majorVersion": int(backup.version),
-                                               "earliest": text_of(backup.earliest),
-                                               **({"replaced": True} if backup.database in replaced else {})})
-            found[backup.database]["latest"] = text_of(backup.latest)
-    return list(found.values())
-
-
-def summary_of(backups: list[Backup]) -> dict[str, Any]:
-    usable, databases = [backup for backup in backups if backup.latest], databases_of(backups)
-    if not usable:
-        return {"count": 0}
-    return {"count": len(usable), "earliest": text_of(usable[0].earliest), "latest": text_of(usable[-1].latest),
-            "last": describe(usable[-1]), "gaps": gaps_of(backups)[-8:], **({"databases": databases[-8:]} if len(databases) > 1 else {})}
-
-
-def describe(backup: Backup) -> dict[str, Any]:
-    return {"name": backup.label, "type": backup.type, "startedAt": text_of(backup.started), "finishedAt": text_of(backup.earliest),
-            "databaseBytes": backup.database_bytes, "storedBytes": backup.stored_bytes, "database": backup.database,
-            "majorVersion": int(backup.version), **({"restoresUntil": text_of(backup.latest)} if backup.latest else {})}
+@functools.lru_cache(maxsize=4)
+def damaged_files(configuration: pgbackrest.Configuration, label: str) -> list[str]:
+    return [str(name) for item in read_stanza(configuration, "--set=" + label)["backup"] for name in item.get("error-list", ())]

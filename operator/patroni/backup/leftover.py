@@ -3,7 +3,8 @@ archive. A standby archives nothing, and a rewind or its next restartpoint would
 data directory.
 
 A segment that pg_wal still needs is kept as a hard link, which takes no time and no room. But pg_rewind rewrites in place the files that
-its source has, and PostgreSQL recycles segments in place, so each link becomes a copy before that can happen."""
+its source has, and PostgreSQL recycles segments in place, so each link becomes a copy before that can happen. If there is no room for a
+copy, recycling is turned off."""
 import concurrent.futures
 import contextlib
 import glob
@@ -30,7 +31,8 @@ RETRY_SECONDS = 3
 ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
 KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
-LEAST_FREE_BYTES = 64 << 20  # a member that follows another gives up segments to keep that much
+LEAST_FREE_BYTES = 64 << 20  # with `KeepServing`, a member that follows another gives up segments to keep that much
+UNABLE_TO_FOLLOW_SECONDS = 20
 ROOM_POLL_SECONDS = 0.05  # a clone fills the rest quickly
 STATES_OF_A_PRIMARY = ("shut down", "shutting down", "in production", "in crash recovery")
 REDO_FILE = "Latest checkpoint's REDO WAL file"
@@ -89,6 +91,9 @@ class Leftover:
         self._next_attempt = 0.0
         self._is_rewinding = False
         self._pushed_histories: set[str] = set()
+        self._linked: list[str] = []  # the kept segments that had to stay links when the server started
+        self._keeps_serving = False
+        self._streamed_at = time.monotonic()
 
     def _segments(self) -> list[str]:
         return sorted(glob.glob(os.path.join(glob.escape(self._folder), SEGMENT)))
@@ -117,8 +122,14 @@ class Leftover:
                 shutil.rmtree(self._folder)
 
     def tags(self) -> contract.Tags:
-        idle = time.monotonic() - self._advanced_at if self._segments() else math.inf
-        return contract.Tags(completes_archive=idle < ADVANCING_SECONDS or None, unarchived_wal=idle < KEPT_SECONDS or None)
+        count = len(self._segments())
+        idle = time.monotonic() - self._advanced_at if count else math.inf
+        fills_volume = self._free_bytes() < min(backlog.reserve_of(os.path.dirname(self._data)), count * backlog.SEGMENT_BYTES)
+        return contract.Tags(completes_archive=idle < ADVANCING_SECONDS or None, unarchived_wal=idle < KEPT_SECONDS or None,
+                             wal_fills_volume=fills_volume or None)
+
+    def parameters(self) -> dict[str, str]:
+        return {"wal_recycle": "off"} if any(map(has_other_link, self._linked)) else {}
 
     def _keep_waiting(self) -> None:
         """Links each segment that waits for the archive. One that is kept already stays, because a rewind may have changed the other."""
@@ -158,7 +169,7 @@ class Leftover:
         return None
 
     def before_start(self, server: Any) -> None:
-        """Takes the waiting segments from a primary that starts as a standby, and leaves none linked to pg_wal."""
+        """Takes the waiting segments from a primary that starts as a standby, and separates them from pg_wal."""
         if not self._marked("ready") and not self._segments():
             return
         control, rewound_to = server.controldata(), self._rewound_to()
@@ -171,9 +182,7 @@ class Leftover:
             if name[8:] < first_needed[8:]:
                 remove(os.path.join(self._wal, name), self._marker(name))
         self._replace_by_copies(self._segments())
-        for path in filter(has_other_link, self._segments()):
-            logger.error("the volume has no room to keep the WAL segment %s for the archive", os.path.basename(path))
-            remove(path)
+        self._linked = list(filter(has_other_link, self._segments()))
 
     def return_to_wal(self) -> None:
         """Links the kept segments that pg_wal lacks. The next start separates them again."""
@@ -199,8 +208,11 @@ class Leftover:
         self._discard_unusable()
         for path in self._segments():
             name = os.path.basename(path)
+            # pg_rewind copies this marker from a member that has only streamed the segment. With it, a checkpoint recycles the file.
+            remove(self._marker(name, "done"))
             os.rename(path, os.path.join(self._wal, name))
             data_directory.create_marker(self._marker(name))
+            remove(path)  # rename does nothing if both names are links to one file
 
     def _make_room(self) -> None:
         """The newest go first, because a restore ends at the first segment that is missing. Removing a link would free nothing."""
@@ -212,13 +224,13 @@ class Leftover:
                 remove(path)
 
     def keep_room(self, ha: Any) -> None:
-        """A member has to be able to follow the primary. One that may become the primary gives up nothing. Nor does a rewind that
-        does not fit, because a clone needs less room."""
+        """With `KeepServing`, a member has to be able to follow the primary. One that may become the primary gives up nothing. Nor does
+        a rewind that does not fit, because a clone needs less room."""
         while True:
             has_segments = False
             try:
                 with contextlib.suppress(FileNotFoundError), os.scandir(self._folder) as entries:
-                    has_segments = any(entries)
+                    has_segments = self._keeps_serving and any(entries)
                 if has_segments and self._free_bytes() < LEAST_FREE_BYTES and follows_another(ha) and not self._is_rewinding:
                     self._make_room()
             except Exception:
@@ -227,7 +239,9 @@ class Leftover:
 
     def _push(self, path: str) -> None:
         try:
-            self._configuration.run("archive-push", "--no-archive-async", path, timeout=120)
+            # During a clone there is no control file. pgBackRest then compares the segment's own header with the repository.
+            without_data = [] if data_directory.system_identifier(self._data) else ["--reset-pg1-path"]
+            self._configuration.run("archive-push", "--no-archive-async", *without_data, path, timeout=120)
         except pgbackrest.Problem as problem:
             if problem.code != DUPLICATE:
                 raise
@@ -254,16 +268,33 @@ class Leftover:
             self._push(path)
             time.sleep(min(time.monotonic() - started, 1))
 
+    def _may_send(self, ha: Any) -> bool:
+        """A standby sends once it streams, because it then needs no rewind. One that cannot follow may have to make room first. A
+        rewind that then lacks a segment is followed by a clone."""
+        with contextlib.suppress(psycopg2.OperationalError):
+            if ha.state_handler.state == "running" and is_streaming():
+                self._streamed_at = time.monotonic()
+                return True
+        if self._is_rewinding or not follows_another(ha):
+            return False
+        is_short = self._free_bytes() < 2 * backlog.reserve_of(os.path.dirname(self._data))
+        return time.monotonic() - self._streamed_at > UNABLE_TO_FOLLOW_SECONDS and \
+            (is_short or not data_directory.system_identifier(self._data))
+
     def follow(self, ha: Any, settings: contract.MemberSettings) -> None:
-        """Sends a few segments. A standby does so once it streams, because it then needs no rewind."""
-        server = ha.state_handler
-        if not self._segments() or server.state != "running" or time.monotonic() < self._next_attempt:
+        """Sends a few segments."""
+        server, self._keeps_serving = ha.state_handler, settings.most_waiting_mib is not None
+        if not self._segments():
+            self._streamed_at = time.monotonic()
+            return
+        if time.monotonic() < self._next_attempt:
             return
         if not settings.archive:
-            shutil.rmtree(self._folder)
-        elif server.role == "primary":
+            if server.state == "running":
+                shutil.rmtree(self._folder)
+        elif server.state == "running" and server.role == "primary":
             self.put_back()
-        elif is_streaming() and not is_pushing(self._configuration):
+        elif self._may_send(ha) and not is_pushing(self._configuration):
             self._discard_unusable()
             started = time.monotonic()
             try:
@@ -311,8 +342,9 @@ class Leftover:
 
         def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
             """Without its `.done` marker, a segment outlasts the recovery's checkpoint, so that pg_rewind can read it."""
-            archived = set(self._marked("done"))
-            remove(*(self._marker(name, "done") for name in archived))
+            done = set(self._marked("done"))
+            archived = done - set(self._marked("ready"))  # the other marker may have come with a rewind
+            remove(*(self._marker(name, "done") for name in done))
             result = ensure_clean_shutdown(rewind)
             redo_file = rewind._postgresql.controldata().get(REDO_FILE, "") if rewind.get_archive_command() else ""
             attempt(self._mark_after_crash, archived, redo_file)

@@ -18,7 +18,7 @@ SPOOL = os.path.join(paths.WORK, "spool")
 # or lose the lock and exit silently, for which archive_command waits a minute.
 SERVER_LOCKS = os.path.join(paths.WORK, "server-lock")
 SECRET_OPTIONS = ("repo1-cipher-pass", "repo1-s3-key", "repo1-s3-key-secret", "repo1-s3-token", "repo1-azure-key")
-CRYPTO_ERROR, FORMAT_ERROR = 95, 29
+CRYPTO_ERROR, FORMAT_ERROR, CHECKSUM_ERROR = 95, 29, 26
 LONGEST_MESSAGE = 300
 
 Options = dict[str, str]
@@ -76,15 +76,30 @@ class Configuration:
     def command(self, *arguments: str) -> list[str]:
         return [PROGRAM, "--config=" + self.path, "--stanza=" + STANZA, *arguments]
 
-    def run(self, *arguments: str, timeout: float | None = 300) -> str:
+    def _output_of(self, *arguments: str, timeout: float | None = 300) -> bytes:
         try:
-            result = subprocess.run(self.command(*arguments), capture_output=True, text=True, errors="replace", timeout=timeout,
-                                    check=False)
+            result = subprocess.run(self.command(*arguments), capture_output=True, timeout=timeout, check=False)
         except subprocess.TimeoutExpired:
             raise Problem("RepositoryUnavailable", f"pgbackrest {arguments[0]} did not finish in {timeout} s") from None
         if result.returncode != 0:
-            raise self.problem(result.stderr, result.returncode)
+            raise self.problem(result.stderr.decode(errors="replace"), result.returncode)
         return result.stdout
+
+    def run(self, *arguments: str, timeout: float | None = 300) -> str:
+        return self._output_of(*arguments, timeout=timeout).decode(errors="replace")
+
+    def read_file(self, path: str) -> bytes:
+        """Decrypted and decompressed; empty if it is damaged."""
+        import zstandard  # only the backup pod and a restore need it
+        try:
+            content = self._output_of("repo-get", path)
+            return bytes(zstandard.ZstdDecompressor().decompressobj().decompress(content)) if path.endswith(".zst") else content
+        except zstandard.ZstdError:
+            return b""
+        except Problem as problem:
+            if problem.code != CRYPTO_ERROR:
+                raise
+            return b""
 
     def stream(self, *arguments: str, separator: str, silence: float | None = 300) -> Iterator[str]:
         """Yields the output in parts, as str.split would. It may take any time while output keeps coming."""

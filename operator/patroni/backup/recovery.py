@@ -2,6 +2,7 @@
 import contextlib
 import fcntl
 import glob
+import math
 import os
 import re
 import shlex
@@ -18,13 +19,15 @@ import psycopg2
 
 from .. import contract, paths, programs
 from ..diverged_wal import position_of
-from . import catalog, pgbackrest, progress, retry
+from . import catalog, pgbackrest, progress, restorable, retry
 
 SOCKETS = os.path.join(paths.WORK, "recovery")
 # Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
 INHERITED = re.compile(r"\s*(archive_|recovery_|restore_command|primary_|synchronous_standby_names)", re.IGNORECASE)
 SPOOL = ".fetched"  # suffix of the data directory's path. It is on the volume, because /tmp may be memory
 SEGMENTS_AHEAD = 8  # for each process
+LEAST_WAL_BYTES = 4 * catalog.SEGMENT_BYTES
+ROOM_FACTOR = 1.5  # for the WAL, and so that the restored database starts below the usage at which volumes grow
 TARGET_NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 
@@ -32,25 +35,24 @@ def failure(message: str) -> pgbackrest.Problem:
     return pgbackrest.Problem("RestoreFailed", message)
 
 
-def choose(backups: list[catalog.Backup], target: float | None) -> catalog.Backup:
-    usable = [backup for backup in backups if backup.latest]
-    if not usable:
-        raise failure("the repository has no complete backup" + (f": WAL file {backups[-1].missing} is missing" if backups else ""))
-    if target is None:
-        newest = backups[-1]
-        if newest.missing:
-            raise failure(f"the archive lacks {newest.missing}, so the newest data cannot be restored; "
-                          f"the latest `targetTime` that works is {catalog.text_of(usable[-1].latest)}")
-        return newest
-    before = [backup for backup in usable if backup.earliest <= target]
-    if not before:
-        raise failure(f"`targetTime` is before the first backup: set it to {catalog.text_of(usable[0].earliest)} or later")
-    if target > before[-1].latest:
-        latest = catalog.text_of(before[-1].latest)
-        raise failure(f"`targetTime` is in a gap of the archive, which lacks {before[-1].missing}: set it to {latest} or earlier"
-                      if before[-1].missing else
-                      f"`targetTime` is after the last archived WAL: set it to {latest} or earlier, or remove it to restore everything")
-    return before[-1]
+def choose(backups: list[catalog.Backup], target: float | None, allow_damaged: bool = False) -> catalog.Backup:
+    plan = restorable.plan(backups, target, allow_damaged)
+    if isinstance(plan, restorable.Refusal):
+        raise failure(str(plan))
+    return plan
+
+
+def lack_of_room(why: str, needed_bytes: float) -> pgbackrest.Problem:
+    """The operator reads the last word, to let the PVCs grow."""
+    size = math.ceil(needed_bytes / (1 << 30))
+    return failure(f"{why}: raise `database.storage.sizeGiB` to {size} (needsGiB={size})")
+
+
+def check_room(backup: catalog.Backup, data: str) -> None:
+    volume = shutil.disk_usage(data)
+    if volume.free < backup.database_bytes + LEAST_WAL_BYTES:
+        raise lack_of_room(f"the backup has {backup.database_bytes >> 20} MiB and needs room for WAL, but the volume has "
+                           f"{volume.free >> 20} MiB free", (volume.total - volume.free + backup.database_bytes) * ROOM_FACTOR)
 
 
 def check_version(backup: catalog.Backup) -> None:
@@ -81,7 +83,9 @@ class Server:
                    "hba_file": os.path.join(SOCKETS, "hba.conf"), "ident_file": os.devnull, "hot_standby": "off", "lc_messages": "C",
                    "shared_buffers": "128MB", "huge_pages": "off", "logging_collector": "off", "log_destination": "stderr",
                    # Neither subscriptions nor scheduled jobs of the source may act from here.
-                   "max_logical_replication_workers": "0", "cron.launch_active_jobs": "off", **settings}
+                   "max_logical_replication_workers": "0", "cron.launch_active_jobs": "off",
+                   # The source may have refused writes while its backup was taken.
+                   "default_transaction_read_only": "off", **settings}
         self.replayed = 0
         self.fatal = ""
         self._process = subprocess.Popen([program, "-D", data, *(f"--{name}={value}" for name, value in private.items())],
@@ -129,8 +133,9 @@ def copy_backup(configuration: pgbackrest.Configuration, backup: catalog.Backup,
 
     def attempt() -> None:
         keep_copied = ["--delta"] if os.listdir(data) else []
+        on_damage = "--no-checksum-page-error" if backup.has_damaged_pages else "--checksum-page-error"
         for line in configuration.stream("restore", "--type=none", "--set=" + backup.label, f"--process-max={pgbackrest.PROCESSES}",
-                                         "--log-level-console=detail", *keep_copied, separator="\n", silence=None):
+                                         "--log-level-console=detail", on_damage, *keep_copied, separator="\n", silence=None):
             if found := re.search(r" (\d+)\.\d+%\)", line):
                 advance(int(found[1]))
 
@@ -163,13 +168,15 @@ def recovery_settings(fetch: str, backup: catalog.Backup) -> dict[str, str]:
 
 
 @contextlib.contextmanager
-def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None) -> Iterator[contract.RestoredTag]:
-    """Yields what was restored while the server runs. `configuration` has `data` as its pg1-path."""
-    backup = choose(catalog.read(configuration), target)
+def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None, allow_damaged: bool = False,
+              backups: list[catalog.Backup] | None = None) -> Iterator[contract.RestoredTag]:
+    """Yields what was restored while the server runs. `configuration` has `data` as its pg1-path. backups: the catalog, if it is read."""
+    backup = choose(catalog.read(configuration) if backups is None else backups, target, allow_damaged)
     check_version(backup)
     os.makedirs(data, mode=0o700, exist_ok=True)
     os.chmod(data, 0o700)
     remove_spool(data)
+    check_room(backup, data)
     copy_backup(configuration, backup, data)
     drop_inherited_settings(data)
     with open(os.path.join(data, "recovery.signal"), "w", encoding="ascii"):
@@ -178,14 +185,15 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
     segments = range(backup.first[1], backup.last[1] + 1)
     last_segment = backup.last[1] * catalog.SEGMENT_BYTES
     at_time = {} if target is None else {
-        "recovery_target_time": time.strftime("%Y-%m-%d %H:%M:%S", time.gmtime(target)) + f"{target % 1:.6f}+00"[1:],
-        "recovery_target_action": "promote"}
+        "recovery_target_time": catalog.exact_text_of(target).replace("T", " ").replace("Z", "+00"), "recovery_target_action": "promote"}
     server = Server(data, {**settings, **at_time}, segments=segments)
     try:
         if not server.await_end() and TARGET_NOT_REACHED in server.fatal and server.replayed >= last_segment:
-            # PostgreSQL recognizes a time only by a later commit. There is none, so the end of the WAL is the state at that time.
+            # PostgreSQL recognizes a time only by a later commit. The catalog has shown that there is none until that time.
             server, at_time = Server(data, settings, segments=segments), {}
         if not server.await_end():
+            if "No space left on device" in server.fatal:
+                raise lack_of_room("the volume filled while the WAL was replayed", shutil.disk_usage(data).total * ROOM_FACTOR)
             raise failure("the repository has not answered for an hour" if f"exit code {retry.ABORT_RECOVERY}" in server.fatal else
                           "PostgreSQL could not replay the WAL: " + server.fatal)
         with contextlib.closing(connect()) as connection:
@@ -195,6 +203,9 @@ def recovered(configuration: pgbackrest.Configuration, data: str, target: float 
         if not at_time and position_of(replayed) <= last_segment:
             raise failure(f"the recovery ended at {replayed}, before WAL file {catalog.name_of(backup.last)}: a file before it is damaged "
                           "or could not be read")
+        if not at_time and last_commit and last_commit + 1 < backup.last_commit_at:
+            raise failure(f"the recovery ended at the commit of {catalog.text_of(last_commit)}, but WAL file "
+                          f"{catalog.name_of(backup.last)} has later ones: it is damaged")
         yield contract.RestoredTag(backup=backup.label, last_transaction_at=catalog.text_of(last_commit) if last_commit else None)
     finally:
         server.stop()

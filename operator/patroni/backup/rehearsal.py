@@ -9,9 +9,10 @@ from typing import Any
 import psycopg2
 
 from .. import contract, paths, programs, termination
-from . import pgbackrest, recovery, restore, stores
+from . import catalog, pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
+MOST_FILES = 3
 
 
 def first_value(query: str) -> str:
@@ -34,7 +35,11 @@ def rehearse(settings: contract.RehearsalSettings) -> dict[str, Any]:
     repository, configuration = settings.repository, pgbackrest.Configuration("rehearsal")
     options = stores.bucket_options(repository) if stores.kind_of(repository) else restore.pod_options(repository.host)
     configuration.write({**options, "pg1-path": settings.data_directory})
-    with recovery.recovered(configuration, settings.data_directory, None) as restored:
+    backups = catalog.read(configuration)
+    if backups and backups[-1].state is catalog.State.DAMAGED:  # a restore would hide that, by taking an earlier one
+        raise recovery.failure(f"the backup {backups[-1].label} has damaged pages, in "
+                               + ", ".join(catalog.damaged_files(configuration, backups[-1].label)[:MOST_FILES]))
+    with recovery.recovered(configuration, settings.data_directory, None, backups=backups) as restored:
         restore.remove_certificate()
         return {**contract.encode(restored), "result": first_value(settings.query)}
 

@@ -12,9 +12,10 @@ from typing import Any
 
 from .. import certificates, contract, http_api, ownership, termination
 from ..bucket.volume import used_percent
-from . import catalog, neighbors, pgbackrest, stores
+from . import catalog, neighbors, pgbackrest, restorable, stores
 
 LIST_EVERY_SECONDS = 300
+LIST_NEW_BACKUP_SECONDS = 20
 EXPIRE_EVERY_SECONDS = 3600
 FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
 LONGEST_BACKUP_SECONDS = 24 * 3600
@@ -22,6 +23,7 @@ FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
 AWAIT_FORMER_PRIMARY_SECONDS = 90  # a drain moves its pod to another node
 STANZA_MISMATCH = 28
+MOST_DAMAGED_FILES = 3
 
 logger = logging.getLogger("backup")
 
@@ -55,6 +57,9 @@ class Repository:
         self.failures = 0
         self.lacked_wal_at_once = ""  # the label of such a backup
         self.tags = contract.Tags()  # the primary's
+        self.idle_after = ""  # the segment of the last note that the primary is idle
+        self.damaged_files: list[str] = []  # of the newest backup
+        self.expiry_error = ""
         self.listing = threading.Lock()
         self.changing = threading.Lock()
         self.wake = threading.Event()
@@ -94,13 +99,31 @@ class Repository:
             self.configuration.run("stanza-upgrade")
         self.writable = True
 
-    def last_archived(self) -> catalog.Segment | None:
-        """None if the primary does not say. One of release 0.4 answers this path with its status."""
+    def ask_primary(self) -> dict[str, Any]:
+        """What it has archived; empty if it does not say. One of release 0.4 answers this path with its status."""
         try:
-            last = http_api.call(f"{self.primary}.{self.settings.members}", "/archived").get("last") if self.primary else None
+            return dict(http_api.call(f"{self.primary}.{self.settings.members}", "/archived")) if self.primary else {}
         except OSError:
-            return None
-        return catalog.segment_of(last) if catalog.SEGMENT.fullmatch(last or "") else None
+            return {}
+
+    def note_idle(self, idle: dict[str, Any] | None) -> None:
+        """WAL proves only the time of its last commit. This note makes the moments after it restorable, also without the primary.
+        After a gap it would replace the note that dates the gap."""
+        if not idle or not self.backups or self.has_gap():
+            return
+        newest, segment = self.backups[-1], catalog.segment_of(idle["after"])
+        if segment[0] != newest.last[0] or not self.changing.acquire(blocking=False):
+            return
+        try:
+            self.configuration.run("annotate", "--set=" + newest.label, f"--annotation={catalog.IDLE}={idle['after']}@{idle['until']}")
+            for backup in self.backups:
+                if backup.latest and (backup.database, backup.last) == (newest.database, segment):
+                    backup.latest = max(backup.latest, idle["until"])
+        except pgbackrest.Problem as problem:  # a full volume must not stop the expiry that frees it
+            logger.warning("cannot note that the database is idle: %s", problem)
+        finally:
+            self.idle_after = idle["after"]
+            self.changing.release()
 
     def former_primary_has_wal(self) -> bool:
         """Whether it may still close the gap that a switchover has left, which is far cheaper than a full backup."""
@@ -115,16 +138,30 @@ class Repository:
 
     def list_backups(self) -> list[catalog.Backup]:
         with self.listing:
-            self.backups = catalog.read(self.configuration, self.last_archived())
-            self.next_list = time.monotonic() + LIST_EVERY_SECONDS
-            return self.backups
+            archived = self.ask_primary()
+            last = archived.get("last") or ""
+            backups = catalog.read(self.configuration, catalog.segment_of(last) if catalog.SEGMENT.fullmatch(last) else None)
+            self.damaged_files = [file for newest in backups[-1:] if newest.has_damaged_pages
+                                  for file in catalog.damaged_files(self.configuration, newest.label)]
+            self.backups = backups
+            self.note_idle(archived.get("idle"))
+            # The first WAL after a backup gives it a range of moments, and is archived within a minute.
+            is_new = backups and 0 < backups[-1].latest < backups[-1].earliest > time.time() - LIST_EVERY_SECONDS
+            self.next_list = time.monotonic() + (LIST_NEW_BACKUP_SECONDS if is_new else LIST_EVERY_SECONDS)
+            return backups
 
-    def needs_full(self) -> bool:
+    def has_gap(self) -> bool:
+        """After the newest backup."""
         if not self.backups:
             return True
         last = self.backups[-1]
         discarded_at = (self.tags.archive or contract.ArchiveTag()).discarded_at or 0
-        return not last.latest or bool(last.missing) or not last.is_current or last.started <= discarded_at
+        return last.state is catalog.State.INCOMPLETE or bool(last.missing) or not last.is_current or last.started <= discarded_at
+
+    def needs_full(self) -> bool:
+        """Another backup from the same member would have the same damaged pages."""
+        return self.has_gap() or any(last.has_damaged_pages and self.primary and last.member not in ("", self.primary)
+                                     for last in (self.backups or [])[-1:])
 
     def next_lineage(self) -> int:
         """A major upgrade, or the way back from one, keeps the other version's data until it is confirmed."""
@@ -146,17 +183,28 @@ class Repository:
                                        "--repo1-retention-full=9999999", f"--repo1-retention-archive={(fulls := fulls - 1)}",
                                        timeout=LONGEST_BACKUP_SECONDS)
 
-    def expired(self) -> list[catalog.Backup]:
-        return catalog.expired(self.backups or [], time.time() - self.settings.retention_days * 86400)
+    def oldest_needed(self) -> float:
+        return time.time() - self.settings.retention_days * 86400
+
+    def expired(self, keep_sound: bool = True) -> list[catalog.Backup]:
+        return restorable.expired(self.backups or [], self.oldest_needed(), keep_sound)
 
     def expire(self) -> None:
         """pgBackRest also removes what failed backups have left. But it goes by age alone, so it would delete the backups of a
-        replaced database, or keep one that lacks WAL in place of one that works."""
-        backups = self.list_backups()
-        if catalog.of_replaced_databases(backups) or not all(backup.latest for backup in backups):
-            self.remove(self.expired())
-        else:
-            self.configuration.run("expire", timeout=LONGEST_BACKUP_SECONDS)
+        replaced database, or keep one that lacks WAL in place of one that works. A failure is no reason to repeat the backup."""
+        try:
+            backups = self.list_backups()
+            if restorable.of_replaced_databases(backups) or any(backup.state is not catalog.State.SOUND for backup in backups):
+                self.remove(self.expired())
+            else:
+                self.configuration.run("expire", "--checksum-page-error", timeout=LONGEST_BACKUP_SECONDS)
+            self.expiry_error = ""
+        except (pgbackrest.Problem, OSError) as problem:
+            self.fail_expiry(problem)
+
+    def fail_expiry(self, problem: Exception) -> None:
+        self.expiry_error = str(problem)
+        logger.error("cannot delete expired backups: %s", problem)
 
     def make_room(self) -> None:
         """On a full volume no backup succeeds, so the expiry cannot wait for one. Nor may its failure prevent one."""
@@ -169,8 +217,9 @@ class Repository:
                 self.list_backups()
                 self.remove(self.expired())
                 self.list_backups()
+            self.expiry_error = ""
         except (pgbackrest.Problem, OSError) as problem:
-            logger.error("cannot delete expired backups: %s", problem)
+            self.fail_expiry(problem)
 
     def measure_volume(self) -> None:
         if not self.in_bucket and os.path.isdir(self.settings.volume_path):
@@ -185,9 +234,12 @@ class Repository:
         self.running = True
         try:
             with self.changing:
-                self.configuration.run("backup", "--type=" + kind, "--no-expire-auto",
-                                       f"--annotation={catalog.LINEAGE}={self.next_lineage()}", timeout=LONGEST_BACKUP_SECONDS)
+                # A backup with a damaged page is better than none. The catalog marks it.
+                self.configuration.run("backup", "--type=" + kind, "--no-expire-auto", "--no-checksum-page-error",
+                                       f"--annotation={catalog.LINEAGE}={self.next_lineage()}",
+                                       f"--annotation={catalog.MEMBER}={self.primary}", timeout=LONGEST_BACKUP_SECONDS)
                 self.expire()
+            time.sleep(1 - time.time() % 1)  # so that an idle primary vouches for the first whole second after the backup
             newest = self.list_backups()[-1]
             self.lacked_wal_at_once = newest.label if newest.missing else ""
             logger.info("finished the backup %s", newest.label)
@@ -223,6 +275,8 @@ class Repository:
             self.waiting = f"waiting for {self.primary} to archive WAL" + (": " + archive.error if archive.error else "")
             return
         self.waiting = ""
+        if (idle := self.ask_primary().get("idle")) and idle["after"] != self.idle_after:
+            self.note_idle(idle)
         if self.backups and self.backups[-1].missing and self.requested <= self.served:
             if self.former_primary_has_wal():
                 self.waiting, self.awaited_wal = "waiting for the former primary to archive its WAL", True
@@ -254,13 +308,19 @@ class Repository:
                 pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1
             self.wake.wait(pause)
 
+    def summary(self, backups: list[catalog.Backup]) -> dict[str, Any]:
+        damage = restorable.damage_of(backups, self.oldest_needed())
+        if "damaged" in damage:
+            damage["damaged"]["files"] = ", ".join(self.damaged_files[:MOST_DAMAGED_FILES])
+        return {**restorable.summary_of(backups), **damage, **({"expiryError": self.expiry_error} if self.expiry_error else {})}
+
     def status(self, _: dict[str, Any]) -> tuple[int, Any]:
         problem = self.problem
         return 200, {"id": self.repository.id, "writable": self.writable, "running": self.running, "waiting": self.waiting,
                      "served": self.served, "failures": self.failures, **({"credentials": self.credentials} if self.credentials else {}),
                      **({"problem": {"reason": problem.reason, "message": str(problem)}} if problem else {}),
                      **({} if self.used_percent is None else {"usedPercent": self.used_percent}),
-                     **(catalog.summary_of(self.backups) if self.backups is not None else {}), **self.neighbors.report()}
+                     **(self.summary(self.backups) if self.backups is not None else {}), **self.neighbors.report()}
 
     def list_now(self, _: dict[str, Any]) -> tuple[int, Any]:
         try:
@@ -271,17 +331,19 @@ class Repository:
             self.wake.set()
         if self.writable:
             self.neighbors.refresh(self.tags.restored is not None, at_once=True)
-        return 200, {**catalog.summary_of(backups), **self.neighbors.report(most=None),
-                     "backups": [catalog.describe(backup) for backup in backups]}
+        return 200, {**self.summary(backups), **self.neighbors.report(most=None),
+                     "backups": [restorable.describe(backup) for backup in backups]}
 
-    def discard(self, _: dict[str, Any]) -> tuple[int, Any]:
+    def discard(self, body: dict[str, Any]) -> tuple[int, Any]:
+        """The backups of replaced databases, or with `lastSound` those that are past the retention."""
         if not self.changing.acquire(blocking=False):
             return 200, {"error": "a backup is running: try again when it has finished"}
         try:
-            replaced = catalog.of_replaced_databases(self.list_backups())
-            self.remove(replaced)
+            backups = self.list_backups()
+            unwanted = self.expired(keep_sound=False) if body.get("lastSound") is True else restorable.of_replaced_databases(backups)
+            self.remove(unwanted)
             self.list_backups()
-            return 200, {"discarded": len(replaced)}
+            return 200, {"discarded": len(unwanted)}
         except pgbackrest.Problem as problem:
             return 200, {"error": str(problem)}
         finally:

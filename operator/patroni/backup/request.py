@@ -1,5 +1,5 @@
-"""python3 -m backup.request HOST now|full|list|discard: asks the backup pod, for the scheduled Job and the kubectl plugin.
-Prints JSON."""
+"""python3 -m backup.request HOST now|full|list|discard|discard-last-sound: asks the backup pod, for the scheduled Job and the kubectl
+plugin. Prints JSON."""
 import json
 import sys
 import time
@@ -40,7 +40,8 @@ def ask(host: str, port: int, verb: str, body: dict[str, Any]) -> None:
 
 def main() -> None:
     host, verb = sys.argv[1:]
-    ask(host, http_api.PORT, verb, {})
+    is_last_sound = verb == "discard-last-sound"
+    ask(host, http_api.PORT, "discard" if is_last_sound else verb, {"lastSound": True} if is_last_sound else {})
 
 
 if __name__ == "__main__":

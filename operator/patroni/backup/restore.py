@@ -89,7 +89,7 @@ def restore(settings: contract.Restore, data: str) -> None:
         target = datetime.datetime.fromisoformat(settings.target_time).timestamp() if settings.target_time else None
     except ValueError:
         raise recovery.failure(f'`targetTime` "{settings.target_time}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
-    with recovery.recovered(configure(settings.source, data), data, target) as result:
+    with recovery.recovered(configure(settings.source, data), data, target, settings.allow_damaged) as result:
         detach.if_copy(recovery.connect)
         record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
     # These describe the source's cluster.

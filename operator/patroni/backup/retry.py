@@ -35,7 +35,8 @@ def persist(configuration: pgbackrest.Configuration, step: Callable[[], object])
             step()
             return
         except pgbackrest.Problem as problem:
-            if problem.code == NOT_FOUND:
+            # A second attempt of a restore would skip the damaged file that the first one has copied and refused.
+            if problem.code in (NOT_FOUND, pgbackrest.CHECKSUM_ERROR):
                 raise
             if not deadline or progress.current() not in (reached, WAITING):
                 failures, deadline, reached = 0, time.monotonic() + LONGEST_ABSENCE_SECONDS, progress.current()

@@ -46,7 +46,7 @@ def main() -> None:
     try:
         serve(contract.load(contract.RehearsalSettings, sys.argv[1]), target)
     except pgbackrest.Problem as problem:
-        paths.report_at_exit(str(problem).replace("`targetTime`", "--time"))
+        paths.report_at_exit(str(problem).replace("`targetTime`", "--time").replace("set `allowDamaged`", "use `restore --allow-damaged`"))
         sys.exit(1)
 
 

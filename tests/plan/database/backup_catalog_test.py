@@ -9,7 +9,7 @@ from unittest import mock
 
 sys.modules["psycopg2"] = mock.MagicMock()  # only the bundle has it
 
-from scalableapp.backup import backlog, catalog  # noqa: E402
+from scalableapp.backup import backlog, catalog, restorable, wal_times  # noqa: E402
 from scalableapp.diverged_wal import position_of  # noqa: E402
 
 
@@ -18,8 +18,12 @@ def backup_at(timeline: int, number: int) -> catalog.Backup:
                           first=(timeline, number), stop_position=number * catalog.SEGMENT_BYTES + 0x188)
 
 
+def with_commit_at(moment: float) -> catalog.Stored:
+    return catalog.Stored(uploaded_at=9000, times=wal_times.Times(moment, moment))
+
+
 def archive_of(times: dict[catalog.Segment, int], histories: dict[int, dict[int, int]]) -> catalog.Archive:
-    return catalog.Archive(times, histories, lambda segment: times[segment])
+    return catalog.Archive(times, histories, lambda segment: with_commit_at(times.get(segment, 0)))
 
 
 class RestoredToBeforeAFailover(unittest.TestCase):
@@ -60,7 +64,8 @@ class ParallelUploads(unittest.TestCase):
 
 class LargeArchive(unittest.TestCase):
     def test_it_is_kept_as_runs_and_one_missing_segment_is_found(self) -> None:
-        archive = catalog.Archive(((1, number) for number in range(100_000) if number != 500), {}, lambda segment: segment[1])
+        archive = catalog.Archive(((1, number) for number in range(100_000) if number != 500), {},
+                                  lambda segment: with_commit_at(segment[1]))
         self.assertEqual(len(archive.runs), 2)
         for first, expected in ((9, (catalog.name_of((1, 500)), 499)), (500, (catalog.name_of((1, 500)), 0)), (501, ("", 99_999))):
             archive.follow(backup := backup_at(1, first))
@@ -72,16 +77,83 @@ class LargeArchive(unittest.TestCase):
         self.assertEqual((backup.missing, backup.last, backup.latest), (catalog.name_of((2, 5)), (1, 4), 40))
 
 
+class Dating(unittest.TestCase):
+    def dated(self, idle_until: dict[catalog.Segment, int]) -> catalog.Backup:
+        """The last segment has only a checkpoint, which began before the last commit."""
+        stored = {(1, 3): with_commit_at(40.5), (1, 4): catalog.Stored(9000, wal_times.Times(latest=35))}
+        catalog.Archive(stored, {}, lambda one: stored.get(one, catalog.Stored()), idle_until).follow(backup := backup_at(1, 3))
+        return backup
+
+    def test_it_goes_by_the_contents(self) -> None:
+        backup = self.dated({})
+        self.assertEqual((backup.latest, backup.last_commit_at, backup.uploaded_at), (40.5, 40.5, 9000))
+
+    def test_a_note_counts_only_if_its_segment_is_in_the_wal_of_the_backup(self) -> None:
+        self.assertEqual([self.dated({segment: 70}).latest for segment in ((1, 4), (1, 5), (2, 4))], [70, 40.5, 40.5])
+
+
+class Plans(unittest.TestCase):
+    """A sound and a damaged backup before a gap, and a damaged and a sound one after it."""
+    backups = [replace(backup_at(1, 1), label=label, earliest=earliest, has_damaged_pages=label.startswith("damaged"),
+                       latest=end, last_commit_at=end, last=(1, last), missing=missing)
+               for labels, end, last, missing in (({"first": 10, "damaged": 20}, 30.5, 5, "6"),
+                                                  ({"damaged-2": 40, "last": 50}, 60.5, 9, ""))
+               for label, earliest in labels.items()]
+
+    def plan(self, target: float | None, allow_damaged: bool = False, count: int = 4) -> str:
+        plan = restorable.plan(self.backups[:count], target, allow_damaged)
+        return (plan.label if isinstance(plan, catalog.Backup) else str(plan)).replace("1970-01-01T00:", "")
+
+    def test_a_sound_backup_is_preferred(self) -> None:
+        self.assertEqual([self.plan(target, True) for target in (10, 25, 30.5, 45, 50, None)],
+                         ["first", "first", "first", "damaged-2", "last", "last"])
+
+    def test_a_refusal_has_the_cause_and_the_nearest_moments(self) -> None:
+        self.assertRegex(self.plan(5), "before the first backup: set it to 00:10Z or later$")
+        self.assertRegex(self.plan(35), "which lacks 6: set it to 00:30.500000Z or earlier, or to 00:50Z or later$")
+        self.assertRegex(self.plan(45), "damaged pages: set `targetTime` to 00:30.500000Z or earlier, or to 00:50Z or later, or set `allow")
+        self.assertRegex(self.plan(61), "whose last commit is of 01:00Z: set it to 01:00.500000Z or earlier, or remove it")
+        self.assertRegex(self.plan(None, count=2), "lacks 6.*that works is 00:30.500000Z$")
+        self.assertRegex(self.plan(None, count=3), "damaged-2 reaches that moment")
+
+    def test_the_status_calls_restorable_what_has_a_plan(self) -> None:
+        for count in range(1, 5):
+            status = restorable.summary_of(self.backups[:count])
+            for target in range(70):
+                text = catalog.text_of(target)[:-1]
+                is_called = status["earliest"][:-1] <= text <= status["latest"][:-1] and \
+                    not any(gap["from"][:-1] < text < gap.get("to", "9Z")[:-1] for gap in status["gaps"])
+                self.assertEqual(is_called, " " not in self.plan(target, count=count), (count, target))
+
+    def test_a_backup_without_later_wal_restores_its_last_commit(self) -> None:
+        backup = replace(backup_at(1, 1), latest=19.25, last_commit_at=19.25)
+        self.assertIs(restorable.plan([backup], 19.25), backup)
+        self.assertIsInstance(restorable.plan([backup], 20), restorable.Refusal)
+        self.assertEqual({restorable.summary_of([backup])[end] for end in ("earliest", "latest")}, {"1970-01-01T00:00:19.250000Z"})
+        with_later_wal = replace(backup, latest=30, unchanged_since=19.25)
+        self.assertIs(restorable.plan([with_later_wal], 19.25), with_later_wal)
+        self.assertIsInstance(restorable.plan([with_later_wal], 19), restorable.Refusal)
+
+
 class Expiry(unittest.TestCase):
-    def expired(self, *backups: dict[str, Any]) -> str:
+    def expired(self, *backups: dict[str, Any], keep_sound: bool = True) -> str:
         """Unless changed, each is a full backup that works and is older than the retention."""
         old = replace(backup_at(1, 1), latest=30)
-        return "".join(one.label for one in catalog.expired([replace(old, label=str(n), **one) for n, one in enumerate(backups)], 100))
+        return "".join(one.label for one in
+                       restorable.expired([replace(old, label=str(n), **one) for n, one in enumerate(backups)], 100, keep_sound))
 
     def test_the_retention_period_and_the_last_backup_that_works_stay(self) -> None:
         self.assertEqual(self.expired({}, {}, {}, {"type": "Incremental"}), "01")
         self.assertEqual(self.expired({}, {}, {"earliest": 101}), "0")
         self.assertEqual(self.expired({}, {}, {"latest": 0}), "0")
+
+    def test_the_last_sound_backup_stays_until_it_is_given_up(self) -> None:
+        damaged = {"has_damaged_pages": True}
+        self.assertEqual(self.expired({}, {}, damaged, damaged), "02")
+        self.assertEqual(self.expired({}, {}, damaged, damaged, keep_sound=False), "012")
+        self.assertEqual(self.expired({}, damaged, {}), "01")
+        self.assertEqual(self.expired({}, damaged, {"earliest": 101}), "")
+        self.assertEqual(self.expired(damaged, damaged), "0")
 
     def test_those_of_an_earlier_database_stay(self) -> None:
         earlier = {"is_current": False}

@@ -1,0 +1,195 @@
+"""Turns the catalog into the moments that can be restored. The restore, the rehearsal, expiry and the status all decide by `spans_of`.
+Every function here is pure."""
+import math
+from dataclasses import dataclass
+from typing import Any
+
+from .catalog import Backup, State, exact_text_of, text_of
+
+MOST_REPORTED = 8
+NO_SOUND_BACKUP = "a backup without damaged pages"
+
+
+@dataclass(frozen=True)
+class Span:
+    """Moments that one backup and the WAL after it restore. Both ends belong to it."""
+    start: float
+    end: float
+    backup: Backup  # the last one before these moments
+    source: Backup  # the one to restore: the last sound one whose WAL leads here, if there is one
+
+    @property
+    def is_sound(self) -> bool:
+        return self.source.state is State.SOUND
+
+
+@dataclass(frozen=True)
+class Refusal:
+    cause: str
+    remedy: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.cause}: {self.remedy}" if self.remedy else self.cause
+
+
+def spans_of(backups: list[Backup]) -> list[Span]:
+    """The oldest first. A backup also restores the end of its WAL if nothing in that WAL is later than the backup's own end."""
+    spans: list[Span] = []
+    for backup in backups:
+        if backup.state is State.INCOMPLETE:
+            continue
+        before = spans[-1] if spans else None
+        continues = before is not None and (before.backup.database, before.backup.last) == (backup.database, backup.last)
+        start = min(backup.earliest, backup.latest)
+        if before and (continues or before.start <= start):
+            spans[-1] = Span(before.start, min(before.end, start), before.backup, before.source)
+        falls_back = before and continues and before.is_sound and backup.state is State.DAMAGED
+        spans.append(Span(start, backup.latest, backup, before.source if before and falls_back else backup))
+    return spans
+
+
+def ranges_of(spans: list[Span]) -> list[Span]:
+    """Joins those that touch. Each result has the backup of its last span."""
+    ranges: list[Span] = []
+    for span in spans:
+        start = ranges.pop().start if ranges and span.start <= ranges[-1].end else span.start
+        ranges.append(Span(start, span.end, span.backup, span.source))
+    return ranges
+
+
+def start_text(span: Span) -> str:
+    return text_of(whole) if (whole := math.ceil(span.start)) <= span.end else exact_text_of(span.start)
+
+
+def end_text(span: Span, is_final: bool = True) -> str:
+    """In whole seconds, unless that would leave the span, or give up the last commits of WAL that has no continuation."""
+    whole = math.floor(span.end)
+    return exact_text_of(span.end) if whole < span.start or (is_final and whole < span.backup.last_commit_at) else text_of(whole)
+
+
+def nearest_to(target: float, spans: list[Span]) -> str:
+    ranges = ranges_of(spans)
+    earlier = [end_text(one) + " or earlier" for one in ranges if one.end < target][-1:]
+    later = [start_text(one) + " or later" for one in ranges if one.start > target][:1]
+    return ", or to ".join(earlier + later)
+
+
+def refusal_of_damage(backup: Backup, target: float, sound: list[Span]) -> Refusal:
+    nearest = nearest_to(target, sound)
+    return Refusal(f"only the backup {backup.label} reaches that moment, and it has damaged pages",
+                   (f"set `targetTime` to {nearest}, or " if nearest else "") + "set `allowDamaged` to restore it as it is")
+
+
+def refusal_outside(target: float, spans: list[Span], offered: list[Span]) -> Refusal:
+    remedy = "set it to " + nearest_to(target, offered or spans)
+    before = [span.backup for span in spans if span.start <= target]
+    if not before:
+        return Refusal("`targetTime` is before the first backup", remedy)
+    last = before[-1]
+    if last.missing:
+        return Refusal(f"`targetTime` is in a gap of the archive, which lacks {last.missing}", remedy)
+    # An archive that is behind looks like that of an idle database.
+    evidence = f", whose last commit is of {text_of(last.last_commit_at)}" if last.last_commit_at else ""
+    evidence += f" (uploaded {text_of(last.uploaded_at)})" if last.uploaded_at else ""
+    return Refusal("`targetTime` is after the last archived WAL" + evidence,
+                   remedy + (", or remove it to restore everything" if len(before) == len(spans) else ""))
+
+
+def plan(backups: list[Backup], target: float | None, allow_damaged: bool = False) -> Backup | Refusal:
+    """The backup to restore. target: None for the end of the archive."""
+    spans = spans_of(backups)
+    if not spans:
+        return Refusal("the repository has no complete backup", f"WAL file {backups[-1].missing} is missing" if backups else "")
+    offered = [span for span in spans if span.is_sound or allow_damaged]
+    if target is None and (missing := backups[-1].missing):
+        return Refusal(f"the archive lacks {missing}, so the newest data cannot be restored",
+                       "the latest `targetTime` that works is " + end_text(ranges_of(offered or spans)[-1]))
+    covering = spans[-1:] if target is None else [span for span in spans if span.start <= target <= span.end]
+    if target is not None and not covering:
+        # The status names such a moment until later WAL has arrived, and it has to stay restorable.
+        covering = [span for span in spans if 0 < span.backup.unchanged_since <= target < span.start][:1]
+        if not covering:
+            return refusal_outside(target, spans, offered)
+    # Where spans touch, a backup that ended after the target would have to stop before it is consistent.
+    best = max(reversed(covering), key=lambda span: (span.is_sound, target is None or span.source.earliest <= target))
+    if not best.is_sound and not allow_damaged:
+        return refusal_of_damage(best.source, math.inf if target is None else target, offered)
+    return best.source
+
+
+def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
+    """The ranges of time that no sound backup reaches. The last one has no `to` until a new backup is made."""
+    spans = spans_of(backups)
+    ranges = ranges_of([span for span in spans if span.is_sound])
+    gaps = []
+    for one, following in zip(ranges, [*ranges[1:], None]):
+        has_damage = any(one.end < span.end and (following is None or span.start < following.start) for span in spans if not span.is_sound)
+        if one.backup.missing or has_damage:
+            gaps.append({"from": end_text(one), "missing": one.backup.missing or NO_SOUND_BACKUP,
+                         **({"to": start_text(following)} if following else {})})
+    return gaps
+
+
+def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
+    """An application that is deleted with its data and created again finds these on the retained PVC. They may be all that is left."""
+    return [backup for backup in backups if backup.lineage != backups[-1].lineage]
+
+
+def expired(backups: list[Backup], oldest_needed: float, keep_sound: bool = True) -> list[Backup]:
+    """The full backups before the newest one that can be restored and is old enough, except that of the last sound backup until then.
+    None until the current database has a backup, because only that tells which of them are of a replaced database."""
+    spans = spans_of(backups)
+    if not any(span.backup.is_current for span in spans):
+        return []
+    own = [backup for backup in backups if backup.lineage == backups[-1].lineage]
+    old = [span for span in spans if span.backup.lineage == backups[-1].lineage and span.backup.earliest <= oldest_needed]
+
+    def fulls_until(backup: Backup) -> list[Backup]:
+        return [one for one in own[:own.index(backup) + 1] if one.type == "Full"]
+
+    kept = [full for span in [span for span in old if span.is_sound and keep_sound][-1:] for full in fulls_until(span.source)[-1:]]
+    return [full for span in old[-1:] for full in fulls_until(span.backup)[:-1] if full not in kept]
+
+
+def describe(backup: Backup) -> dict[str, Any]:
+    reach = [{"restoresUntil": end_text(span, bool(backup.missing))} for span in spans_of([backup])]
+    return {"name": backup.label, "type": backup.type, "startedAt": text_of(backup.started), "finishedAt": text_of(backup.earliest),
+            "databaseBytes": backup.database_bytes, "storedBytes": backup.stored_bytes, "database": backup.database,
+            "majorVersion": int(backup.version), "state": backup.state.value, **(reach[0] if reach else {})}
+
+
+def ends_of(spans: list[Span], is_final: bool) -> dict[str, str]:
+    ranges = ranges_of([span for span in spans if span.is_sound])
+    if not ranges:
+        return {}
+    return {"earliest": start_text(ranges[0]), "latest": end_text(ranges[-1], is_final or bool(ranges[-1].backup.missing))}
+
+
+def databases_of(backups: list[Backup], spans: list[Span]) -> list[dict[str, Any]]:
+    replaced = {backup.database for backup in of_replaced_databases(backups)}
+    return [{"number": number, "majorVersion": int(last.version), **({"replaced": True} if number in replaced else {}),
+             **ends_of([span for span in spans if span.backup.database == number], not last.is_current)}
+            for number, last in {span.backup.database: span.backup for span in spans}.items()]
+
+
+def summary_of(backups: list[Backup]) -> dict[str, Any]:
+    spans = spans_of(backups)
+    if not spans:
+        return {"count": 0}
+    databases = databases_of(backups, spans)
+    return {"count": len(spans), **ends_of(spans, not spans[-1].backup.is_current), "last": describe(spans[-1].backup),
+            "gaps": gaps_of(backups)[-MOST_REPORTED:], **({"databases": databases[-MOST_REPORTED:]} if len(databases) > 1 else {})}
+
+
+def damage_of(backups: list[Backup], oldest_needed: float) -> dict[str, Any]:
+    """For the status. Only a full backup reads every page of its member."""
+    usable = [backup for backup in backups if backup.state is not State.INCOMPLETE]
+    found: dict[str, Any] = {}
+    if usable and usable[-1].state is State.DAMAGED:
+        found["damaged"] = {"name": usable[-1].label, "member": usable[-1].member}
+    due = {backup.label for backup in expired(backups, oldest_needed, keep_sound=False)}
+    if kept := due - {backup.label for backup in expired(backups, oldest_needed)}:
+        found["keptSound"] = max(kept)
+    checked = {backup.member: backup.started for backup in usable
+               if backup.type == "Full" and backup.state is State.SOUND and backup.member}
+    return {**found, "checkedAt": checked}

@@ -1,0 +1,96 @@
+"""Reads the times in a WAL segment. pg_waldump reads only its own major version, and a repository can hold several. The layouts used
+here are the same in PostgreSQL 14 to 18."""
+import struct
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+PAGE_BYTES = 8192
+PAGE_HEADER = struct.Struct("=HHIQI")  # magic, flags, timeline, position, bytes of a record that began on an earlier page
+CONTINUES_RECORD, HAS_LONG_HEADER = 1, 2
+SHORT_HEADER_BYTES, LONG_HEADER_BYTES = 24, 40
+RECORD_HEADER = struct.Struct("=I12xBB6x")  # length, info, resource manager
+XLOG, TRANSACTION = 0, 1
+ONLINE_CHECKPOINT, RESTORE_POINT = 0x10, 0x70
+TRANSACTION_ENDS = (0x00, 0x20, 0x30, 0x40)  # commit and abort, also of a prepared one
+CHECKPOINT_TIME_OFFSET = 64
+# The headers between a record's own and its data, by their first byte. No record that has a time refers to a block.
+SHORT_DATA, LONG_DATA = 255, 254
+HEADER_BYTES = {SHORT_DATA: 2, LONG_DATA: 5, 253: 3, 252: 5}
+POSTGRESQL_EPOCH_MICROSECONDS = 946_684_800_000_000
+
+
+@dataclass(frozen=True)
+class Times:
+    """0: the segment has none."""
+    last_commit: float = 0  # or abort, of the last such record
+    latest: float = 0  # no commit in later WAL was acknowledged before it
+
+
+def aligned(length: int) -> int:
+    return (length + 7) & ~7
+
+
+def runs_of_records(segment: bytes, position: int) -> Iterator[bytes]:
+    """Without page headers, each beginning with a record. A page with another position is left from a recycled file, or is empty."""
+    parts: list[bytes] | None = None
+    for offset in range(0, len(segment) - PAGE_BYTES + 1, PAGE_BYTES):
+        _, flags, _, page_position, continued = PAGE_HEADER.unpack_from(segment, offset)
+        if page_position != position + offset:
+            break
+        content = segment[offset + (LONG_HEADER_BYTES if flags & HAS_LONG_HEADER else SHORT_HEADER_BYTES):offset + PAGE_BYTES]
+        if not flags & CONTINUES_RECORD:  # also after a crash, which can leave the record before it unfinished
+            yield b"".join(parts or ())
+            parts = [content]
+        elif parts is not None:
+            parts.append(content)
+        elif continued <= len(content):
+            parts = [content[aligned(continued):]]
+    yield b"".join(parts or ())
+
+
+def records_in(segment: bytes, position: int) -> Iterator[tuple[int, int, bytes]]:
+    """The resource manager, info and content of each whole record of XLOG and TRANSACTION."""
+    for run in runs_of_records(segment, position):
+        offset = 0
+        while offset + RECORD_HEADER.size <= len(run):
+            length, info, manager = RECORD_HEADER.unpack_from(run, offset)
+            if length < RECORD_HEADER.size or offset + length > len(run):
+                break
+            if manager <= TRANSACTION:
+                yield manager, info, run[offset + RECORD_HEADER.size:offset + length]
+            offset += aligned(length)
+
+
+def number_in(content: bytes, offset: int = 0) -> int:
+    """The 64 bits at that offset of the record's data; 0 if it has none there."""
+    start = 0
+    while start < len(content) and (kind := content[start]) in HEADER_BYTES:
+        start += HEADER_BYTES[kind]
+        if kind in (SHORT_DATA, LONG_DATA) and start + offset + 8 <= len(content):
+            return int(struct.unpack_from("=q", content, start + offset)[0])
+    return 0
+
+
+def moment_in(content: bytes) -> float:
+    return (number_in(content) + POSTGRESQL_EPOCH_MICROSECONDS) / 1e6
+
+
+def times_in(segment: bytes, position: int) -> Times:
+    """position: of the segment's first byte. A shutdown checkpoint does not count: a former primary writes one after its crash, when
+    its successor has long taken commits."""
+    last_commit = latest = 0.0
+    for manager, info, content in records_in(segment, position):
+        if manager == TRANSACTION and info & 0x70 in TRANSACTION_ENDS:
+            latest = max(latest, last_commit := moment_in(content))
+        elif manager == XLOG and info & 0xF0 == RESTORE_POINT:
+            latest = max(latest, moment_in(content))
+        elif manager == XLOG and info & 0xF0 == ONLINE_CHECKPOINT:
+            latest = max(latest, number_in(content, CHECKPOINT_TIME_OFFSET))
+    return Times(last_commit, latest)
+
+
+def may_have_commit(segment: bytes, position: int) -> bool:
+    """A record that began in the segment before could be one."""
+    if len(segment) >= PAGE_HEADER.size and PAGE_HEADER.unpack_from(segment)[1] & CONTINUES_RECORD:
+        return True
+    return any(manager == TRANSACTION for manager, _, _ in records_in(segment, position))

@@ -1,0 +1,136 @@
+"""`whenStalled: KeepWAL`: the primary refuses writes before the WAL that waits for the archive fills its volume. A full volume would
+crash it, and each successor would follow, because they share the repository."""
+import contextlib
+import enum
+import logging
+import os
+import shutil
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+
+import psycopg2
+
+from .. import contract, sql
+from ..patching import Method, after_start, patch
+from . import backlog
+
+POLL_SECONDS, CLOSE_POLL_SECONDS = 1, 0.1
+BEHIND_SECONDS = 10  # a healthy archive takes a segment sooner
+RESUME_FACTOR = 1.5  # so that a slow repository does not switch writes on and off with each segment
+# A switch for archive_timeout takes a whole segment each minute, and autovacuum could write as much as the application.
+READ_ONLY = {"default_transaction_read_only": "on", "archive_timeout": "0", "autovacuum": "off"}
+REJECT_CLIENTS = "host all all all reject"
+END_SESSIONS = ("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND "
+                "application_name <> ALL(%s) AND (backend_xid IS NOT NULL OR %s AND client_addr IS NOT NULL)")
+
+logger = logging.getLogger(__name__)
+
+
+class Step(enum.IntEnum):
+    """A client can override the default of its transactions, as Go's lib/pq does with each BEGIN, so two steps may follow it."""
+    OPEN = 0
+    READ_ONLY = 1
+    END_WRITERS = 2
+    NO_CLIENTS = 3
+
+
+def step_for(present: Step, room: int, reserve: int) -> Step:
+    if room >= reserve * (RESUME_FACTOR if present else 1):
+        return Step.OPEN
+    return max(present, Step.NO_CLIENTS if room < reserve * 0.4 else Step.END_WRITERS if room < reserve * 0.7 else Step.READ_ONLY)
+
+
+def with_rejected_clients(rules: list[str]) -> list[str]:
+    """The rules of replication and of the bundle's own roles come before the one for everybody."""
+    first = next((index for index, rule in enumerate(rules) if rule.startswith("host") and rule.split()[1:3] == ["all", "all"]), len(rules))
+    return [*rules[:first], REJECT_CLIENTS, *rules[first:]]
+
+
+class WriteStop:
+    def __init__(self, data: str) -> None:
+        self._data = data
+        self._step = Step.OPEN
+        self._since: int | None = None
+        self._held_bytes = 0  # that wait, or have waited and stay until the next checkpoint
+        self._checkpoint: threading.Thread | None = None
+        self._rejects_clients = False
+
+    def since(self) -> int | None:
+        return self._since
+
+    def parameters(self) -> dict[str, str]:
+        return READ_ONLY if self._step else {}
+
+    def _run_checkpoint(self, waiting_bytes: int) -> None:
+        with contextlib.suppress(psycopg2.Error), sql.superuser() as cursor:
+            cursor.execute("CHECKPOINT")
+            self._held_bytes = waiting_bytes
+
+    def _free_archived(self, waiting_bytes: int, room: int) -> None:
+        """PostgreSQL removes archived segments only at a checkpoint, and may have no reason for one in time."""
+        archived = self._held_bytes - waiting_bytes
+        is_due = archived >= max(room // 2, backlog.LEAST_LIMIT_BYTES) or (self._step and archived and not waiting_bytes)
+        if is_due and not (self._checkpoint and self._checkpoint.is_alive()):
+            self._checkpoint = threading.Thread(target=self._run_checkpoint, args=(waiting_bytes,), name="checkpoint", daemon=True)
+            self._checkpoint.start()
+
+    def _measure(self, ha: Any) -> Step:
+        """If the data fills the volume, the waiting WAL is less than the room, and writes go on."""
+        waiting = backlog.measure(self._data)
+        self._held_bytes = max(self._held_bytes, waiting.bytes)
+        usual = backlog.reserve_of(os.path.dirname(self._data))
+        room = waiting.free_bytes + (backlog.recycled_bytes(self._data) if waiting.free_bytes < 2 * usual else 0)
+        self._free_archived(waiting.bytes, room)
+        own = step_for(self._step, room, min(usual, self._held_bytes) if self._held_bytes >= backlog.LEAST_LIMIT_BYTES else 0)
+        is_behind = len(waiting.markers) > 1 or time.time() - (waiting.since or time.time()) > BEHIND_SECONDS
+        # A former primary has the only copy of its WAL, and needs room to follow.
+        others = [contract.parse(contract.Tags, member.tags) for member in ha.cluster.members if member.name != ha.state_handler.name]
+        return max(own, Step.READ_ONLY) if is_behind and any(tags.wal_fills_volume for tags in others) else own
+
+    def _follow(self, ha: Any, applies: bool) -> None:
+        self._held_bytes = self._held_bytes if applies else 0
+        step = self._measure(ha) if applies else Step.OPEN
+        if step != self._step:
+            logger.warning("WAL that waits for the archive: changing from %s to %s", self._step.name, step.name)
+            self._step, self._since = step, (self._since or int(time.time())) if step else None
+            ha.wakeup()
+        if step >= Step.END_WRITERS:
+            with contextlib.suppress(psycopg2.OperationalError), sql.superuser() as cursor:
+                sql.rows(cursor, END_SESSIONS, sql.OWN_SESSIONS, step == Step.NO_CLIENTS)
+
+    def _watch(self, ha: Any, applies: Callable[[Any], bool]) -> None:
+        volume = os.path.dirname(self._data)
+        while True:
+            started, pause = time.monotonic(), float(POLL_SECONDS)
+            try:
+                if ha.cluster:
+                    self._follow(ha, applies(ha))
+                if self._held_bytes and shutil.disk_usage(volume).free < 2 * backlog.reserve_of(volume):
+                    pause = max(CLOSE_POLL_SECONDS, min(10 * (time.monotonic() - started), POLL_SECONDS))  # a long backlog is slow to list
+            except Exception:
+                logger.exception("cannot compare the waiting WAL with the room on the volume")
+            time.sleep(pause)
+
+    def install(self, ha_class: Any, config_handler: Any, applies: Callable[[Any], bool]) -> None:
+        """Both are Patroni's classes. applies: whether this member is a primary that has to keep its WAL."""
+        def write_rules(write: Method, handler: Any) -> Any:
+            is_written, rejects = write(handler), self._step == Step.NO_CLIENTS
+            if is_written and rejects:
+                with handler.config_writer(handler._pg_hba_conf) as file:
+                    file.writelines(with_rejected_clients(handler.get("pg_hba")))
+            self._rejects_clients = rejects
+            return is_written
+
+        def run_cycle_and_follow(run_cycle: Method, ha: Any) -> Any:
+            outcome, server = run_cycle(ha), ha.state_handler
+            if self._rejects_clients != (self._step == Step.NO_CLIENTS) and server.state == "running" and not ha._async_executor.busy:
+                with contextlib.suppress(OSError):
+                    server.config.replace_pg_hba()
+                    server.reload()
+            return outcome
+
+        patch(config_handler, "replace_pg_hba", write_rules)
+        patch(ha_class, "run_cycle", run_cycle_and_follow)
+        after_start(ha_class, lambda ha: threading.Thread(target=self._watch, args=(ha, applies), name="write-stop", daemon=True).start())
