@@ -168,8 +168,8 @@ void readBackup(Fields& database, std::optional<Backup>& out) {
             from.oneOf("whenStalled", backup.keepsServing,
                        {{"KeepWAL", false}, {"KeepServing", true}},
                        "What the primary does while it cannot archive. `KeepWAL` keeps all WAL, "
-                       "until its volume is full and it stops. `KeepServing` discards the waiting "
-                       "WAL before that, which leaves a gap until the next full backup.");
+                       "and refuses writes before its volume is full. `KeepServing` discards the "
+                       "waiting WAL instead, which leaves a gap until the next full backup.");
             const int buckets = readBuckets(from, backup.bucket, false);
             from.rule(buckets <= 1,
                       "only one of `s3`, `gcs` and `azure` may be set: remove the others",
@@ -208,6 +208,8 @@ void readRestore(Fields& database, std::optional<Restore>& out) {
                            "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?"
                            "(Z|[-+][0-9]{2}:[0-9]{2})$",
                            "must be a time with a zone, such as 2027-01-31T09:30:00Z");
+            from.flag("allowDamaged", restore.allowDamaged,
+                      "Restores a backup with damaged pages if no sound one reaches that moment.");
         });
     database.serverRule(
         "`restore` may not be added to an existing database: restore into a new ScalableApp, whose "

@@ -59,6 +59,7 @@ struct Restore {
     std::optional<Bucket> bucket;
     std::string encryptionSecretName;
     std::string targetTime;  // empty: the end of the archive
+    bool allowDamaged = false;
     bool operator==(const Restore&) const = default;
 };
 

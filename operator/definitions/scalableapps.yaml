@@ -404,7 +404,7 @@ spec:
                         databaseBytes: {<<: *count, description: "Size of the database."}
                         storedBytes: {<<: *count, description: "Size that it added to the repository."}
                     gaps:
-                      description: "The latest ranges of time that cannot be restored, because WAL is missing."
+                      description: "The latest ranges of time that cannot be restored, because WAL or a sound backup is missing."
                       type: array
                       maxItems: 8
                       x-kubernetes-list-type: atomic
@@ -415,7 +415,7 @@ spec:
                         properties:
                           from: {description: "Last moment before it that can be restored.", type: string, maxLength: 64}
                           to: {description: "First moment after it; absent until a new backup exists.", type: string, maxLength: 64}
-                          missing: {description: "The first missing WAL file.", type: string, maxLength: 64}
+                          missing: {description: "The first missing WAL file, or what else is missing.", type: string, maxLength: 64}
                     databases:
                       description: "The databases that the repository has backups of, oldest first, if there are several. A major upgrade also begins a new one."
                       type: array

@@ -114,7 +114,7 @@ spec:
           labels: {severity: critical}
           annotations:
             summary: The WAL archive of {{ "{{ $labels.namespace }}/{{ $labels.name }}" }} is stalled or has a gap
-            description: "Recent writes cannot be restored, and WAL that waits fills the primary's volume."
+            description: "Recent writes cannot be restored, and the primary refuses writes before the waiting WAL fills its volume. Make the repository reachable, raise database.storage.sizeGiB, or set database.backup.whenStalled to KeepServing."
             {{- include "scalableapp.runbook" (dict "root" $ "page" "docs/alerts.md" "alert" "ScalableAppArchiveBroken") | nindent 12 }}
         - alert: ScalableAppRehearsalFailed
           expr: max by (namespace, name) (scalableapp_rehearsal_passed) == 0

@@ -153,8 +153,8 @@ Tier backupTier() {
             {"BackupOverdue",
              "take one now, and see its result: kubectl scalableapp backup now $APP -n $NS"},
             {"ArchiveStalled",
-             "make the repository reachable before the WAL fills the primary's volume, or set "
-             "`database.backup.whenStalled` to KeepServing"},
+             "make the repository reachable; to keep writing without it, raise "
+             "`database.storage.sizeGiB` or set `database.backup.whenStalled` to KeepServing"},
             {"WalMissing",
              "a new backup starts by itself; `kubectl scalableapp backup list $APP -n $NS` "
              "shows the range that cannot be restored"},

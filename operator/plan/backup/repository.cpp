@@ -108,6 +108,9 @@ std::optional<contract::Restore> restoreSettings(const Cluster& db) {
     }
     contract::Restore out{.targetTime = restore->targetTime,
                           .application = db.app.namespace_ + "/" + db.app.name};
+    if (restore->allowDamaged) {
+        out.allowDamaged = true;
+    }
     if (restore->bucket) {
         out.source.buckets = bucketSettings(*restore->bucket, restore->bucket->path);
         out.source.encryptionSecretName = restore->encryptionSecretName;

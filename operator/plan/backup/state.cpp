@@ -138,9 +138,8 @@ std::string timeLeftIn(const contract::ArchiveTag& tag) {
                                  ? "less than a minute"
                                  : std::to_string(least) + " to " + std::to_string(least * 2) +
                                        (hours ? " hours" : " minutes");
-    return tag.keepsServing
-               ? ", and at this rate it is discarded in " + span
-               : ", and at this rate the volume is full and the database stops in " + span;
+    return tag.keepsServing ? ", and at this rate it is discarded in " + span
+                            : ", and at this rate the primary refuses writes in " + span;
 }
 
 ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState& out) {
@@ -162,6 +161,12 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
                            " to keep serving: no later moment can be restored until the repository "
                            "is back and a full backup has finished" +
                            (error.empty() ? "" : ": " + error)};
+    }
+    if (const auto since = tag.refusesWritesSince) {
+        return {.type = kArchiveCondition,
+                .reason = "ArchiveStalled",
+                .message = "the primary has refused writes since " + timeOfTag(*since) +
+                           ", to keep the WAL that waits" + (error.empty() ? "" : ": " + error)};
     }
     if (const auto since = tag.stalledSince) {
         return {.type = kArchiveCondition,
@@ -245,6 +250,24 @@ void warnOfReplacedDatabase(const ScalableApp& app, TierState& out) {
     }
 }
 
+void warnOfExpiry(const ScalableApp& app, const Json& report, TierState& out) {
+    if (const auto kept = messageAt(report, "/keptSound"); !kept.empty()) {
+        out.warnings.push_back(
+            {.reason = "SoundBackupKept",
+             .message = "the backup " + kept +
+                        " is past `retentionDays`, and stays with all later WAL because the next "
+                        "ones have damaged pages. To give it up: kubectl scalableapp backup "
+                        "discard " +
+                        app.name + " -n " + app.namespace_ + " --last-sound"});
+    }
+    if (const auto error = messageAt(report, "/expiryError"); !error.empty()) {
+        out.warnings.push_back({.reason = "ExpiryFailed",
+                                .message = "expired backups cannot be deleted, so the repository "
+                                           "grows; check the permission to delete objects: " +
+                                           error});
+    }
+}
+
 }  // namespace
 
 TierState backupState(const Cluster& db, const Observed& observed) {
@@ -268,6 +291,7 @@ TierState backupState(const Cluster& db, const Observed& observed) {
     }
     out.conditions.push_back(archiveOf(db, observed, out));
     warnOfReplacedDatabase(db.app, out);
+    warnOfExpiry(db.app, report.value_or(Json::object()), out);
     reportBackupVolume(db, report, out);
     reportNeighbors(db, observed, report, out);
     if (const Json last = lastRehearsal(db, observed); !last.is_null()) {

@@ -65,6 +65,28 @@ std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster)
     return std::nullopt;
 }
 
+std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& cluster) {
+    const auto* primary = cluster.primary();
+    if (primary == nullptr || !primary->tags.archive ||
+        !primary->tags.archive->refusesWritesSince) {
+        return std::nullopt;
+    }
+    const auto full = std::ranges::find_if(
+        cluster.members, [](const DatabaseMember& one) { return one.tags.walFillsVolume; });
+    return Cause{
+        .reason = "WritesStopped",
+        .subject = "",
+        .detail =
+            "the primary refuses writes, because WAL that waits for the backup repository "
+            "nearly fills the volume of " +
+            (full == cluster.members.end() ? primary->name : full->name) +
+            ". Writes resume when the repository has taken it. To resume now, raise "
+            "`database.storage." +
+            (db.spec.maxSizeGiB ? "sizeGiB` and `maxSizeGiB`" : "sizeGiB`") +
+            ", or set `database.backup.whenStalled` to KeepServing, which discards that WAL",
+        .since = ""};
+}
+
 std::optional<Cause> unknownTimeZone(const api::Database& database,
                                      const DatabaseCluster& cluster) {
     // A tag outlives the correction by a moment.

@@ -21,6 +21,9 @@ inline constexpr const char* kTooManyConnections = "TooManyConnections";
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster);
 
+// With `whenStalled: KeepWAL`, the primary refuses writes before waiting WAL fills a volume.
+std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& cluster);
+
 // The members go on with the time zone that they had.
 std::optional<Cause> unknownTimeZone(const api::Database& database, const DatabaseCluster& cluster);
 

@@ -98,11 +98,13 @@ struct Restore {
     RestoreSource source = {};
     std::string targetTime = {};
     std::string application = {};  // NAMESPACE/NAME of the one that is restored into
+    std::optional<bool> allowDamaged = {};
 
     static void keys(auto& self, auto& key) {
         key("source", self.source);
         key("targetTime", self.targetTime);
         key("for", self.application);
+        key("allowDamaged", self.allowDamaged);
     }
 };
 
@@ -452,6 +454,7 @@ struct ArchiveTag {
     std::optional<int64_t> stalledSince = {};
     std::optional<int64_t> minutesLeft = {};
     std::optional<int64_t> discardedAt = {};
+    std::optional<int64_t> refusesWritesSince = {};
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -461,6 +464,17 @@ struct ArchiveTag {
         key("stalledSince", self.stalledSince);
         key("minutesLeft", self.minutesLeft);
         key("discardedAt", self.discardedAt);
+        key("refusesWritesSince", self.refusesWritesSince);
+    }
+};
+
+struct ChecksumFailureTag {
+    std::string database = {};  // empty: a catalog that all databases share
+    int64_t at = 0;             // seconds since 1970
+
+    static void keys(auto& self, auto& key) {
+        key("database", self.database);
+        key("at", self.at);
     }
 };
 
@@ -785,6 +799,8 @@ struct Tags {
     // A former primary has WAL to archive. The first lapses sooner, and 0.5 publishes only that.
     bool completesArchive = false;
     bool unarchivedWal = false;
+    bool walFillsVolume = false;
+    std::optional<ChecksumFailureTag> checksumFailure = {};  // the last one
     std::string instance = {};  // changes when the namespace is restored from a snapshot
     std::optional<CertificateTag> certificate = {};
 
@@ -826,6 +842,8 @@ struct Tags {
         key("masking", self.masking);
         key("completesArchive", self.completesArchive);
         key("unarchivedWal", self.unarchivedWal);
+        key("walFillsVolume", self.walFillsVolume);
+        key("checksumFailure", self.checksumFailure);
         key("instance", self.instance);
         key("certificate", self.certificate);
     }

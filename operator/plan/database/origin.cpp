@@ -1,6 +1,7 @@
 #include "plan/database/origin.h"
 
 #include <algorithm>
+#include <charconv>
 #include <string>
 
 #include "api/pod.h"
@@ -16,6 +17,8 @@ using base::Json;
 
 constexpr size_t kLongestRestoreMessage = 700;
 constexpr size_t kLongestValue = 64;
+constexpr const char* kRestoreFailed = "restore failed: ";
+constexpr std::string_view kNeeds = " (needsGiB=";  // operator/patroni/backup/recovery.py
 
 // What a member with the current template wrote when it gave up, after `prefix`.
 std::string lastWords(const SetView& view, const std::string& prefix) {
@@ -34,6 +37,22 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
     return "";
 }
 
+// A member that lacks room names only `sizeGiB`.
+Cause failedRestore(const Cluster& db, const SetView& view, std::string why) {
+    const int64_t needed = restoreNeedsGiB(view);
+    const auto& most = db.spec.maxSizeGiB;
+    const bool grows = needed > 0 && most >= needed;
+    if (needed > 0) {
+        why = why.substr(0, why.rfind(most ? ": " : kNeeds));
+        why += !most   ? ""
+               : grows ? ": the PVCs grow to " + std::to_string(needed) +
+                             " GiB, and the restore starts again"
+                       : ": raise `database.storage.maxSizeGiB` to " + std::to_string(needed);
+    }
+    return {
+        .reason = "RestoreFailed", .subject = "", .detail = why, .since = "", .needsHelp = !grows};
+}
+
 void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                       base::WallTime now, TierState& out) {
     constexpr size_t kLongestRestoreStep = 120;
@@ -44,12 +63,9 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
         }
     }
     out.progress += step;
-    if (auto why = lastWords(view, "restore failed: "); !why.empty()) {
-        out.cause = Cause{.reason = "RestoreFailed",
-                          .subject = "",
-                          .detail = why + step,
-                          .since = "",
-                          .needsHelp = true};
+    if (auto why = lastWords(view, kRestoreFailed); !why.empty()) {
+        out.cause = failedRestore(db, view, why);
+        out.cause->detail += step;
     } else if (why = lastWords(view, "initdb failed: "); !why.empty()) {
         out.cause = Cause{
             .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
@@ -94,6 +110,16 @@ void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& 
 }
 
 }  // namespace
+
+int64_t restoreNeedsGiB(const SetView& view) {
+    const auto why = lastWords(view, kRestoreFailed);
+    int64_t out = 0;
+    if (const auto found = why.rfind(kNeeds); found != std::string::npos) {
+        const auto number = std::string_view(why).substr(found + kNeeds.size());
+        std::from_chars(number.begin(), number.end(), out);
+    }
+    return out;
+}
 
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<Json>& settings, base::WallTime now, TierState& out) {

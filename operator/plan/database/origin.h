@@ -15,6 +15,9 @@
 
 namespace plan {
 
+// The size that a member has asked for, whose restore did not fit; 0 if none has.
+int64_t restoreNeedsGiB(const SetView& view);
+
 // `settings`: those in force, if a primary has answered.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, base::WallTime now, TierState& out);

@@ -5,6 +5,7 @@
 #include "api/condition.h"
 #include "api/labels.h"
 #include "base/text.h"
+#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
@@ -12,6 +13,7 @@
 #include "plan/database/age.h"
 #include "plan/database/busy.h"
 #include "plan/database/causes.h"
+#include "plan/database/damage.h"
 #include "plan/database/declared.h"
 #include "plan/database/growth.h"
 #include "plan/database/import.h"
@@ -423,7 +425,14 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.serving = out.serving && !fatal;
         out.settled = out.settled && !fatal;
     }
+    if (auto stopped = stoppedWrites(db, database.cluster)) {
+        out.cause = stopped;
+        out.serving = false;
+        out.settled = false;
+    }
     reportAge(db, database.cluster, out);
+    reportDamage(db, database.cluster,
+                 db.spec.backup ? repositoryReport(db, observed) : std::nullopt, out);
     if (auto fault = primaryFault(db, database.cluster, observed)) {
         out.cause = fullDisk(db, database.cluster).value_or(*fault);
         out.serving = false;

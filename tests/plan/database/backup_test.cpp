@@ -205,7 +205,7 @@ TEST_F(Backups, TheirProcessesFollowTheResourcesAndRestartNoPod) {
 TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
     start(kBucket, R"({"archive": {"stalledSince": 1800000000, "minutesLeft": 16}})");
     EXPECT_THAT(conditionOf(next(), "ArchiveHealthy", "message"),
-                HasSubstr("the database stops in 16 to 32 minutes"));
+                HasSubstr("the primary refuses writes in 16 to 32 minutes"));
     start(R"({"replicas": 0, "storage": {"sizeGiB": 2}, "backup": {"whenStalled": "KeepServing"}})",
           R"({"archive": {"id": "any", "discardedAt": 1000}})");
     EXPECT_THAT(
@@ -215,6 +215,69 @@ TEST_F(Backups, AStallHasTheTimeLeftAndDiscardedWalIsAGapUntilTheNextBackup) {
     EXPECT_EQ(base::textAt(next().status, "/warnings/0/reason"), "WhenStalledNotInForce");
     report(backupFrom(1min));
     EXPECT_NE(conditionOf(next(), "ArchiveHealthy"), "WalMissing");
+}
+
+TEST_F(Backups, StoppedWritesAreTheRootCauseAndNameBothWaysOut) {
+    start(kBucket, R"({"login": "ReadOnly", "archive": {"refusesWritesSince": 1800000000}})");
+    EXPECT_EQ(conditionOf(next(), "Ready"), "WritesStopped");
+    EXPECT_EQ(conditionOf(next(), "DatabaseReady", "status"), "False");
+    EXPECT_THAT(conditionOf(next(), "Ready", "message"),
+                testing::ContainsRegex("volume of shop-pg-0.*sizeGiB.*KeepServing"));
+    EXPECT_EQ(conditionOf(next(), "ArchiveHealthy"), "ArchiveStalled");
+
+    shop.database->backup->keepsServing = true;
+    shop.database->storage.sizeGiB = 20;
+    EXPECT_THAT(base::dumpJson(settingsSent(next())), HasSubstr("mostWaitingMiB"));
+    EXPECT_THAT(next().patches, testing::Not(testing::IsEmpty())) << "the PVC grows";
+}
+
+TEST_F(Backups, DamageNamesTheMemberAndTheRemedyThatFitsItsRole) {
+    const std::string failure = R"({"checksumFailure": {"database": "app", "at": 1000}})";
+    const auto warning = [&] { return base::textAt(next().status, "/warnings/0/message"); };
+    shop = app(R"({"replicas": 1, "backup": {}})");
+    seen = running(shop, {{"leader"}, {"sync_standby", {.tags = failure}}});
+    EXPECT_THAT(warning(), testing::ContainsRegex("^shop-pg-1 has damaged.*database app.*clone the "
+                                                  "primary.*delete pvc/data-shop-pg-1 pod/"));
+
+    seen = running(shop, {{"leader"}, {"sync_standby"}});
+    report({{"damaged", {{"name", "1F"}, {"member", "shop-pg-0"}, {"files", "base/5/6"}}}});
+    EXPECT_THAT(warning(), testing::ContainsRegex("^shop-pg-0 .*1F .*base/5/6.*switchover shop -n "
+                                                  "ns --to shop-pg-1.*pvc/data-shop-pg-0"));
+
+    start(R"({"replicas": 0, "backup": {}})", failure);
+    report({{"checkedAt", {{"shop-pg-0", 999}}}});
+    EXPECT_THAT(warning(), testing::Not(HasSubstr("delete"))) << "it has the only copy";
+    EXPECT_THAT(warning(), HasSubstr("REINDEX"));
+    report({{"checkedAt", {{"shop-pg-0", 1001}}}});
+    EXPECT_EQ(warning(), "");
+}
+
+TEST_F(Backups, ThatDoNotExpireAreReported) {
+    start(kBucket);
+    report({{"keptSound", "1F"}, {"expiryError", "403"}});
+    EXPECT_THAT(base::dumpJson(next().status["warnings"]),
+                testing::ContainsRegex("1F is past.*--last-sound.*SoundBackupKept.*403.*Expiry"));
+}
+
+TEST_F(Backups, ARestoreThatLacksRoomGetsItOrNamesTheSize) {
+    const auto failed = [&](const std::string& storage) {
+        shop = app(R"({"replicas": 0, "restore": {"from": {"application": "old"}}, "storage": )" +
+                   storage + "}");
+        seen = running(shop, {{"replica", {.ready = false, .state = "stopped"}}});
+        (*find(seen, "Pod", "shop-pg-0"))["status"]["containerStatuses"] = *base::parseJson(R"json(
+            [{"name": "postgres", "lastState": {"terminated": {"exitCode": 1, "message":
+              "restore failed: no room: raise `database.storage.sizeGiB` to 210 (needsGiB=210)"}}}])json");
+        return next();
+    };
+    const auto fixed = failed("{}");
+    EXPECT_THAT(conditionOf(fixed, "Stalled", "message"), testing::EndsWith(".sizeGiB` to 210"));
+    EXPECT_THAT(fixed.patches, testing::IsEmpty());
+    EXPECT_THAT(conditionOf(failed(R"({"maxSizeGiB": 100})"), "Stalled", "message"),
+                HasSubstr("no room: raise `database.storage.maxSizeGiB` to 210"));
+    const auto growing = failed(R"({"maxSizeGiB": 500})");
+    EXPECT_THAT(conditionOf(growing, "Ready", "message"), HasSubstr("the PVCs grow to 210 GiB"));
+    ASSERT_EQ(growing.patches.size(), 1U);
+    EXPECT_THAT(base::dumpJson(growing.patches.front().operations), HasSubstr("210Gi"));
 }
 
 TEST_F(Backups, WalLimitsFollowTheSmallestVolumeInUse) {

@@ -202,7 +202,8 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     addStore("azure", R"("account": "shop", "container": "data")");
 
     tags_["shards"] = {{"shards", {0, 1}}, {"routed", 2}};
-    start(R"("backup": {"whenStalled": "KeepServing"}, "restore": {"from": {"application": "old"}},
+    start(R"("backup": {"whenStalled": "KeepServing"},
+        "restore": {"from": {"application": "old"}, "allowDamaged": true},
         "storage": {"sizeGiB": 10, "maxSizeGiB": 20}, "extensions": ["pg_cron"], "collationChange": "Reindex",
         "databases": [{"name": "billing", "extensions": ["citext"]}],
         "roles": [{"name": "report", "access": "ReadOnly"}],

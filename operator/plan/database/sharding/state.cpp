@@ -70,8 +70,10 @@ Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& 
         join(kShardsBackedUp, cluster.number, condition, out);
     }
     // The other warnings would repeat those of cluster 0.
-    std::ranges::copy_if(state.warnings, std::back_inserter(out.warnings),
-                         [](const Warning& one) { return one.reason == "VolumeAlmostFull"; });
+    std::ranges::copy_if(state.warnings, std::back_inserter(out.warnings), [](const Warning& one) {
+        return one.reason == "VolumeAlmostFull" || one.reason == "SoundBackupKept" ||
+               one.reason == "ExpiryFailed";
+    });
     followTiming(state, out);
     return std::move(state.summary);
 }
