@@ -4,6 +4,7 @@
 #include "cli/check/production_checks.h"
 #include "cli/database/backup_commands.h"
 #include "cli/database/restore_command.h"
+#include "cli/database/restored_volumes.h"
 #include "cli/database/swap_manifest.h"
 
 namespace {
@@ -69,6 +70,57 @@ TEST(Restore, ATimeThatCannotWorkIsRefusedWithOneThatDoes) {
                 HasSubstr("use 2027-01-02T00:00:00Z or earlier"));
     EXPECT_THAT(manifestAt("yesterday").error().message, HasSubstr("write it as"));
     EXPECT_THAT(manifestAt("", "Not a name").error().message, HasSubstr("check --name"));
+}
+
+TEST(Restore, ADamagedBackupIsUsedOnlyOnRequest) {
+    const Json object = *base::parseJson(kBackedUpApp);
+    const auto manifest =
+        cli::restoreManifest(object, *api::parseScalableApp(object, api::UnknownFields::Ignore),
+                             {.name = "shop",
+                              .file = "",
+                              .time = "2027-01-02T12:00:00Z",
+                              .newName = "",
+                              .allowDamaged = true});
+    EXPECT_EQ(base::boolAt(manifest.value(), "/spec/database/restore/allowDamaged"), true);
+    EXPECT_EQ(base::at(manifestAt("").value(), "/spec/database/restore/allowDamaged"), nullptr);
+    EXPECT_THAT(cli::backupListText(*base::parseJson(R"({"last": {}, "backups": [
+                    {"type": "Full", "state": "Damaged", "restoresUntil": "T"}]})")),
+                testing::ContainsRegex("needs --allow-damaged.*Full .damaged."));
+}
+
+TEST(Restore, VolumesAreAsLargeAsTheyHaveGrown) {
+    Json object = *base::parseJson(kBackedUpApp);
+    object["spec"]["bucket"] = Json::object();
+    object["spec"]["database"]["storage"] = {{"sizeGiB", 10}, {"maxSizeGiB", 150}};
+    const auto claim = [](const char* name, const char* size) {
+        return Json{{"metadata", {{"name", name}}},
+                    {"spec", {{"resources", {{"requests", {{"storage", size}}}}}}}};
+    };
+    const auto fitted = [&](const std::vector<Json>& claims) {
+        const auto app = *api::parseScalableApp(object, api::UnknownFields::Ignore);
+        auto manifest = *cli::restoreManifest(
+            object, app, {.name = "shop", .file = "", .time = "", .newName = ""});
+        cli::fitVolumes(app, claims, manifest);
+        return *cli::swapManifest(object, app, manifest);
+    };
+    const Json grown =
+        fitted({claim("data-shop-pg-0", "90Gi"), claim("data-shop-pg-s1-0", "180Gi"),
+                claim("data-shop-bucket-0", "40Gi"), claim("data-shop-rabbitmq-0", "900Gi")});
+    EXPECT_EQ(*base::at(grown, "/spec/database/storage"),
+              (Json{{"sizeGiB", 180}, {"maxSizeGiB", 180}}));
+    EXPECT_EQ(base::intAt(grown, "/spec/bucket/storage/sizeGiB"), 40);
+    EXPECT_EQ(base::intAt(fitted({}), "/spec/database/storage/sizeGiB"), 10);
+    object["status"]["backup"]["last"]["databaseBytes"] = int64_t{59} << 30;
+    EXPECT_EQ(base::intAt(fitted({}), "/spec/database/storage/sizeGiB"), 90) << "without PVCs";
+}
+
+TEST(Restore, TheSwapKeepsWhatTheRestoredApplicationHas) {
+    auto restored = *manifestAt("2027-01-04T00:00:00Z");
+    restored["spec"]["database"]["storage"]["sizeGiB"] = 300;
+    auto swap = *manifestAt("");
+    EXPECT_THAT(cli::keepRestoredData(restored, swap),
+                testing::ElementsAre(HasSubstr("has the data of 2027-01-04T00:00:00Z")));
+    EXPECT_EQ(swap["spec"]["database"], restored["spec"]["database"]);
 }
 
 TEST(BackupList, ShowsTheRangeItsGapsAndEachBackup) {

@@ -65,7 +65,7 @@ base::Result<Json> askBucketPod(const Target& target, const char* verb) {
 }
 
 // Cluster 0 gives the answer. Those of the further clusters are in its `clusters`, and that of the
-// bucket in its `files`.
+// bucket in its `files`. Without `filesText`, the bucket is not asked.
 int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
                    std::string (*text)(const Json&), std::string (*filesText)(const Json&)) {
     return withTarget(globals, flags.name, [&](const Target& target) {
@@ -95,7 +95,7 @@ int forEachCluster(const Globals& globals, const BackupFlags& flags, const char*
             }
         }
         std::string ofFiles;
-        if (plan::copiesFiles(target.app)) {
+        if (filesText != nullptr && plan::copiesFiles(target.app)) {
             auto answer = askBucketPod(target, verb);
             if (!answer) {
                 return failWith(answer.error());
@@ -119,6 +119,11 @@ std::string discardedText(const Json& answer) {
            std::to_string(base::intAt(answer, "/discarded").value_or(0)) + "\n";
 }
 
+std::string discardedSoundText(const Json& answer) {
+    return "deleted the full backups that were kept past the retention: " +
+           std::to_string(base::intAt(answer, "/discarded").value_or(0)) + "\n";
+}
+
 std::string numberAt(const Json& object, const char* pointer) {
     const auto number = base::intAt(object, pointer);
     return number ? std::to_string(*number) : "-";
@@ -136,7 +141,15 @@ std::string discardedCopiesText(const Json& answer) {
 }
 
 std::string rangeOf(const Json& range) {
-    return "any moment from " + lineAt(range, "/earliest") + " to " + lineAt(range, "/latest");
+    return range.contains("earliest")
+               ? "any moment from " + lineAt(range, "/earliest") + " to " + lineAt(range, "/latest")
+               : "only damaged backups, with --allow-damaged,";
+}
+
+std::string typeOf(const Json& backup) {
+    return lineAt(backup, "/type") + (!backup.contains("restoresUntil")       ? " (lacks WAL)"
+                                      : lineAt(backup, "/state") == "Damaged" ? " (damaged)"
+                                                                              : "");
 }
 
 // No moment between two databases can be restored.
@@ -144,7 +157,9 @@ std::string rangesText(const Json& list) {
     const auto& databases = base::arrayAt(list, "/databases");
     if (databases.empty()) {
         return list.contains("earliest") ? "Restores " + rangeOf(list) + "\n"
-                                         : "No backup can be restored yet\n";
+               : list.contains("last")
+                   ? "Every backup is damaged: `restore` needs --allow-damaged\n"
+                   : "No backup can be restored yet\n";
     }
     std::string out;
     for (const auto& database : databases) {
@@ -161,12 +176,9 @@ std::string backupListText(const Json& list) {
     std::vector<std::vector<std::string>> rows{
         {"BACKUP", "TYPE", "FINISHED", "DATABASE", "STORED", "OF-DATABASE", "POSTGRESQL"}};
     for (const auto& backup : base::arrayAt(list, "/backups")) {
-        rows.push_back(
-            {lineAt(backup, "/name"),
-             lineAt(backup, "/type") + (backup.contains("restoresUntil") ? "" : " (lacks WAL)"),
-             lineAt(backup, "/finishedAt"), sizeAt(backup, "/databaseBytes"),
-             sizeAt(backup, "/storedBytes"), numberAt(backup, "/database"),
-             numberAt(backup, "/majorVersion")});
+        rows.push_back({lineAt(backup, "/name"), typeOf(backup), lineAt(backup, "/finishedAt"),
+                        sizeAt(backup, "/databaseBytes"), sizeAt(backup, "/storedBytes"),
+                        numberAt(backup, "/database"), numberAt(backup, "/majorVersion")});
     }
     std::string out = "Location: " + lineAt(list, "/location") + "\n" + rangesText(list);
     for (const auto& gap : base::arrayAt(list, "/gaps")) {
@@ -221,6 +233,14 @@ int backupListCommand(const Globals& globals, const BackupFlags& flags) {
 }
 
 int backupDiscardCommand(const Globals& globals, const BackupFlags& flags) {
+    if (flags.lastSound) {
+        return flags.yes ? forEachCluster(globals, flags, "discard-last-sound", discardedSoundText,
+                                          nullptr)
+                         : complain("this deletes the last sound backup of " + flags.name +
+                                    " before damaged ones for good: see `kubectl scalableapp "
+                                    "backup list " +
+                                    flags.name + "`, and confirm with --yes");
+    }
     if (!flags.yes) {
         return complain("this deletes the backups of earlier databases named " + flags.name +
                         " for good, and those of earlier volumes of its bucket: see `kubectl "

@@ -17,6 +17,7 @@ struct BackupFlags {
     std::string name;
     bool full = false;
     bool yes = false;
+    bool lastSound = false;
 };
 
 // The table of `otherRepositories` in such a list or in `status.backup`; empty if there are none.

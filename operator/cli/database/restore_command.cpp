@@ -12,8 +12,11 @@
 #include "cli/common/manifest.h"
 #include "cli/common/stored_release.h"
 #include "cli/common/target.h"
+#include "cli/copy/preconditions.h"
 #include "cli/database/backup_commands.h"
 #include "cli/database/restored_release.h"
+#include "cli/database/restored_volumes.h"
+#include "cli/database/swap_check.h"
 #include "cli/database/swap_manifest.h"
 #include "plan/backup/repository.h"
 #include "reconcile/resources.h"
@@ -101,14 +104,32 @@ std::string notesFor(const api::ScalableApp& app, const std::string& time) {
     return out;
 }
 
-// The status's `latest` may be five minutes old, so only the members check the upper end.
-std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
+// The rest of a refusal; empty if `target` is in no gap.
+std::string gapAt(const Json& status, base::WallTime target) {
+    base::WallTime bound;
+    for (const auto& gap : base::arrayAt(status, "/backup/gaps")) {
+        if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
+            (!base::parseTime(textAt(gap, "/to"), bound) || target < bound)) {
+            return " is in a gap of the WAL archive, which lacks " + textAt(gap, "/missing") +
+                   ": use " + textAt(gap, "/from") + " or earlier" +
+                   (gap.contains("to") ? ", or " + textAt(gap, "/to") + " or later" : "");
+        }
+    }
+    return "";
+}
+
+// The status has the ranges of operator/patroni/backup/restorable.py, for sound backups. Its
+// `latest` may be five minutes old, so only the members check the upper end.
+std::string timeProblem(const api::ScalableApp& app, const std::string& time, bool allowDamaged) {
     base::WallTime target;
     if (time.empty()) {
         return "";
     }
     if (!base::parseTime(time, target)) {
         return "--time " + time + " is not a time with a zone: write it as 2027-01-31T09:30:00Z";
+    }
+    if (allowDamaged) {
+        return "";
     }
     base::WallTime bound;
     const auto earliest = textAt(app.lastStatus, "/backup/earliest");
@@ -130,14 +151,11 @@ std::string timeProblem(const api::ScalableApp& app, const std::string& time) {
                    "upgrade";
         }
     }
-    for (const auto& gap : base::arrayAt(app.lastStatus, "/backup/gaps")) {
-        if (base::parseTime(textAt(gap, "/from"), bound) && target > bound &&
-            (!base::parseTime(textAt(gap, "/to"), bound) || target < bound)) {
-            return "--time " + time + " is in a gap of the WAL archive: use " +
-                   textAt(gap, "/from") + " or earlier";
-        }
+    auto gap = gapAt(app.lastStatus, target);
+    for (const auto& cluster : base::arrayAt(app.lastStatus, "/sharding/clusters")) {
+        gap = gap.empty() ? gapAt(cluster, target) : gap;
     }
-    return "";
+    return gap.empty() ? "" : "--time " + time + gap;
 }
 
 Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup& backup) {
@@ -165,7 +183,7 @@ std::string swapCommand(const api::ScalableApp& app, const Json& manifest,
           std::pair{" --name ", flags.newName}}) {
         out += value.empty() ? "" : flag + base::oneLine(value);
     }
-    return out + " --swap";
+    return out + (flags.allowDamaged ? " --allow-damaged" : "") + " --swap";
 }
 
 std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const RestoreFlags& flags) {
@@ -275,13 +293,30 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
-int printSwap(const Globals& globals, const RestoredRelease& release, const Json& restored) {
+// With -f, the cluster may have the restored application, or may not be there at all.
+base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const NamedApp* named,
+                                                   const std::string& original, Json& manifest) {
+    const bool keepsName = textAt(manifest, "/metadata/name") == original;
+    if (named != nullptr) {
+        return keepsName ? std::vector<std::string>() : checkSwap(named->session, manifest, false);
+    }
+    const auto session = connect(globals);
+    return session ? checkSwap(*session, manifest, keepsName) : std::vector<std::string>();
+}
+
+int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease release,
+              const Json& restored) {
     const auto app = api::parseScalableApp(release.object, api::UnknownFields::Ignore);
-    const auto manifest =
+    auto manifest =
         app ? swapManifest(release.object, *app, restored) : base::fail(app.error().message);
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
+    const auto checked = checkSwapIn(globals, named, app->name, *manifest);
+    if (!checked) {
+        return complain(checked.error().message, kFailed);
+    }
+    release.notes.insert(release.notes.end(), checked->begin(), checked->end());
     // The output usually goes into a file that nobody opens.
     for (const auto& note : release.notes) {
         std::cerr << base::oneLine(note) << '\n';
@@ -311,14 +346,18 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
         return complain(manifest.error().message, kFailed);
     }
     const bool isOwn = app.uid == present.uid;
+    const auto claims = named == nullptr
+                            ? std::vector<Json>()
+                            : copying::claimsOf(named->client, named->key, "").valueOr({});
+    const auto sizes = fitVolumes(app, claims, *manifest);
     const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest, flags.swap);
     if (flags.swap) {
-        return printSwap(globals, release, *manifest);
+        return printSwap(globals, named, release, *manifest);
     }
     // No pod runs it yet, but it becomes the first release, to which a rollback could return.
     (*manifest)["spec"]["web"]["image"] = textAt(release.object, "/spec/web/image");
     const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
-    auto notes = repositoriesNote(present, app.uid) +
+    auto notes = repositoriesNote(present, app.uid) + asComments(sizes) +
                  filesNote(app, time, isOwn ? listOfCopies(globals, named, app, time) : Json());
     if (named != nullptr && !isOwn && flags.newName == app.name) {
         notes += "# A restore never overwrites data. First suspend GitOps, and delete " + app.name +
@@ -404,7 +443,7 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
         return base::fail(app.name + " has no `database.backup`, so there is nothing to restore");
     }
     const auto time = targetTimeFor(app, asRfc3339(flags.time));
-    if (auto problem = timeProblem(app, time); !problem.empty()) {
+    if (auto problem = timeProblem(app, time, flags.allowDamaged); !problem.empty()) {
         return base::fail(problem);
     }
     const auto& given = object.at("spec");
@@ -423,6 +462,9 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     spec["database"]["restore"] = {{"from", sourceOf(object, app, *app.database->backup)}};
     if (!time.empty()) {
         spec["database"]["restore"]["targetTime"] = time;
+    }
+    if (flags.allowDamaged) {
+        spec["database"]["restore"]["allowDamaged"] = true;
     }
     keepImageOfData(app, spec["database"]);
     if (const auto major = earlierMajorAt(app.lastStatus, time)) {

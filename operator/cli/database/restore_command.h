@@ -21,6 +21,7 @@ struct RestoreFlags {
     std::string newName;
     std::string repository = {};  // the UID that names a folder in the bucket
     bool swap = false;
+    bool allowDamaged = false;
 };
 
 // The application as the owner of the repository that `--repository` names. Error: there is no such

@@ -106,6 +106,9 @@ base::Result<Json> swapManifest(const Json& object, const api::ScalableApp& app,
     SwapRenaming(app, base::textAt(restored, "/metadata/name"), std::move(generated))
         .rename(out["spec"], "spec");
     out["spec"]["database"] = restored.at("spec").at("database");
+    if (const auto* storage = base::at(restored, "/spec/bucket/storage")) {
+        out["spec"]["bucket"]["storage"] = *storage;
+    }
     if (const auto* labels = base::at(object, "/metadata/labels")) {
         for (const auto& item : labels->items()) {
             if (!isLabelOfDeployTool(item.key())) {

@@ -45,6 +45,8 @@ void declareBackup(CLI::App& app, CommandLine& line) {
         *group, line, "discard", "delete the backups of an earlier database of this name",
         backupDiscardCommand);
     addName(*discard, discardFlags->name);
+    discard->add_flag("--last-sound", discardFlags->lastSound,
+                      "instead, the sound backup that is kept past the retention");
     discard->add_flag("-y,--yes", discardFlags->yes, "confirm the deletion");
     addOutput(*discard, line.globals);
 }
@@ -104,6 +106,8 @@ void declareRestore(CLI::App& app, CommandLine& line) {
         ->type_name("UID");
     command->add_flag("--swap", flags->swap,
                       "the complete manifest, to take the place of the original");
+    command->add_flag("--allow-damaged", flags->allowDamaged,
+                      "use a backup with damaged pages if no sound one reaches that moment");
     command->add_option("-f,--filename", flags->file, "its manifest, if the application is gone")
         ->type_name("FILE");
     addOutput(*command, line.globals);

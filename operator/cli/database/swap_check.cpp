@@ -1,0 +1,74 @@
+#include "cli/database/swap_check.h"
+
+#include <algorithm>
+#include <memory>
+
+#include "cli/common/dry_run.h"
+#include "cli/database/restored_volumes.h"
+#include "plan/database/names.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+bool isRestoreOf(const Json& live, const Json& manifest, bool keepsName) {
+    constexpr const char* kMoment = "/spec/database/restore/targetTime";
+    const bool restores = base::at(live, "/spec/database/restore") != nullptr;
+    return keepsName ? restores && textAt(live, kMoment) == textAt(manifest, kMoment)
+                     : restores || (base::at(live, "/status/database/restored") != nullptr &&
+                                    base::at(live, "/spec/database") != nullptr);
+}
+
+bool databaseIsReady(const Json& live) {
+    return std::ranges::any_of(base::arrayAt(live, "/status/conditions"), [](const Json& one) {
+        return textAt(one, "/type") == plan::kDatabaseCondition && textAt(one, "/status") == "True";
+    });
+}
+
+}  // namespace
+
+base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& manifest,
+                                                 bool keepsName) {
+    const kube::ObjectKey key{textAt(manifest, "/metadata/namespace"),
+                              textAt(manifest, "/metadata/name")};
+    const auto found = session.client->get(reconcile::scalableApps(), key, {});
+    if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
+        return std::vector{"This manifest was not checked against " + key.name + ": " +
+                           found.error().message};
+    }
+    const auto live = found ? (*found)->json() : Json::object();
+    if (!isRestoreOf(live, manifest, keepsName)) {
+        if (keepsName) {
+            return std::vector<std::string>();
+        }
+        return std::vector{key.name +
+                           " is not restored yet, so this manifest was not checked. Restore it and "
+                           "run this command again, before you stop the original."};
+    }
+    auto notes = keepRestoredData(live, manifest);
+    if (!databaseIsReady(live)) {
+        notes.push_back("The database of " + key.name +
+                        " is not ready. Wait for it, before you stop the original.");
+    }
+    kube::Client trial(std::make_shared<DryRun>(session.transport),
+                       {.fieldManager = kProgram, .mayWrite = {}, .observe = {}});
+    const auto tried = trial.patch(
+        reconcile::scalableApps(), key, kube::PatchType::Json,
+        Json::array({{{"op", "replace"}, {"path", "/spec"}, {"value", manifest.at("spec")}}}), {});
+    if (tried) {
+        return notes;
+    }
+    if (tried.error().is(kube::ErrorKind::Invalid) ||
+        tried.error().is(kube::ErrorKind::BadRequest)) {
+        return base::fail("the API server would refuse the swap, so leave the original running: " +
+                          tried.error().message);
+    }
+    notes.push_back("A dry run of this manifest failed, so `kubectl apply` may fail too: " +
+                    tried.error().message);
+    return notes;
+}
+
+}  // namespace cli
