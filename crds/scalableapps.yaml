@@ -3390,6 +3390,9 @@ spec:
                         x-kubernetes-validations:
                         - rule: "self.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}([.][0-9]+)?(Z|[-+][0-9]{2}:[0-9]{2})$')"
                           message: "`targetTime` must be a time with a zone, such as 2027-01-31T09:30:00Z"
+                      allowDamaged:
+                        description: Restores a backup with damaged pages if no sound one reaches that moment.
+                        type: boolean
                   import:
                     description: Copies a PostgreSQL that runs elsewhere by logical replication.
                     type: object

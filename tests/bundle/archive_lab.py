@@ -66,7 +66,9 @@ class SmallMember(BackedUpMember):
         return None
 
     def waiting_segments(self) -> list[str]:
-        return glob.glob(f"{self.data}/pg_wal/archive_status/{'?' * 24}.ready") + glob.glob(self.path("unarchived-wal/0*"))
+        """A standby archives nothing from pg_wal. Its markers are the primary's, which pg_rewind has copied."""
+        marked = glob.glob(f"{self.data}/pg_wal/archive_status/{'?' * 24}.ready") if self.lab.leader() is self else []
+        return marked + glob.glob(self.path("unarchived-wal/0*"))
 
 
 class ArchiveLab(BackedUpLab):

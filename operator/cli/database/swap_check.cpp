@@ -56,7 +56,7 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
     kube::Client trial(std::make_shared<DryRun>(session.transport),
                        {.fieldManager = kProgram, .mayWrite = {}, .observe = {}});
     const auto tried = trial.patch(
-        reconcile::scalableApps(), key, kube::PatchType::Json,
+        reconcile::scalableApps(), key, kube::PatchType::JsonPatch,
         Json::array({{{"op", "replace"}, {"path", "/spec"}, {"value", manifest.at("spec")}}}), {});
     if (tried) {
         return notes;

@@ -256,7 +256,7 @@ TEST_F(Backups, ThatDoNotExpireAreReported) {
     start(kBucket);
     report({{"keptSound", "1F"}, {"expiryError", "403"}});
     EXPECT_THAT(base::dumpJson(next().status["warnings"]),
-                testing::ContainsRegex("1F is past.*--last-sound.*SoundBackupKept.*403.*Expiry"));
+                testing::ContainsRegex("SoundBackupKept.*1F is past.*--last-sound.*Expiry.*403"));
 }
 
 TEST_F(Backups, ARestoreThatLacksRoomGetsItOrNamesTheSize) {
