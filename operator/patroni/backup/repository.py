@@ -230,6 +230,7 @@ class Repository:
         last_full = max((backup.started for backup in self.backups or () if backup.type == "Full"), default=0)
         every = min(FULL_EVERY_SECONDS, self.settings.retention_days * 86400 - 3600)
         kind = "full" if self.full_requested or self.needs_full() or started - last_full >= every else "incr"
+        follows_gap = any(last.missing for last in (self.backups or [])[-1:])
         logger.info("starting a backup of type %s from %s", kind, self.primary)
         self.running = True
         try:
@@ -241,7 +242,7 @@ class Repository:
                 self.expire()
             time.sleep(1 - time.time() % 1)  # so that an idle primary vouches for the first whole second after the backup
             newest = self.list_backups()[-1]
-            self.lacked_wal_at_once = newest.label if newest.missing else ""
+            self.lacked_wal_at_once = newest.label if follows_gap and newest.missing else ""
             logger.info("finished the backup %s", newest.label)
         except pgbackrest.Problem as problem:
             raise pgbackrest.Problem("BackupFailed", str(problem)) from None

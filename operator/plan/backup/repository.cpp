@@ -181,8 +181,12 @@ std::optional<Json> repositoryReport(const Cluster& db, const Observed& observed
 }
 
 DatabaseFeature backupFeature() {
-    return {
-        .settings = addArchiveSettings, .restore = restoreSettings, .mounts = memberBackupMounts};
+    return {.settings = addArchiveSettings,
+            .restore = restoreSettings,
+            .mounts = memberBackupMounts,
+            .pageChecks = [](const Cluster& db, const Observed& observed) {
+                return db.spec.backup ? repositoryReport(db, observed) : std::nullopt;
+            }};
 }
 
 }  // namespace plan

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "plan/database/feature.h"
 
 namespace plan {
 namespace {
@@ -19,6 +20,15 @@ struct Damage {
     std::string member;  // empty: a backup of an earlier release, which did not note it
     std::string evidence;
 };
+
+Json pageChecksOf(const Cluster& db, const Observed& observed) {
+    for (const auto& feature : databaseFeatures()) {
+        if (auto checks = feature.pageChecks ? feature.pageChecks(db, observed) : std::nullopt) {
+            return *checks;
+        }
+    }
+    return Json::object();
+}
 
 // A full backup reads every page, so a sound one disproves what its member met before it.
 std::vector<Damage> damageIn(const DatabaseCluster& cluster, const Json& backups) {
@@ -78,9 +88,9 @@ std::string remedyOf(const Cluster& db, const DatabaseCluster& cluster, const st
 
 }  // namespace
 
-void reportDamage(const Cluster& db, const DatabaseCluster& cluster,
-                  const std::optional<Json>& backups, TierState& out) {
-    const auto all = damageIn(cluster, backups.value_or(Json::object()));
+void reportDamage(const Cluster& db, const DatabaseCluster& cluster, const Observed& observed,
+                  TierState& out) {
+    const auto all = damageIn(cluster, pageChecksOf(db, observed));
     std::vector<std::string> reported;
     for (const auto& damage : all) {
         if (std::ranges::find(reported, damage.member) != reported.end()) {

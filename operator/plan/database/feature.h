@@ -52,6 +52,8 @@ struct DatabaseFeature {
     std::vector<SecretMount> (*mounts)(const Cluster& db) = nullptr;
     // May lead the binding of a declared login somewhere else than to cluster 0.
     void (*rebind)(const api::ScalableApp& app, const std::string& role, Binding& out) = nullptr;
+    // What backups have found when they read the members' pages; empty: not known.
+    std::optional<base::Json> (*pageChecks)(const Cluster& db, const Observed& observed) = nullptr;
 };
 
 // In plan/database_features.cpp.

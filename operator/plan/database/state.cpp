@@ -5,7 +5,6 @@
 #include "api/condition.h"
 #include "api/labels.h"
 #include "base/text.h"
-#include "plan/backup/repository.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
@@ -431,8 +430,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.settled = false;
     }
     reportAge(db, database.cluster, out);
-    reportDamage(db, database.cluster,
-                 db.spec.backup ? repositoryReport(db, observed) : std::nullopt, out);
+    reportDamage(db, database.cluster, observed, out);
     if (auto fault = primaryFault(db, database.cluster, observed)) {
         out.cause = fullDisk(db, database.cluster).value_or(*fault);
         out.serving = false;
