@@ -34,4 +34,7 @@ def drawn(seed: int, episodes: int) -> History:
         else:
             events.append(("back_up", draw.choice(["now", "full"])) if kind == "backup" else (kind,))
         events += draw.choice([[], [("write",)], [("write",), ("examine",)], [("examine",)]])
-    return History(seed, draw.choice([1, 1, 2]), draw.choice(["KeepWAL", "KeepWAL", "KeepServing"]), tuple(events))
+    standbys, when_stalled = draw.choice([1, 1, 2]), draw.choice(["KeepWAL", "KeepWAL", "KeepServing"])
+    for place in sorted(draw.sample(range(len(events)), episodes // 3), reverse=True):
+        events.insert(place + 1, ("long_transaction",))
+    return History(seed, standbys, when_stalled, tuple(events))

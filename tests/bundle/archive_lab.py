@@ -135,6 +135,12 @@ class ArchiveLab(BackedUpLab):
         self.order(finishes_segment=True)
         time.sleep(6)
 
+    def long_transaction(self) -> None:
+        """Writes many segments without a commit, as a large migration does."""
+        self.order()
+        self.primary().ask(*["SELECT pg_logical_emit_message(false, '', '')", "SELECT pg_switch_wal()"] * 10)
+        happens(lambda: not self.primary().waiting_segments(), 3)
+
     def fill(self) -> None:
         """Writes a volume's worth of WAL, or until the primary refuses."""
         failures = 0

@@ -5,6 +5,7 @@ import json
 import os
 import re
 import shutil
+import signal
 import threading
 import time
 import unittest
@@ -176,7 +177,42 @@ class LateUploads(VolumeBackups):
         self.assertEqual([self.restore(nearest[1]), self.restore(idle)], ["1,2,3", "1,2"])
 
 
+class LongTransaction(VolumeBackups):
+    def test_the_moments_before_wal_without_a_commit_stay_restorable(self) -> None:
+        self.primary.sql("INSERT INTO orders VALUES (2)")
+        between = self.moment()
+        self.primary.sql("INSERT INTO orders VALUES (3)")
+        self.primary.start("psql", "-h", self.primary.folder, "-U", "postgres", "-d", "app", "-c", "BEGIN",
+                           *["-c", "INSERT INTO orders VALUES (0)", "-c", "SELECT pg_switch_wal()"] * 12, "-c", "SELECT pg_sleep(600)")
+        eventually("it has written", lambda: self.primary.sql("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") == "1")
+        eventually("that is archived", lambda: not glob.glob(self.primary.data + "/pg_wal/archive_status/*.ready"))
+        os.kill(int(self.primary.read("pgdata/postmaster.pid").split()[0]), signal.SIGQUIT)
+        for backup in self.ask("list")["backups"]:  # as if the primary had never been seen idle
+            self.backup.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('repository').run(*values)",
+                                 "annotate", "--set=" + backup["name"], "--annotation=idle=")
+        self.assertEqual(self.restore(between), "1,2")
+
+
+class UnreadableSegment(VolumeBackups):
+    def test_an_old_one_does_not_block_a_newer_backup(self) -> None:
+        self.insert(2)
+        self.ask("full")
+        self.insert(3)
+        oldest = min(glob.glob(f"{self.stored}/archive/app/*/*/*.backup"))
+        os.chmod(self.archived(os.path.basename(oldest)[:24]), 0)
+        self.assertEqual(self.restore(), "1,2,3")
+
+
 class Idle(VolumeBackups):
+    def test_a_commit_that_is_not_written_yet_is_not_idle(self) -> None:
+        self.insert(2)
+        writer = int(self.primary.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'walwriter'"))
+        os.kill(writer, signal.SIGSTOP)
+        self.addCleanup(os.kill, writer, signal.SIGCONT)
+        self.primary.sql("SET synchronous_commit = off", "INSERT INTO orders VALUES (3)")
+        acknowledged = self.moment()
+        self.assertLess(self.ask("list")["latest"], acknowledged)
+
     def test_a_moment_long_after_the_last_commit_is_restored_without_the_primary(self) -> None:
         self.assertEqual(self.restore(self.ask("list")["earliest"]), "1")
         self.insert(2)

@@ -69,6 +69,14 @@ class InBackups(backup_test.Backdated):
         self.assertNotIn("damaged", self.status())
         self.assertEqual(self.rehearse(READ_INDEX), "20000")
 
+    def test_a_sound_backup_is_remembered_after_it_has_expired(self) -> None:
+        checked = self.status()["checkedAt"]
+        self.backdate(0)
+        self.ask("now")
+        self.ask("discard-last-sound")
+        self.assertNotIn(self.sound, self.names())
+        self.assertEqual((self.status()["checkedAt"].keys(), checked.keys()), ({"pg-0"}, {"pg-0"}))
+
     def test_no_second_attempt_overrides_the_refusal_of_pgbackrest(self) -> None:
         self.assertRegex(self.restore(program=UNMARKED), "restore failed: .*checksum")
 

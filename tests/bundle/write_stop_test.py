@@ -1,15 +1,18 @@
 """`KeepWAL`: while the repository is down, the primary refuses writes before its volume is full, and loses no WAL."""
 import json
 import subprocess
+import time
 
 from archive_lab import VOLUME_MIB, ArchiveLab, SmallMember
-from lab import eventually, sh
+from lab import Pod, eventually, sh
 from member_lab import PASSWORD, main
 
 
 class Stopped(ArchiveLab):
     def stop_writes(self, standbys: int) -> SmallMember:
-        primary = self.begin(standbys)
+        return self.stop_writes_of(self.begin(standbys))
+
+    def stop_writes_of(self, primary: SmallMember) -> SmallMember:
         self.repository("down")
         self.fill()
         eventually("it says that it refuses writes", lambda: "refusesWritesSince" in primary.tags()["archive"])
@@ -59,6 +62,25 @@ class InsistentClient(Stopped):
         self.expect_whole_archive()
         self.expect_writes(primary)
         eventually("it is admitted again", lambda: write().returncode == 0)
+
+
+class Subscription(Stopped):
+    def test_it_pauses_with_the_writes_and_catches_up(self) -> None:
+        primary = self.begin(standbys=0)
+        source = Pod(self, "source", "127.0.0.1")
+        source.create_database("wal_level=logical")
+        source.sql("CREATE TABLE feed (t text)", "CREATE PUBLICATION feed FOR TABLE feed")
+        primary.sql("CREATE TABLE feed (t text)",
+                    f"CREATE SUBSCRIPTION feed CONNECTION 'host={source.folder} dbname=app user=postgres' PUBLICATION feed")
+        self.stop_writes_of(primary)
+        eventually("its worker has ended", lambda: primary.ask("SELECT count(pid) FROM pg_stat_subscription") == "0", 10)
+        time.sleep(1)  # PostgreSQL may start it once more
+        for _ in range(10):
+            source.sql("INSERT INTO feed SELECT repeat('x', 1000) FROM generate_series(1, 1000)")
+            time.sleep(0.5)
+        self.assertEqual(primary.ask("SELECT count(*) FROM feed"), "0")
+        self.expect_whole_archive()
+        eventually("it has every row", lambda: primary.ask("SELECT count(*) FROM feed") == "10000", 30)
 
 
 class FormerPrimary(Stopped):

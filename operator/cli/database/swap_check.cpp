@@ -14,8 +14,9 @@ namespace {
 using base::Json;
 using base::textAt;
 
+constexpr const char* kMoment = "/spec/database/restore/targetTime";
+
 bool isRestoreOf(const Json& live, const Json& manifest, bool keepsName) {
-    constexpr const char* kMoment = "/spec/database/restore/targetTime";
     const bool restores = base::at(live, "/spec/database/restore") != nullptr;
     return keepsName ? restores && textAt(live, kMoment) == textAt(manifest, kMoment)
                      : restores || (base::at(live, "/status/database/restored") != nullptr &&
@@ -47,6 +48,13 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
         return std::vector{key.name +
                            " is not restored yet, so this manifest was not checked. Restore it and "
                            "run this command again, before you stop the original."};
+    }
+    // The release was chosen for the command's moment, because the restored data has none yet.
+    if (const auto moment = textAt(live, kMoment);
+        base::at(live, "/status/database/restored") == nullptr &&
+        moment != textAt(manifest, kMoment)) {
+        return base::fail(key.name + " is being restored to another moment: wait for it, or " +
+                          (moment.empty() ? "leave out --time" : "use --time " + moment));
     }
     auto notes = keepRestoredData(live, manifest);
     if (!databaseIsReady(live)) {

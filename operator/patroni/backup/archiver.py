@@ -16,6 +16,8 @@ from . import backlog, catalog, pgbackrest, stores, wal_times
 CHECK_EVERY_SECONDS = 10
 # Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
+WAL_POSITIONS = ("SELECT last_archived_wal, pg_current_wal_insert_lsn()::text, pg_current_wal_lsn()::text, "
+                 "pg_walfile_name(pg_current_wal_lsn()) FROM pg_stat_archiver")
 OTHER_INSTANCE = ("the database seems to be restored from a snapshot, so it does not write to the original's repository; it continues when "
                   "the backup pod has opened its own")
 
@@ -38,11 +40,12 @@ def archived(data: str) -> dict[str, Any]:
     now = int(time.time())
     try:
         with sql.superuser() as cursor:
-            last, position, name = sql.rows(cursor, "SELECT last_archived_wal, pg_current_wal_lsn()::text, "
-                                                    "pg_walfile_name(pg_current_wal_lsn()) FROM pg_stat_archiver")[0]
+            last, inserted, written, name = sql.rows(cursor, WAL_POSITIONS)[0]
     except psycopg2.Error:
         return {"last": None}
-    segment = idle_after(data, catalog.segment_of(name)[0], position_of(position))
+    # With synchronous_commit off, an acknowledged commit may not be in the file yet.
+    is_written = position_of(inserted) <= wal_times.first_record_from(position := position_of(written), catalog.SEGMENT_BYTES)
+    segment = idle_after(data, catalog.segment_of(name)[0], position) if is_written else None
     return {"last": last, **({"idle": {"after": segment, "until": now}} if segment else {})}
 
 

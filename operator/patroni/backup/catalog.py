@@ -5,6 +5,7 @@ import datetime
 import enum
 import functools
 import json
+import logging
 import re
 import time
 from collections.abc import Callable, Iterable, Iterator
@@ -21,13 +22,16 @@ NO_STANZA_DATA = 3
 # Annotations of a backup.
 LINEAGE = "lineage"
 MEMBER = "member"  # that it was copied from
+CHECKED = "checked"  # MEMBER@SECONDS,…: when earlier full backups, which may have expired, found those members sound
 IDLE = "idle"  # SEGMENT@SECONDS: the primary had committed nothing after that segment until then
-SEGMENTS_TO_LAST_COMMIT = 8  # a long transaction may have written thousands after it
+SEGMENTS_TO_LAST_COMMIT = 8  # so many are searched even if a checkpoint has dated the WAL
 UPLOAD_SECONDS = 2
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
 
 Segment = tuple[int, int]  # timeline and number
+
+logger = logging.getLogger(__name__)
 
 
 def text_of(moment: float) -> str:
@@ -68,6 +72,7 @@ class Backup:
     lineage: int = 1  # the same for the databases that major upgrades connect
     member: str = ""  # earlier releases noted none
     has_damaged_pages: bool = False
+    checked_before: dict[str, int] = dataclasses.field(default_factory=dict)  # see CHECKED
     # The rest is what the archive adds to it.
     latest: float = 0  # its WAL has every commit that was acknowledged until then. 0: it is incomplete
     last_commit_at: float = 0  # 0: there is none near the end of its WAL
@@ -84,7 +89,7 @@ class Backup:
 
 @dataclasses.dataclass(frozen=True)
 class Stored:
-    """A segment in the repository. All is 0 if it has expired meanwhile."""
+    """A segment in the repository. All is 0 if it has expired meanwhile, or cannot be read."""
     uploaded_at: int = 0
     times: wal_times.Times = wal_times.Times()
 
@@ -129,26 +134,31 @@ class Archive:
         ancestors = sorted(self.histories.get(timeline, {}).items())
         return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
 
-    def _times_until(self, timeline: int, last: int) -> wal_times.Times:
-        """Of the WAL that ends with that segment."""
-        latest = 0.0
-        for number in range(last, max(last - SEGMENTS_TO_LAST_COMMIT, 0), -1):
-            times = self._stored(self.segment_on(timeline, number)).times
-            latest = max(latest, times.latest)
-            if times.last_commit:
-                return wal_times.Times(times.last_commit, latest)
+    def _times_until(self, backup: Backup, timeline: int, last: int) -> wal_times.Times:
+        """Of the WAL that ends with that segment. A long transaction may have written thousands since the last commit. But a checkpoint's
+        time is later than every commit before the previous checkpoint, so the search need not go further than that."""
+        latest, dated = 0.0, 0
+        for number in range(last, max(backup.first[1] - SEGMENTS_TO_LAST_COMMIT, 0), -1):
+            stored = self._stored(self.segment_on(timeline, number))
+            latest, dated = max(latest, stored.times.latest), dated + bool(stored.times.latest)
+            if stored.times.last_commit:
+                return wal_times.Times(stored.times.last_commit, latest)
+            if not stored.uploaded_at or (dated > 1 and last - number >= SEGMENTS_TO_LAST_COMMIT):
+                break
         return wal_times.Times(latest=latest)
 
     def _date(self, backup: Backup, timeline: int) -> None:
-        """By the contents of its last segments. The time of an upload proves nothing, because the archive may be behind."""
-        times = self._times_until(timeline, backup.last[1])
+        """By the contents of its last segments. The time of an upload proves nothing, because the archive may be behind. pgBackRest
+        copies nothing before the next whole second, so the backup's own WAL has every commit until then."""
+        times = self._times_until(backup, timeline, backup.last[1])
         idle = [until for segment, until in self._idle_until.items()
                 if segment[1] <= backup.last[1] and self.segment_on(timeline, segment[1]) == segment]
-        backup.latest, backup.last_commit_at = max([times.latest, *idle]) or backup.started, times.last_commit
+        backup.latest, backup.last_commit_at = max(times.latest, backup.started + 1, *idle), times.last_commit
         backup.uploaded_at = self._stored(backup.last).uploaded_at
         if backup.last not in self._reached:  # for later ones, an earlier backup restores those moments
             self._reached.add(backup.last)
-            backup.unchanged_since = self._times_until(timeline, (backup.stop_position - 1) // SEGMENT_BYTES).latest
+            if own := self._times_until(backup, timeline, (backup.stop_position - 1) // SEGMENT_BYTES).latest:
+                backup.unchanged_since = max(own, backup.started + 1)
 
     def follow(self, backup: Backup) -> None:
         own = backup.first[0]
@@ -178,25 +188,39 @@ def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterato
             yield segment_of(found[1])
 
 
-@functools.lru_cache(maxsize=256)
+@functools.lru_cache(maxsize=8192)
 def times_of(configuration: pgbackrest.Configuration, path: str) -> wal_times.Times:
     """The path has the checksum of the contents. A damaged file has no times, and the recovery that needs it reports it."""
     position = segment_of(path.rpartition("/")[2])[1] * SEGMENT_BYTES
     return wal_times.times_in(configuration.read_file(path), position)
 
 
-def stored_in(configuration: pgbackrest.Configuration, folder: str, segment: Segment) -> Stored:
-    name = name_of(segment)
-    listing = json.loads(configuration.run("repo-ls", "--output=json", "--filter=^" + name, f"{folder}/{name[:16]}"))
-    for file, entry in listing.items():
-        if SEGMENT_FILE.fullmatch(file):
-            return Stored(int(entry["time"]), times_of(configuration, f"{folder}/{name[:16]}/{file}"))
-    return Stored()
+def reader_of_segments(configuration: pgbackrest.Configuration, folder: str) -> Callable[[Segment], Stored]:
+    @functools.lru_cache(maxsize=2)
+    def files_in(log: str) -> dict[str, tuple[str, int]]:
+        listing = json.loads(configuration.run("repo-ls", "--output=json", f"{folder}/{log}"))
+        return {file[:24]: (f"{folder}/{log}/{file}", int(entry["time"])) for file, entry in listing.items() if SEGMENT_FILE.fullmatch(file)}
+
+    def stored(segment: Segment) -> Stored:
+        name = name_of(segment)
+        if name not in (files := files_in(name[:16])):
+            return Stored()
+        try:
+            return Stored(files[name][1], times_of(configuration, files[name][0]))
+        except pgbackrest.Problem as problem:  # it must not block the backups that do not need it
+            logger.warning("cannot read the times in WAL segment %s: %s", name, problem)
+            return Stored()
+
+    return stored
 
 
 def idle_times_in(items: list[Any]) -> dict[Segment, int]:
     notes = (re.fullmatch(r"([0-9A-F]{24})@(\d+)", item.get("annotation", {}).get(IDLE, "")) for item in items)
     return dict(sorted((segment_of(note[1]), int(note[2])) for note in notes if note))
+
+
+def checks_in(item: Any) -> dict[str, int]:
+    return {member: int(at) for member, at in re.findall(r"([^,@]+)@(\d+)", item.get("annotation", {}).get(CHECKED, ""))}
 
 
 def ends_in(history: str) -> dict[int, int]:
@@ -213,7 +237,7 @@ def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until:
         if timeline not in read:
             ends = ends_in(configuration.run("repo-get", f"{folder}/{histories[timeline]}"))
             read.update({one: {older: end for older, end in ends.items() if older < one} for one in (*ends, timeline)})
-    return Archive(segments_in(configuration, folder), read, functools.partial(stored_in, configuration, folder), idle_until)
+    return Archive(segments_in(configuration, folder), read, reader_of_segments(configuration, folder), idle_until)
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
@@ -249,7 +273,7 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
                               first=segment_of(item["archive"]["start"]), stop_position=position_of(item["lsn"]["stop"]),
                               is_current=item["database"]["id"] == max(versions), database=item["database"]["id"],
                               lineage=lineage_of(item, version, backups), member=item.get("annotation", {}).get(MEMBER, ""),
-                              has_damaged_pages=bool(item.get("error"))))
+                              has_damaged_pages=bool(item.get("error")), checked_before=checks_in(item)))
         archives[name].follow(backups[-1])
     return backups
 

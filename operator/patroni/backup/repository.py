@@ -22,6 +22,7 @@ LONGEST_BACKUP_SECONDS = 24 * 3600
 FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
 AWAIT_FORMER_PRIMARY_SECONDS = 90  # a drain moves its pod to another node
+AWAIT_NOTE_SECONDS = 10  # note_idle() changes the repository too
 STANZA_MISMATCH = 28
 MOST_DAMAGED_FILES = 3
 
@@ -231,6 +232,7 @@ class Repository:
         every = min(FULL_EVERY_SECONDS, self.settings.retention_days * 86400 - 3600)
         kind = "full" if self.full_requested or self.needs_full() or started - last_full >= every else "incr"
         follows_gap = any(last.missing for last in (self.backups or [])[-1:])
+        checks = ",".join(f"{member}@{at}" for member, at in restorable.checks_of(self.backups or []).items())
         logger.info("starting a backup of type %s from %s", kind, self.primary)
         self.running = True
         try:
@@ -238,7 +240,8 @@ class Repository:
                 # A backup with a damaged page is better than none. The catalog marks it.
                 self.configuration.run("backup", "--type=" + kind, "--no-expire-auto", "--no-checksum-page-error",
                                        f"--annotation={catalog.LINEAGE}={self.next_lineage()}",
-                                       f"--annotation={catalog.MEMBER}={self.primary}", timeout=LONGEST_BACKUP_SECONDS)
+                                       f"--annotation={catalog.MEMBER}={self.primary}",
+                                       *([f"--annotation={catalog.CHECKED}={checks}"] if checks else []), timeout=LONGEST_BACKUP_SECONDS)
                 self.expire()
             time.sleep(1 - time.time() % 1)  # so that an idle primary vouches for the first whole second after the backup
             newest = self.list_backups()[-1]
@@ -337,7 +340,7 @@ class Repository:
 
     def discard(self, body: dict[str, Any]) -> tuple[int, Any]:
         """The backups of replaced databases, or with `lastSound` those that are past the retention."""
-        if not self.changing.acquire(blocking=False):
+        if self.running or not self.changing.acquire(timeout=AWAIT_NOTE_SECONDS):
             return 200, {"error": "a backup is running: try again when it has finished"}
         try:
             backups = self.list_backups()

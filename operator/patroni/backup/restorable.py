@@ -181,8 +181,18 @@ def summary_of(backups: list[Backup]) -> dict[str, Any]:
             "gaps": gaps_of(backups)[-MOST_REPORTED:], **({"databases": databases[-MOST_REPORTED:]} if len(databases) > 1 else {})}
 
 
+def checks_of(backups: list[Backup]) -> dict[str, int]:
+    """When each member was last found sound. Only a full backup reads every page of its member."""
+    checked: dict[str, int] = {}
+    for backup in backups:
+        checked.update(backup.checked_before)
+        if backup.type == "Full" and backup.state is State.SOUND and backup.member:
+            checked[backup.member] = backup.started
+    return checked
+
+
 def damage_of(backups: list[Backup], oldest_needed: float) -> dict[str, Any]:
-    """For the status. Only a full backup reads every page of its member."""
+    """For the status."""
     usable = [backup for backup in backups if backup.state is not State.INCOMPLETE]
     found: dict[str, Any] = {}
     if usable and usable[-1].state is State.DAMAGED:
@@ -190,6 +200,4 @@ def damage_of(backups: list[Backup], oldest_needed: float) -> dict[str, Any]:
     due = {backup.label for backup in expired(backups, oldest_needed, keep_sound=False)}
     if kept := due - {backup.label for backup in expired(backups, oldest_needed)}:
         found["keptSound"] = max(kept)
-    checked = {backup.member: backup.started for backup in usable
-               if backup.type == "Full" and backup.state is State.SOUND and backup.member}
-    return {**found, "checkedAt": checked}
+    return {**found, "checkedAt": checks_of(backups)}

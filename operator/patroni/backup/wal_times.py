@@ -30,6 +30,11 @@ def aligned(length: int) -> int:
     return (length + 7) & ~7
 
 
+def first_record_from(position: int, segment_bytes: int) -> int:
+    """Skips the header of a page that begins there."""
+    return position + (0 if position % PAGE_BYTES else SHORT_HEADER_BYTES if position % segment_bytes else LONG_HEADER_BYTES)
+
+
 def runs_of_records(segment: bytes, position: int) -> Iterator[bytes]:
     """Without page headers, each beginning with a record. A page with another position is left from a recycled file, or is empty."""
     parts: list[bytes] | None = None

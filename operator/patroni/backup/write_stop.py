@@ -20,7 +20,10 @@ POLL_SECONDS, CLOSE_POLL_SECONDS = 1, 0.1
 BEHIND_SECONDS = 10  # a healthy archive takes a segment sooner
 RESUME_FACTOR = 1.5  # so that a slow repository does not switch writes on and off with each segment
 # A switch for archive_timeout takes a whole segment each minute, and autovacuum could write as much as the application.
-READ_ONLY = {"default_transaction_read_only": "on", "archive_timeout": "0", "autovacuum": "off"}
+# Subscriptions ignore the first setting. The last keeps their workers from starting again.
+READ_ONLY = {"default_transaction_read_only": "on", "archive_timeout": "0", "autovacuum": "off", "wal_retrieve_retry_interval": "1h"}
+# The first copy of a table is ended only if it must be: PostgreSQL cannot resume one that has just dropped its slot.
+END_SUBSCRIPTIONS = "SELECT pg_terminate_backend(pid) FROM pg_stat_subscription WHERE pid IS NOT NULL AND (relid IS NULL OR %s)"
 REJECT_CLIENTS = "host all all all reject"
 END_SESSIONS = ("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND "
                 "application_name <> ALL(%s) AND (backend_xid IS NOT NULL OR %s AND client_addr IS NOT NULL)")
@@ -96,8 +99,11 @@ class WriteStop:
             logger.warning("WAL that waits for the archive: changing from %s to %s", self._step.name, step.name)
             self._step, self._since = step, (self._since or int(time.time())) if step else None
             ha.wakeup()
-        if step >= Step.END_WRITERS:
-            with contextlib.suppress(psycopg2.OperationalError), sql.superuser() as cursor:
+        if not step:
+            return
+        with contextlib.suppress(psycopg2.OperationalError), sql.superuser() as cursor:
+            sql.rows(cursor, END_SUBSCRIPTIONS, step >= Step.END_WRITERS)
+            if step >= Step.END_WRITERS:
                 sql.rows(cursor, END_SESSIONS, sql.OWN_SESSIONS, step == Step.NO_CLIENTS)
 
     def _watch(self, ha: Any, applies: Callable[[Any], bool]) -> None:
@@ -106,7 +112,8 @@ class WriteStop:
             started, pause = time.monotonic(), float(POLL_SECONDS)
             try:
                 if ha.cluster:
-                    self._follow(ha, applies(ha))
+                    is_restarting = bool(self._step) and ha.is_leader() and ha.state_handler.state != "running"
+                    self._follow(ha, is_restarting or applies(ha))
                 if self._held_bytes and shutil.disk_usage(volume).free < 2 * backlog.reserve_of(volume):
                     pause = max(CLOSE_POLL_SECONDS, min(10 * (time.monotonic() - started), POLL_SECONDS))  # a long backlog is slow to list
             except Exception:

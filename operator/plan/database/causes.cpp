@@ -82,7 +82,8 @@ std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& clu
             (full == cluster.members.end() ? primary->name : full->name) +
             ". Writes resume when the repository has taken it. To resume now, raise "
             "`database.storage." +
-            (db.spec.maxSizeGiB ? "sizeGiB` and `maxSizeGiB`" : "sizeGiB`") +
+            (db.spec.maxSizeGiB ? "sizeGiB` and `maxSizeGiB` above the size of the PVCs"
+                                : "sizeGiB`") +
             ", or set `database.backup.whenStalled` to KeepServing, which discards that WAL",
         .since = ""};
 }

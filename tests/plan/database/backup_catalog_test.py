@@ -91,6 +91,27 @@ class Dating(unittest.TestCase):
     def test_a_note_counts_only_if_its_segment_is_in_the_wal_of_the_backup(self) -> None:
         self.assertEqual([self.dated({segment: 70}).latest for segment in ((1, 4), (1, 5), (2, 4))], [70, 40.5, 40.5])
 
+    def after_a_long_transaction(self, checkpoints: dict[int, int]) -> tuple[float, int]:
+        """The latest moment, and the number of segments that were read for it."""
+        read = []
+
+        def stored(segment: catalog.Segment) -> catalog.Stored:
+            read.append(number := segment[1])
+            return with_commit_at(40.5) if number == 5 else catalog.Stored(9000, wal_times.Times(latest=checkpoints.get(number, 0)))
+
+        catalog.Archive(((1, number) for number in range(3, 1000)), {}, stored, {(1, 1): 5}).follow(backup := backup_at(1, 3))
+        return backup.latest, len(read)
+
+    def test_the_search_goes_back_to_a_commit_or_over_two_checkpoints(self) -> None:
+        self.assertEqual(self.after_a_long_transaction({})[0], 40.5)
+        self.assertEqual(self.after_a_long_transaction({990: 35})[0], 40.5)
+        latest, read = self.after_a_long_transaction({990: 80, 950: 60})
+        self.assertEqual((latest, read < 60), (80, True))
+
+    def test_a_note_from_before_the_backup_names_no_moment_before_it(self) -> None:
+        catalog.Archive([(1, 3)], {}, lambda _: catalog.Stored(9000), {(1, 1): 5}).follow(backup := backup_at(1, 3))
+        self.assertGreater(backup.latest, backup.started)
+
 
 class Plans(unittest.TestCase):
     """A sound and a damaged backup before a gap, and a damaged and a sound one after it."""
