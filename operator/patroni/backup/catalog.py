@@ -199,7 +199,8 @@ def reader_of_segments(configuration: pgbackrest.Configuration, folder: str) -> 
     @functools.lru_cache(maxsize=2)
     def files_in(log: str) -> dict[str, tuple[str, int]]:
         listing = json.loads(configuration.run("repo-ls", "--output=json", f"{folder}/{log}"))
-        return {file[:24]: (f"{folder}/{log}/{file}", int(entry["time"])) for file, entry in listing.items() if SEGMENT_FILE.fullmatch(file)}
+        return {file[:24]: (f"{folder}/{log}/{file}", int(entry["time"]))
+                for file, entry in listing.items() if SEGMENT_FILE.fullmatch(file)}
 
     def stored(segment: Segment) -> Stored:
         name = name_of(segment)
