@@ -6206,7 +6206,40 @@ spec:
                           - Withdrawn
                           - RolledBack
                           - Superseded
+                        heldBy:
+                          type: string
+                          enum:
+                          - Migration
+                          - RefusedTier
+                          - Canary
+                        cause:
+                          type: object
+                          properties:
+                            tier:
+                              type: string
+                              maxLength: 63
+                            reason:
+                              type: string
+                              maxLength: 1024
+                            pod:
+                              type: string
+                              maxLength: 253
+                            container:
+                              type: string
+                              maxLength: 63
+                            node:
+                              type: string
+                              maxLength: 253
+                            message:
+                              type: string
+                              maxLength: 32768
+                            fix:
+                              type: string
+                              maxLength: 1024
                         startedAt:
+                          type: string
+                          format: date-time
+                        servedAt:
                           type: string
                           format: date-time
                         finishedAt:

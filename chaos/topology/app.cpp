@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/release_entry.h"
 #include "api/scalable_app.h"
 #include "base/lower_case.h"
 #include "chaos/topology/topology.h"
@@ -137,8 +138,7 @@ void readServingRelease(const api::ScalableApp& spec, App& out) {
     const auto& record = spec.remembered.release;
     out.image = record.image.empty() ? spec.web.image : record.image;
     for (const auto& entry : record.history) {
-        if (base::viewAt(entry, "/outcome") == "Released" &&
-            base::viewAt(entry, "/image") == out.image) {
+        if (api::isGoodRelease(entry) && base::viewAt(entry, "/image") == out.image) {
             out.releaseNumber = base::intAt(entry, "/number").value_or(0);
         }
     }

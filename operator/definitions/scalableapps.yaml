@@ -213,7 +213,10 @@ spec:
                           returnsTo: {<<: *count, description: "An earlier release with the same settings."}
                           migration: {description: "State of its migration.", type: string, enum: [Pending, Failed, Completed, BreaksPrevious]}
                           outcome: {description: "What became of it.", type: string, enum: [Migrating, RollingOut, Released, MigrationFailed, Withdrawn, RolledBack, Superseded]}
+                          heldBy: {description: "What keeps it from the web pods.", type: string, enum: [Migration, RefusedTier, Canary]}
+                          cause: {<<: *cause, description: "The failure of its own migration, canary or pods. A replaced release keeps only `tier` and `reason`."}
                           startedAt: {<<: *time, description: "When the operator saw it."}
+                          servedAt: {<<: *time, description: "When it was first rolled out completely. A rollback leaves it."}
                           finishedAt: {<<: *time, description: "When it was rolled out or replaced."}
                     zones:
                       description: "Web pods by zone, if `zones` is set."

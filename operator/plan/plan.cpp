@@ -15,7 +15,9 @@
 #include "plan/common/requeue.h"
 #include "plan/default_images.h"
 #include "plan/diff.h"
+#include "plan/progress.h"
 #include "plan/release/candidate.h"
+#include "plan/release/history.h"
 #include "plan/release/kept_parts.h"
 #include "plan/release/migrated.h"
 #include "plan/release/releases.h"
@@ -160,6 +162,9 @@ class Planner {
             }
         }
         awaitHeldRelease(reports);
+        excusePassingFailures(app_, observed_, reports);
+        dateProgress(app_, observed_, reports);
+        reportHistory(releases_, observed_, reports);
         stay(releases_.droppedWorkers());
         const bool keepsServers = keepServersInUse(reports);
         findRemovals();
@@ -197,6 +202,8 @@ class Planner {
     TierReport planTier(const Tier& tier) {
         const auto& app = releases_.plannedBy(tier);
         TierReport report{.tier = &tier, .state = tier.state(app, observed_)};
+        report.podsAreSettled = report.state.settled;
+        report.runsEarlierRelease = releases_.heldBy() != HeldBy::Nothing && runsRelease(tier);
         allowForStart(report.state, observed_.now);
         warnOfStuckResizes(tier.name, observed_, report.state);
         std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
@@ -228,12 +235,13 @@ class Planner {
             object = hashed(std::move(object));
         }
         auto undone = notApplied(wanted, observed_);
+        report.podsAreApplied = undone.empty() || notApplied(wanted, observed_, hasPods).empty();
         if (observes()) {
             leaveUndone(undone);
             // Whatever its pods do, nobody takes them any further.
             report.state.doing = undone.empty() ? report.state.doing : kPaused;
         } else if (!undone.empty()) {
-            notAppliedYet(report.state, !notApplied(wanted, observed_, hasPods).empty());
+            notAppliedYet(report.state, !report.podsAreApplied);
         }
         for (auto& object : wanted.objects) {
             plan_.intents.push_back({std::move(object)});
@@ -298,6 +306,8 @@ class Planner {
         if (observes()) {
             leaveUndone(plan_.refusals.back());
         }
+        report.isRefused = true;
+        report.runsEarlierRelease = false;
         report.state.cause = problem;
         report.state.settled = false;
         keep_.emplace_back(report.tier->name);

@@ -25,6 +25,7 @@ struct Trouble {
     bool known = false;    // a cause beyond "it is on its way"
     bool serving = false;  // it hurts nobody yet: the autoscaler cannot add pods
     Told told;             // the message as fields
+    std::optional<base::WallTime> stepBeganAt;
 };
 
 Trouble troubleOf(const TierReport& report) {
@@ -34,6 +35,7 @@ Trouble troubleOf(const TierReport& report) {
     out.reason = state.doing.empty() ? "WaitingForPods" : state.doing;
     out.message = std::string(report.tier->name) + ": " + state.progress;
     out.serving = state.settled;
+    out.stepBeganAt = report.stepBeganAt;
     out.told = {.tier = report.tier->name, .reason = out.reason, .cause = out.message};
     if (state.cause) {
         out.told = state.cause->told(report.tier->name);
@@ -64,10 +66,10 @@ bool isInFront(const Tier& tier) {
 
 // A tier that hurts before one that does not, a known cause before an unknown one: what is in front
 // of no pods waits for nothing but them.
-std::optional<Trouble> worst(const std::vector<TierReport>& reports) {
+std::optional<Trouble> worst(const std::vector<TierReport>& reports, bool ofThisGeneration) {
     std::vector<Trouble> all;
     for (const auto& report : reports) {
-        if (isTrouble(report.state)) {
+        if (isTrouble(report.state) && !(ofThisGeneration && report.runsEarlierRelease)) {
             all.push_back(troubleOf(report));
         }
     }
@@ -109,12 +111,8 @@ bool hasNoDeadline(const std::string& reason) {
     return reason == kTestingRelease || reason == kAwaitingPromotion;
 }
 
-// When the present step began: its cause's own time, else that of the condition that tells of it.
-base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::WallTime now) {
+base::WallTime beginInConditions(const ScalableApp& app, base::WallTime now) {
     base::WallTime begin = now;
-    if (base::parseTime(trouble.since, begin)) {
-        return begin;
-    }
     const auto* reconciling = api::findCondition(app.conditions, "Reconciling");
     if (stands(reconciling, app) && !hasNoDeadline(reconciling->reason) &&
         base::parseTime(reconciling->lastTransitionTime, begin)) {
@@ -130,29 +128,42 @@ base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::Wal
     return now;
 }
 
+// When the present step began: its cause's own time, else the last progress.
+base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::WallTime now) {
+    if (base::WallTime since; base::parseTime(trouble.since, since)) {
+        return since;
+    }
+    const auto begin = beginInConditions(app, now);
+    return trouble.known ? begin : std::max(begin, trouble.stepBeganAt.value_or(begin));
+}
+
 class Judge {
   public:
     Judge(const ScalableApp& app, const std::string& undone, base::WallTime now)
         : app_(app), undone_(undone), now_(now), conditions_(app.conditions) {}
 
     void judge(const std::vector<TierReport>& reports) {
-        auto trouble = worst(reports);
+        auto trouble = worst(reports, false);
+        auto own = worst(reports, true);
+        own = own && !own->serving ? own : trouble;
         bool ready = undone_.empty() && (!trouble || trouble->serving || atRest(*trouble));
         if (undone_.empty()) {
             if (!ready) {
-                restartDeadlineAfterTest(*trouble);
-                decideStalled(*trouble);
+                restartDeadlineAfterTest(*own);
+                if (!awaitsOwnTimeout(reports, *own)) {
+                    decideStalled(*own);
+                }
                 rootCause_ = statusOfCause(trouble->told);
             }
             bool plain = !trouble || trouble->serving;
             set("Ready", ready, plain ? "Ready" : trouble->reason, readyMessage(reports, trouble));
-            only("Reconciling", !ready && !stalled_, trouble);
+            only("Reconciling", !ready && !stalled_, own);
         } else {
             set("Ready", false, kPaused, pausedMessage(trouble));
             rootCause_ = statusOfCause({.reason = kPaused, .cause = pausedMessage(trouble)});
             only("Reconciling", false, trouble);
         }
-        only("Stalled", stalled_, trouble);
+        only("Stalled", stalled_, own);
         setPaused();
         for (const auto& report : reports) {
             setTier(report);
@@ -199,6 +210,24 @@ class Judge {
         if (before != nullptr && hasNoDeadline(before->reason) && !hasNoDeadline(trouble.reason)) {
             api::removeCondition(conditions_, "Reconciling");
         }
+    }
+
+    // The clock restarts meanwhile, so that the next step has at least half of the deadline even if
+    // no object shows when this one ended.
+    bool awaitsOwnTimeout(const std::vector<TierReport>& reports, const Trouble& trouble) {
+        if (trouble.known || trouble.needsHelp ||
+            std::ranges::none_of(reports,
+                                 [](const TierReport& one) { return one.state.hasOwnTimeout; })) {
+            return false;
+        }
+        const std::chrono::seconds half(app_.progressDeadlineSeconds / 2);
+        auto restart = beginInConditions(app_, now_) + half;
+        if (now_ >= restart) {
+            api::removeCondition(conditions_, "Reconciling");
+            restart = now_ + half;
+        }
+        lookAgain_ = untilAfter(restart, now_);
+        return true;
     }
 
     void decideStalled(const Trouble& trouble) {
@@ -287,7 +316,7 @@ class Judge {
             events_.push_back({.warning = true,
                                .reason = kDeadlineReason,
                                .action = "Reconcile",
-                               .note = trouble->message});
+                               .note = api::findCondition(conditions_, "Stalled")->message});
         }
     }
 

@@ -8,8 +8,8 @@
 //   Reconciling  True while something is left to do and may still succeed; else absent. The time of
 //                its transition is the beginning of the present step.
 //   Stalled      True when it cannot go on without help: at once for a cause that no retry heals (a
-//                missing Secret, a quota), else after `progressDeadlineSeconds`. Never together with
-//                Reconciling; absent otherwise.
+//                missing Secret, a quota), else after `progressDeadlineSeconds` in one step.
+//                Never together with Reconciling; absent otherwise.
 //   Paused       True while the operator only observes; else absent. What is not as the spec asks
 //                for then stays so: Ready is False for it, whatever serves, and neither Reconciling
 //                (nothing is under way) nor Stalled (nothing is wrong) is there.
@@ -32,12 +32,6 @@
 namespace plan {
 
 inline constexpr size_t kMostWarnings = 32;  // that the CRD takes
-
-struct TierReport {
-    const Tier* tier = nullptr;
-    TierState state;
-    bool restartPending = false;
-};
 
 struct Verdict {
     base::Json status;

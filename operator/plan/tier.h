@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "api/scalable_app.h"
+#include "base/clock.h"
 #include "base/json.h"
 #include "plan/root_cause.h"
 #include "plan/tier_view.h"
@@ -89,6 +90,8 @@ struct TierState {
     bool backpressure = false;
     // The tier serves, but lacks something of the spec that a migration may need.
     bool preparing = false;
+    // Its present work ends by a timeout of its own, so `progressDeadlineSeconds` does not run.
+    bool hasOwnTimeout = false;
     std::string progress;  // where it stands, in words: "2 of 3 pods ready"
     std::string doing;     // CamelCase, while not settled: "RollingOut"
     std::optional<Cause> cause;
@@ -231,6 +234,22 @@ struct Tier {
     // What to do about the reasons that only this tier gives; those of pods are in failures.cpp.
     std::vector<Remedy> remedies = {};
 };
+
+// A tier in one plan.
+struct TierReport {
+    const Tier* tier = nullptr;
+    TierState state;
+    bool restartPending = false;
+    bool isRefused = false;       // the operator cannot build it, or a part of it, from the spec
+    bool podsAreApplied = false;  // its workloads are as the operator asks for them
+    bool podsAreSettled = false;  // `state.settled` as the tier gave it
+    // Its pods run the release before a held one, so their trouble does not stall this generation.
+    bool runsEarlierRelease = false;
+    std::optional<base::WallTime> stepBeganAt = {};  // as its pods show it (progress.h)
+};
+
+// The web pods and the workers.
+bool runsRelease(const Tier& tier);
 
 const std::vector<Tier>& tiers();
 

@@ -39,6 +39,11 @@ const std::vector<Tier>& tiers() {
     return kTiers;
 }
 
+bool runsRelease(const Tier& tier) {
+    const std::string_view name = tier.name;
+    return name == "web" || name == "workers";
+}
+
 std::string fieldOfTier(const std::string& name) {
     for (const auto& tier : tiers()) {
         if (tier.name == name && tier.field != nullptr) {

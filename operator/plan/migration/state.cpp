@@ -108,6 +108,7 @@ void tellProgress(const ScalableApp& app, const Json& job, const Observed& obser
         tellFailure(app, job, observed, out);
     } else {
         out.cause = whyNotStarted(job, observed);
+        out.hasOwnTimeout = !out.cause;
     }
 }
 
@@ -156,6 +157,7 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
     } else if (const auto* earlier = unfinishedMigration(observed)) {
         out.doing = "WaitingForEarlierMigration";
         out.progress = waitsFor(app, *earlier);
+        out.hasOwnTimeout = textAt(*earlier, "/kind") == "Job";
     } else if (app.remembered.sharding.migrationWaits) {
         out.doing = "WaitingForSplit";
         out.progress =

@@ -2,16 +2,17 @@
 
 #include <algorithm>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "api/release_entry.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
-#include "plan/common/job_runs.h"
 #include "plan/common/region.h"
-#include "plan/common/rollout.h"
+#include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
-#include "plan/release/outgoing.h"
+#include "plan/release/outcome.h"
 #include "plan/release/release_record.h"
 #include "plan/release/restored_data.h"
 #include "plan/release/stored.h"
@@ -70,48 +71,8 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
     return {.releases = std::move(releases)};
 }
 
-bool workersAreRolledOut(const Observed& observed) {
-    return std::ranges::all_of(childrenOf(observed, "workers"), [](const Json* child) {
-        return base::viewAt(*child, "/kind") != "Deployment" || hasOnlyCurrentPods(*child);
-    });
-}
-
 bool hasEnded(const Json& entry) {
     return base::at(entry, "/finishedAt") != nullptr;
-}
-
-std::string migrationOutcome(const ScalableApp& app, const Observed& observed) {
-    const auto* job = findChild(observed, "Job", migrationName(app));
-    if (job != nullptr && endedAs(*job, "Failed") != nullptr) {
-        return "Failed";
-    }
-    if (!migrationHasArrived(app) && !isMigratedHere(app, observed)) {
-        return "Pending";
-    }
-    const auto& last = app.remembered.migration;
-    return last.job == migrationName(app) && base::boolAt(last.guard, "/breaksPrevious") == true
-               ? "BreaksPrevious"
-               : "Completed";
-}
-
-std::string releaseOutcome(const ScalableApp& app, const Observed& observed, bool rolledOut) {
-    if (const auto migration = app.migration ? migrationOutcome(app, observed) : "";
-        migration == "Failed" || migration == "Pending") {
-        return migration == "Failed" ? "MigrationFailed" : "Migrating";
-    }
-    if (!std::ranges::all_of(liveWebDeployments(observed),
-                             [&](const Json* one) { return runsRequestedRelease(app, *one); })) {
-        const auto& canary = app.remembered.canary;
-        return base::viewAt(canary, "/step") == canary_step::kWithdrawn &&
-                       base::viewAt(canary, "/release") == canaryReleaseId(app)
-                   ? "Withdrawn"
-                   : "RollingOut";
-    }
-    // A held release that leaves the web pods alone has the id of the one that serves.
-    const bool isHeld = app.hold.serving != nullptr;
-    return rolledOut && !isHeld && allWorkersExist(app, observed) && workersAreRolledOut(observed)
-               ? "Released"
-               : "RollingOut";
 }
 
 // The entry of the spec's release, without what becomes of it.
@@ -145,12 +106,34 @@ void closeRelease(Json& entry, const Json& next) {
     const auto outcome = base::textAt(entry, "/outcome");
     if (outcome != "MigrationFailed" && outcome != "Withdrawn") {
         const bool undone = base::at(next, "/returnsTo") != nullptr;
-        if (undone || outcome != "Released") {
+        if (undone || !api::isGoodRelease(entry)) {
             entry["outcome"] = undone ? "RolledBack" : "Superseded";
         }
     }
     if (!hasEnded(entry)) {
         entry["finishedAt"] = next.at("startedAt");
+    }
+    entry.erase("heldBy");
+    if (entry.contains("cause")) {  // its pods go, and ten messages would fill the status
+        entry["cause"] = statusOfCause({.tier = base::textAt(entry, "/cause/tier"),
+                                        .reason = base::textAt(entry, "/cause/reason")});
+    }
+}
+
+void writeOutcome(const ReleaseOutcome& outcome, HeldBy holder, const std::string& now,
+                  Json& entry) {
+    entry["outcome"] = outcome.outcome;
+    entry.erase("heldBy");
+    entry.erase("cause");
+    if (holder != HeldBy::Nothing) {
+        entry["heldBy"] = nameOf(holder);
+    }
+    if (outcome.cause) {
+        entry["cause"] = statusOfCause(*outcome.cause);
+    }
+    if (api::isGoodRelease(entry)) {
+        entry["servedAt"] = now;
+        entry["finishedAt"] = now;
     }
 }
 
@@ -197,7 +180,16 @@ void recordReleases(const ScalableApp& app, const Observed& observed, TierIntent
     }
 }
 
-void reportHistory(const ScalableApp& app, const Observed& observed, TierState& out) {
+void reportHistory(const Releases& releases, const Observed& observed,
+                   std::vector<TierReport>& reports) {
+    const auto web = std::ranges::find_if(reports, [](const TierReport& report) {
+        return report.tier->name == std::string_view(kWebTier);
+    });
+    if (web == reports.end()) {
+        return;
+    }
+    const auto& app = releases.candidate();
+    auto& out = web->state;
     warnOfRestoredData(app, observed, out);
     const auto deployments = liveWebDeployments(observed);
     auto history = app.remembered.release.history;
@@ -227,14 +219,17 @@ void reportHistory(const ScalableApp& app, const Observed& observed, TierState& 
     const bool migrates = record.releases.size() == 1 || changesSetting(last, "web.image") ||
                           changesSetting(last, "migration.command") ||
                           changesSetting(last, "migration.args");
-    if (app.migration && migrates && !hasEnded(last)) {
-        last["migration"] = migrationOutcome(app, observed);
-    }
     if (!hasEnded(last)) {
-        const bool applied = record.stored || record.releases.size() == 1;
-        last["outcome"] = releaseOutcome(app, observed, applied && out.settled);
-        if (last["outcome"] == "Released") {
-            last["finishedAt"] = now;
+        const auto outcome = outcomeOf(releases, observed, reports);
+        if (app.migration && migrates) {
+            last["migration"] = outcome.migration;
+        }
+        const bool isStored = record.stored || record.releases.size() == 1;
+        writeOutcome(isStored || outcome.outcome != api::kReleasedOutcome
+                         ? outcome
+                         : ReleaseOutcome{.outcome = "RollingOut", .migration = ""},
+                     releases.heldBy(), now, last);
+        if (api::isGoodRelease(last)) {
             tellOfSettings(last, last.contains("returnsTo") ? "RolledBack" : "Released",
                            " has changed ", out);
         }

@@ -1,7 +1,7 @@
 // The list of releases in `status.web.releases`, and their record (plan/release/release_record.h).
 //
 //   plan::recordReleases(app, observed, intents);
-//   plan::reportHistory(app, observed, state);   // after `state.settled` is known
+//   plan::reportHistory(releases, observed, reports);
 //
 // A release begins when the spec's settings differ from the last recorded ones, even if its
 // migration or its canary then stops it. Thread safety: pure functions.
@@ -11,6 +11,7 @@
 
 #include "api/scalable_app.h"
 #include "plan/release/release_record.h"
+#include "plan/release/releases.h"
 #include "plan/tier.h"
 
 namespace plan {
@@ -24,6 +25,8 @@ bool isUnlistedRelease(const api::ScalableApp& app, const Observed& observed);
 // Copies the record to the web Deployments, where the plugin of version 0.3 reads it.
 void recordReleases(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
-void reportHistory(const api::ScalableApp& app, const Observed& observed, TierState& out);
+// Into the report of the web tier.
+void reportHistory(const Releases& releases, const Observed& observed,
+                   std::vector<TierReport>& reports);
 
 }  // namespace plan

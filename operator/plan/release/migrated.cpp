@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/object.h"
+#include "api/release_entry.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/region.h"
@@ -22,7 +23,7 @@ bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
                const auto outcome = base::viewAt(entry, "/migration");
                return base::intAt(entry, "/number") == release.number &&
                       (outcome == "Completed" || outcome == "BreaksPrevious" ||
-                       base::viewAt(entry, "/outcome") == "Released");
+                       !api::releaseServedAt(entry).empty());
            });
 }
 

@@ -105,6 +105,13 @@ std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
 
 }  // namespace
 
+const char* nameOf(HeldBy holder) {
+    return holder == HeldBy::Migration     ? "Migration"
+           : holder == HeldBy::Canary      ? "Canary"
+           : holder == HeldBy::RefusedTier ? "RefusedTier"
+                                           : "";
+}
+
 Releases::Releases(const ScalableApp& spec, const Observed& observed)
     : observed_(observed),
       candidate_(asPlanned(spec, spec, observed)),
@@ -249,9 +256,7 @@ std::optional<Json> Releases::store() const {
         notes[kOutgoingAnnotation] = outgoingText_;
     }
     if (heldBy() != HeldBy::Nothing) {
-        notes[kHeldByAnnotation] = heldBy() == HeldBy::Migration ? "Migration"
-                                   : heldBy() == HeldBy::Canary  ? "Canary"
-                                                                 : "RefusedTier";
+        notes[kHeldByAnnotation] = nameOf(heldBy());
     }
     return out;
 }

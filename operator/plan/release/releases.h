@@ -19,6 +19,9 @@ namespace plan {
 
 enum class HeldBy { Nothing, Migration, RefusedTier, Canary };
 
+// As in `heldBy` of the status.
+const char* nameOf(HeldBy holder);
+
 class Releases {
   public:
     Releases(const api::ScalableApp& spec, const Observed& observed);

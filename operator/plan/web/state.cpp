@@ -11,7 +11,6 @@
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
-#include "plan/release/history.h"
 #include "plan/web/connections.h"
 #include "plan/web/floor.h"
 #include "plan/web/releases.h"
@@ -380,7 +379,6 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
                    {"selector", selectorText(app)},
                    {"summary", std::to_string(ready) + "/" + std::to_string(wanted)}};
     reportRelease(app, imageOfDeployments(observed), out);
-    reportHistory(app.candidate(), observed, out);
     putZones(app, web, out);
     putScaling(app, observed, out);
     out.effective = effectiveOf(app);

@@ -58,6 +58,14 @@ TEST(BrokenPlanner, ThatSwitchesToPodsBeforeTheyAreReadyIsFound) {
               rule::kServes);
 }
 
+TEST(BrokenPlanner, ThatRecordsNoReleaseIsFound) {
+    EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kSecondImage)},
+                           [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+                               planned.status["web"]["releases"].back().erase("servedAt");
+                           }),
+              rule::kServed);
+}
+
 TEST(BrokenPlanner, ThatBypassesThePageIsFound) {
     EXPECT_EQ(
         ruleBrokenBy({stepOf(kEnterMaintenance), stepOf(kSecondImage)}, leadingVisitorsTo("web")),

@@ -26,6 +26,7 @@ inline constexpr const char* kData = "data and servers stay while they are neede
 inline constexpr const char* kRelease = "a release waits for its migration and canary";
 inline constexpr const char* kReady = "Ready means that the generation serves";
 inline constexpr const char* kRest = "at rest it is Ready or names a remedy, and writes nothing";
+inline constexpr const char* kServed = "at rest and Ready, the last release is recorded as served";
 inline constexpr const char* kFresh = "it ends like a fresh application";
 inline constexpr const char* kUndo = "undoing a broken edit ends Ready";
 inline constexpr const char* kAccepted = "the API server accepts every write";

@@ -1,0 +1,23 @@
+#include "api/release_entry.h"
+
+#include "base/json.h"
+
+namespace api {
+
+using base::Json;
+
+// Operators before 0.8 wrote no `servedAt`. Their `RolledBack` is also the outcome of a release that
+// never served, which ends with the start of the next.
+std::string releaseServedAt(const Json& entry, const Json* next) {
+    const auto finishedAt = base::textAt(entry, "/finishedAt");
+    const bool hasServed = isGoodRelease(entry) ||
+                           (base::viewAt(entry, "/outcome") == "RolledBack" && next != nullptr &&
+                            finishedAt != base::textAt(*next, "/startedAt"));
+    return base::stringAt(entry, "/servedAt").value_or(hasServed ? finishedAt : "");
+}
+
+bool isGoodRelease(const Json& entry) {
+    return base::viewAt(entry, "/outcome") == kReleasedOutcome;
+}
+
+}  // namespace api
