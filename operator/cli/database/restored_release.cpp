@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/release_entry.h"
 #include "api/scalable_app.h"
 #include "base/result.h"
 #include "cli/release/settings_rollback.h"
@@ -24,26 +25,18 @@ struct HistoryAtMoment {
     const Json* migrated = nullptr;  // the last one whose migration may have begun
 };
 
-// `RolledBack` is also the outcome of a release that never served. That one ends with the start of
-// the next.
-bool wasRolledOut(const Json& entry, const Json* next) {
-    const auto outcome = base::viewAt(entry, "/outcome");
-    return outcome == "Released" || (outcome == "RolledBack" && next != nullptr &&
-                                     textAt(entry, "/finishedAt") != textAt(*next, "/startedAt"));
-}
-
 HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
     const auto& history = base::arrayAt(app, "/status/web/releases");
     HistoryAtMoment out;
     for (size_t i = 0; i < history.size(); ++i) {
         const auto& entry = history[i];
         const auto started = timeInField(entry, "/startedAt");
-        const auto finished = timeInField(entry, "/finishedAt");
         if (!started || *started >= moment) {
             break;
         }
-        if (finished && *finished <= moment &&
-            wasRolledOut(entry, i + 1 < history.size() ? &history[i + 1] : nullptr)) {
+        const auto* next = i + 1 < history.size() ? &history[i + 1] : nullptr;
+        if (base::WallTime served;
+            base::parseTime(api::releaseServedAt(entry, next), served) && served <= moment) {
             out.served = &entry;
         }
         // A return to an earlier release leaves the schema as it is.

@@ -12,6 +12,7 @@
 
 #include "base/redact.h"
 #include "cli/common/interrupt.h"
+#include "cli/common/last_applied.h"
 #include "cli/common/shown_value.h"
 #include "cli/everyday/config_changes.h"
 #include "kube/encoding.h"
@@ -48,13 +49,8 @@ std::string keysThatChange(const Json& document, const Json& live) {
             out += (out.empty() ? "sets " : ", ") + key;
         }
     }
-    auto last = base::parseJson(textAt(live,
-                                       "/metadata/annotations/"
-                                       "kubectl.kubernetes.io~1last-applied-configuration"))
-                    .valueOr(Json());
-    if (last.is_object()) {
-        last.erase("stringData");
-    }
+    auto last = lastAppliedOf(live);
+    last.erase("stringData");
     const auto applied = storedValuesOf(last);
     for (const auto& entry : present) {
         if (!wanted.contains(entry.first)) {
@@ -102,7 +98,8 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
             const auto live = client.get(
                 *type, {textAt(document, "/metadata/namespace", namespace_), change.name}, {});
             if (live) {
-                change.effect = keysThatChange(document, (*live)->json());
+                change.effect = keysThatChange(
+                    document, withLastApplied(client, *type, (*live)->meta().key, (*live)->json()));
                 if (!change.effect.starts_with("keeps ")) {
                     change.action = change.effect.empty() ? Action::Keep : Action::Change;
                 }

@@ -9,6 +9,7 @@
 
 #include "api/object.h"
 #include "api/pod.h"
+#include "api/release_entry.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/target.h"
 #include "cli/everyday/rollout_report.h"
@@ -47,12 +48,57 @@ bool imageIsRefused(const plan::Told& cause) {
                [&](const char* words) { return cause.cause.find(words) != std::string::npos; });
 }
 
+const Json& lastReleaseOf(const Json& app) {
+    static const Json kNone = Json::object();
+    const auto& entries = base::arrayAt(app, "/status/web/releases");
+    return entries.empty() ? kNone : entries.back();
+}
+
+// While a release is held, the web pods and workers are those of an earlier one.
+bool blamesEarlierRelease(const Json& app) {
+    const auto tier = rootCauseOf(app).tier;
+    const auto& release = lastReleaseOf(app);
+    return release.contains("heldBy") && (tier == "web" || tier == "workers") &&
+           base::viewAt(release, "/cause/tier") != tier;
+}
+
+plan::Told causeOfAttempt(const Json& app) {
+    return blamesEarlierRelease(app)
+               ? plan::causeInStatus(lastReleaseOf(app).value("cause", Json::object()))
+               : rootCauseOf(app);
+}
+
+bool changesOnlyPrograms(const Json& before, const Json& now) {
+    const auto rest = [](const Json& app) {
+        auto spec = app.value("spec", Json::object());
+        for (const char* field : {"web", "workers", "jobs", "migration", "env", "envFrom"}) {
+            spec.erase(field);
+        }
+        return spec;
+    };
+    return before.contains("spec") && base::sameJson(rest(before), rest(now));
+}
+
+// Only servers that the change left alone keep `Ready` from a new release that has served.
+bool servesDespiteServers(const Json& before, const Json& now, const plan::Told& cause) {
+    const auto tier = std::ranges::find_if(
+        plan::tiers(), [&](const plan::Tier& one) { return cause.tier == one.name; });
+    const auto& release = lastReleaseOf(now);
+    return tier != plan::tiers().end() && tier->bindings != nullptr &&
+           api::hasCondition(now, tier->condition) && api::hasCondition(now, "WebReady") &&
+           !api::releaseServedAt(release).empty() &&
+           base::intAt(release, "/number") > base::intAt(lastReleaseOf(before), "/number") &&
+           changesOnlyPrograms(before, now);
+}
+
+// Operators before 0.8 do not publish `heldBy`.
 bool releaseIsHeld(const Json& app) {
     if (api::hasCondition(app, "Ready")) {
         return false;
     }
     const auto step = base::viewAt(app, "/status/canary/step");
-    return (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
+    return lastReleaseOf(app).contains("heldBy") ||
+           (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
            (base::at(app, "/spec/web/canary") != nullptr && !step.empty() &&
             step != plan::canary_step::kIdle && !plan::canary_step::isAccepted(step));
 }
@@ -71,6 +117,19 @@ bool deadlinePassedBefore(const Json& before, const Json& now) {
            base::viewAt(*stalled, "/reason") == "ProgressDeadlineExceeded" &&
            base::viewAt(*stalled, "/lastTransitionTime") ==
                base::viewAt(*then, "/lastTransitionTime");
+}
+
+int64_t deadlineSecondsOf(const Json& app) {
+    return base::intAt(app, "/spec/progressDeadlineSeconds")
+        .value_or(api::ScalableApp().progressDeadlineSeconds);
+}
+
+std::string prefixForDeadline(const Json& app) {
+    const auto* stalled = api::conditionOf(app, "Stalled");
+    return stalled != nullptr && base::viewAt(*stalled, "/reason") == "ProgressDeadlineExceeded"
+               ? "no progress for " + std::to_string(deadlineSecondsOf(app)) +
+                     " s (`progressDeadlineSeconds`): "
+               : "";
 }
 
 // The names of the settings, and no values.
@@ -144,10 +203,12 @@ class RolloutFollower {
         if (const auto restarted = restartOnceApplied(now); !restarted) {
             return complain(restarted.error().message, kFailed);
         }
-        const auto cause = rootCauseOf(now);
+        const auto cause = causeOfAttempt(now);
         const bool isOthers =
-            goal_.image.empty() && state.step != Step::Serves &&
-            (releaseIsHeld(now) || isSameCause(cause, earlier_) || cause.reason == "Paused");
+            goal_.image.empty()
+                ? releaseIsHeld(now) || isSameCause(cause, earlier_) || cause.reason == "Paused"
+                : (isSameCause(cause, earlier_) || state.step == Step::Failed) &&
+                      servesDespiteServers(before_, now, cause);
         if (state.step != Step::Serves && !isOthers) {
             return judgeCause(now, {.message = state.message, .cause = cause},
                               state.step == Step::Failed);
@@ -160,7 +221,7 @@ class RolloutFollower {
                 awaitsConfig_ = true;
                 return std::nullopt;
             }
-            reportRollout(app_, before_, now);
+            reportRollout(app_, before_, now, !goal_.image.empty());
             return kOk;
         }
         // A hold has just ended, and the next poll shows whether the operator restarts pods.
@@ -235,6 +296,7 @@ class RolloutFollower {
         }
         if (hasFailed && waited() >= patience(now)) {
             last_.isEarlier = last_.isEarlier && cause.pod.empty();
+            last_.prefix = prefixForDeadline(now);
             return ++failedPolls_ < kPollsUntilFailure ? std::nullopt : std::optional(fail());
         }
         failedPolls_ = 0;
@@ -252,9 +314,7 @@ class RolloutFollower {
     // A failure from before the command may have had its remedy, which shows only at the next attempt.
     std::chrono::seconds patience(const Json& now) const {
         const auto& cause = last_.cause;
-        const std::chrono::seconds deadline(
-            base::intAt(now, "/spec/progressDeadlineSeconds")
-                .value_or(api::ScalableApp().progressDeadlineSeconds));
+        const std::chrono::seconds deadline(deadlineSecondsOf(now));
         if (!last_.isEarlier) {
             return deadlinePassedBefore(before_, now) && !imageIsRefused(cause)
                        ? deadline
@@ -298,7 +358,7 @@ class RolloutFollower {
         const auto job = textAt(now, "/status/migration/job");
         const auto* migrated = api::conditionOf(now, "Migrated");
         if (goal_.image.empty() || job.empty() || migrated == nullptr ||
-            isSameCause(rootCauseOf(now), earlier_)) {
+            isSameCause(causeOfAttempt(now), earlier_)) {
             return;
         }
         const bool runs = !api::hasCondition(now, "Migrated");
@@ -399,13 +459,18 @@ RolloutState rolloutStateOf(const Json& app, const std::string& image) {
         base::intAt(*ready, "/observedGeneration") != base::intAt(app, "/metadata/generation")) {
         return {Step::AwaitsOperator, "waiting for the operator"};
     }
-    const auto message = textAt(*ready, "/message");
+    auto message = textAt(*ready, "/message");
     if (api::hasCondition(app, "Ready")) {
         return {Step::Serves, message};
     }
+    for (const char* type : {"Reconciling", "Stalled"}) {
+        if (const auto* own = api::conditionOf(app, type); own && blamesEarlierRelease(app)) {
+            message = textAt(*own, "/message");
+        }
+    }
     const bool hasFailed = api::hasCondition(app, "Stalled") ||
                            base::viewAt(*ready, "/reason") == "Paused" ||
-                           imageIsRefused(rootCauseOf(app));
+                           imageIsRefused(causeOfAttempt(app));
     return {hasFailed ? Step::Failed : Step::Running, message};
 }
 

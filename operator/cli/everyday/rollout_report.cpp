@@ -9,6 +9,7 @@
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "cli/status/causes.h"
+#include "cli/status/stale_secrets.h"
 #include "cli/status/status_reader.h"
 #include "plan/common/log_excerpt.h"
 
@@ -54,8 +55,7 @@ std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
 }
 
 // A worker may finish its work for a long time, with the earlier image and secrets.
-void tellOfEarlierPods(const NamedApp& app) {
-    const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
+void tellOfEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
     const auto stopping = std::ranges::count_if(pods, [](const Json& pod) {
         return api::isDeleting(pod) && api::mainContainerStatus(pod).running;
     });
@@ -140,12 +140,17 @@ std::string adviceForMissingSecret(const NamedApp& app, const plan::Told& cause)
 
 }  // namespace
 
-void reportRollout(const NamedApp& app, const Json& before, const Json& now) {
+void reportRollout(const NamedApp& app, const Json& before, const Json& now, bool isRelease) {
     std::cout.flush();
     for (const auto& gap : gapsInStatus(before, now)) {
         std::cerr << "warning: " << gap << '\n';
     }
-    tellOfEarlierPods(app);
+    const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
+    // Another tool may have written them.
+    for (const auto& secret : changedSecrets(app.client, app.key.namespace_, pods)) {
+        std::cerr << "warning: " << changedSecretWarning(secret, app.key) << '\n';
+    }
+    tellOfEarlierPods(app, pods);
     if (api::hasCondition(now, "Ready")) {
         std::cout << app.key.name << " is Ready with " << textAt(now, "/spec/web/image")
                   << addressOfSite(now) << '\n';
@@ -153,7 +158,10 @@ void reportRollout(const NamedApp& app, const Json& before, const Json& now) {
         std::cout.flush();
         std::cerr << "warning: " << app.key.name
                   << " is not Ready for another reason: " << rootCauseOf(now).cause << '\n';
-        std::cout << "The restarted pods of " << app.key.name << " are ready\n";
+        std::cout << (isRelease ? app.key.name + " serves with " + textAt(now, "/spec/web/image") +
+                                      addressOfSite(now)
+                                : "The restarted pods of " + app.key.name + " are ready")
+                  << '\n';
     }
     std::cout.flush();
 }

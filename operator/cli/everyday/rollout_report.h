@@ -10,7 +10,9 @@
 namespace cli {
 
 // Warns of all that is not in force, and ends with one line that has the address.
-void reportRollout(const NamedApp& app, const base::Json& before, const base::Json& now);
+// `isRelease`: the command has not only restarted pods.
+void reportRollout(const NamedApp& app, const base::Json& before, const base::Json& now,
+                   bool isRelease);
 
 struct RolloutFailure {
     std::string prefix = {};

@@ -1,12 +1,11 @@
 #include "cli/plan/as_applied.h"
 
+#include "cli/common/last_applied.h"
+
 namespace cli {
 namespace {
 
 using base::Json;
-
-constexpr const char* kLastApplied =
-    "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
 
 // Lists are replaced as a whole: so it is for custom resources.
 Json merged(const Json& last, const Json& wanted, Json live) {
@@ -31,8 +30,8 @@ Json merged(const Json& last, const Json& wanted, Json live) {
 }  // namespace
 
 Json specAsApplied(const Json& live, const Json& manifest) {
-    const auto last = base::parseJson(base::textAt(live, kLastApplied));
-    const auto* before = last ? base::at(*last, "/spec") : nullptr;
+    const auto last = lastAppliedOf(live);
+    const auto* before = base::at(last, "/spec");
     const auto* now = base::at(live, "/spec");
     if (before == nullptr || !before->is_object() || now == nullptr || !now->is_object()) {
         return manifest.at("spec");

@@ -6,6 +6,7 @@
 #include "base/clock.h"
 #include "base/json.h"
 #include "base/text.h"
+#include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/manifest.h"
 #include "cli/database/shards_view.h"
@@ -239,7 +240,8 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
     base::Json before = live ? (*live)->json() : base::Json::object();
     if (live) {
         meta = (*live)->meta();
-        manifest.object["spec"] = specAsApplied(before, manifest.object);
+        manifest.object["spec"] = specAsApplied(
+            withLastApplied(client, reconcile::scalableApps(), meta.key, before), manifest.object);
         auto app = api::parseScalableApp(manifest.object, api::UnknownFields::Ignore);
         if (!app) {
             return std::vector<Change>{refusalOf(manifest.app.name, app.error().message)};

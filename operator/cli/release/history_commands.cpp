@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "api/labels.h"
+#include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/stored_release.h"
 #include "cli/common/table.h"
@@ -120,7 +121,13 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
         }
         Json written;
         if (!flags.dryRun) {
-            const auto patched = app.edit(kube::PatchType::JsonPatch, rollback->patch);
+            auto patch = rollback->patch;
+            for (const auto& step : patchOfLastApplied(
+                     withLastApplied(app.client, reconcile::scalableApps(), app.key, app.json),
+                     app.json.patch(patch))) {
+                patch.push_back(step);
+            }
+            const auto patched = app.edit(kube::PatchType::JsonPatch, patch);
             if (!patched) {
                 return complainOfApp(app.key, patched.error());
             }

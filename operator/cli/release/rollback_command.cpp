@@ -6,6 +6,7 @@
 
 #include "api/labels.h"
 #include "api/object.h"
+#include "api/release_entry.h"
 #include "cli/common/lookup.h"
 #include "cli/common/stored_release.h"
 #include "cli/release/history_commands.h"
@@ -91,7 +92,7 @@ bool hasServed(const Json& app, const EarlierRelease& release,
     const auto& entries = base::arrayAt(app, "/status/web/releases");
     bool anyReleased = false;
     for (const auto& entry : entries) {
-        if (base::viewAt(entry, "/outcome") == "Released") {
+        if (api::isGoodRelease(entry)) {
             anyReleased = true;
             if (isRecordedAs(release, entry, record)) {
                 return true;

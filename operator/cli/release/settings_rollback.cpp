@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/release_entry.h"
 #include "api/scalable_app.h"
 #include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
@@ -12,14 +13,30 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Empty if the status was lost.
-std::string outcomeOfRelease(const Json& app, int64_t number) {
+// Null if the status was lost.
+const Json* entryOfRelease(const Json& app, int64_t number) {
     for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
         if (base::intAt(entry, "/number") == number) {
-            return textAt(entry, "/outcome");
+            return &entry;
         }
     }
-    return "";
+    return nullptr;
+}
+
+// Operators before 0.8 could record a release that served as `Superseded`, so the user has to see them.
+void noteSkippedReleases(const Json& app, SettingsRollback& out) {
+    const auto& entries = base::arrayAt(app, "/status/web/releases");
+    std::string skipped;
+    for (const auto& entry : entries) {
+        const int64_t number = base::intAt(entry, "/number").value_or(0);
+        if (number > out.number && &entry != &entries.back() && !api::isGoodRelease(entry)) {
+            skipped += (skipped.empty() ? "release " : ", ") + std::to_string(number) + " (" +
+                       textAt(entry, "/outcome") + ")";
+        }
+    }
+    if (!skipped.empty()) {
+        out.notes.push_back("this skips " + skipped + "; --to chooses another release");
+    }
 }
 
 // Sets `field` of a program, or of the spec, to its value in the record.
@@ -270,8 +287,9 @@ base::Result<SettingsRollback> planRollback(const Json& app,
     for (size_t count = releases.size(); count > 0; --count) {
         const auto* release = &releases[count - 1];
         known += (known.empty() ? "" : ", ") + std::to_string(release->number);
-        const auto outcome = outcomeOfRelease(app, release->number);
-        if (number == 0 ? !outcome.empty() && outcome != "Released" : release->number != number) {
+        const auto* entry = entryOfRelease(app, release->number);
+        if (number == 0 ? entry != nullptr && !api::isGoodRelease(*entry)
+                        : release->number != number) {
             continue;
         }
         auto out = rollbackTo(app, now, *release, store);
@@ -280,6 +298,9 @@ base::Result<SettingsRollback> planRollback(const Json& app,
         }
         if (!out->changes.empty()) {
             addMigrationsSince(app, *out);
+            if (number == 0) {
+                noteSkippedReleases(app, *out);
+            }
             return out;
         }
         if (number != 0) {

@@ -63,4 +63,25 @@ bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json
            });
 }
 
+std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
+                                        const std::vector<base::Json>& pods) {
+    std::vector<std::string> out;
+    const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
+    for (const auto& name : secretsInEnvironment(pods)) {
+        // As text, because the client drops `managedFields` from the objects that it returns.
+        const auto text = client.getRaw(folder + name, {});
+        const auto secret = base::parseJson(text ? *text : "");
+        if (secret && hasChangedSinceStart(*secret, pods)) {
+            out.push_back(name);
+        }
+    }
+    return out;
+}
+
+std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app) {
+    return "the Secret " + secret +
+           " has changed since pods read it: kubectl scalableapp restart " + app.name + " -n " +
+           app.namespace_;
+}
+
 }  // namespace cli

@@ -4,7 +4,7 @@
 //   for (const auto& name : cli::secretsInEnvironment(pods)) { ... read it ... }
 //   if (cli::hasChangedSinceStart(secret, pods)) { ... }
 //
-// Thread safety: pure functions.
+// Thread safety: from any thread. Blocking: changedSecrets makes a request for each Secret.
 #pragma once
 
 #include <set>
@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/json_fwd.h"
+#include "kube/client.h"
 
 namespace cli {
 
@@ -20,5 +21,11 @@ std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods);
 
 // False for the operator's own Secrets, which `rotate` changes once more after the rollout.
 bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods);
+
+// Without those that the user may not read.
+std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
+                                        const std::vector<base::Json>& pods);
+
+std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app);
 
 }  // namespace cli

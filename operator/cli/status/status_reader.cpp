@@ -79,22 +79,6 @@ std::string lastLines(kube::Client& client, const std::string& namespace_, const
     return text && !text->starts_with("unable to retrieve container logs") ? *text : "";
 }
 
-// Without those that the user may not read.
-std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
-                                        const std::vector<base::Json>& pods) {
-    std::vector<std::string> out;
-    const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
-    for (const auto& name : secretsInEnvironment(pods)) {
-        // As text, because the client drops `managedFields` from the objects that it returns.
-        const auto text = client.getRaw(folder + name, {});
-        const auto secret = base::parseJson(text ? *text : "");
-        if (secret && hasChangedSinceStart(*secret, pods)) {
-            out.push_back(name);
-        }
-    }
-    return out;
-}
-
 }  // namespace
 
 StatusReader::StatusReader(kube::Client& client, kube::ObjectKey key)

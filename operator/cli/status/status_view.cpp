@@ -14,6 +14,7 @@
 #include "cli/status/causes.h"
 #include "cli/status/out_of_date.h"
 #include "cli/status/remedies.h"
+#include "cli/status/stale_secrets.h"
 #include "plan/root_cause.h"
 
 namespace cli {
@@ -419,9 +420,7 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
                                 base::textAt(warning, "/message"));
     }
     for (const auto& secret : evidence.changedSecrets) {
-        view.warnings.push_back("the Secret " + secret +
-                                " has changed since pods read it: kubectl scalableapp restart " +
-                                view.name + " -n " + view.namespace_);
+        view.warnings.push_back(changedSecretWarning(secret, {view.namespace_, view.name}));
     }
     for (const auto& entry : base::arrayAt(app, "/status/singlePointsOfFailure")) {
         view.singlePointsOfFailure.push_back(singlePoint(entry));

@@ -300,6 +300,54 @@ def rolls_back_after_two_failures(words: list[str], shop: Shop) -> None:
     assert shop.running("image", "web") == {"shop:1"}
 
 
+def the_next_file_removes_what_a_rollback_restored(shop: Shop) -> None:
+    shop.change("variable", "first")
+    shop.deploy()
+    del shop.spec["env"]
+    shop.deploy()
+    shop.run("release", "rollback", "shop")
+    assert shop.running("API_TOKEN", "web") == {"hush-first"}
+    assert "keeps settings" not in shop.deploy("--image", "shop:3")
+    assert shop.running("API_TOKEN", "web") == {None}
+
+
+def an_edit_by_hand_is_named_and_not_promised_to_go(shop: Shop) -> None:
+    shop.settings["MAIL_HOST"] = "mail"
+    shop.deploy()
+    job = {"name": "purge", "schedule": "@daily", "args": ["purge"]}
+    shop.cluster.api.call("PATCH", "scalableapps", shop.namespace, "shop", {"spec": {"jobs": [job]}})
+    shop.await_status('"jobs"')
+    del shop.settings["MAIL_HOST"]
+    said = shop.deploy("--image", "shop:2")
+    assert "keeps settings that the file does not have: jobs.purge" in said and "remove CronJob" not in said
+    assert "removes MAIL_HOST" in said
+
+
+def another_tool_has_changed_a_secret(shop: Shop) -> None:
+    shop.deploy()
+    time.sleep(2)  # the times have whole seconds
+    shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"data": {"API_KEY": base64.b64encode(b"hush-new").decode()}})
+    assert "the Secret keys has changed since pods read it" in shop.run("deploy", "shop", "--image", "shop:1")
+
+
+def a_rollback_names_what_it_skips(shop: Shop) -> None:
+    shop.deploy()
+    shop.deploy("--image", "shop:crash", code=1)
+    shop.deploy("--image", "shop:3")
+    assert "this skips release 2 (Superseded)" in shop.run("release", "rollback", "shop")
+    assert shop.running("image", "web") == {"shop:1"}
+
+
+def a_fix_with_a_slow_migration_follows_a_crash(shop: Shop) -> None:
+    shop.deploy()
+    shop.change("image", "crash")
+    shop.deploy(code=1)
+    shop.change("migration", "slow")
+    in_force = shop.change("image", "third")
+    assert CAUSE not in shop.deploy()
+    assert in_force()
+
+
 def a_rollback_ends_a_hold_with_a_changed_configmap(shop: Shop) -> None:
     shop.deploy()
     shop.change("migration", "crash")
@@ -347,7 +395,9 @@ def cases() -> dict[str, Callable[[Shop], None]]:
                an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces,
                a_rollback_ends_a_hold_with_a_changed_configmap, a_secret_comes_with_the_return_to_the_serving_image,
                another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten,
-               a_secret_is_applied_before_a_refused_application]
+               a_secret_is_applied_before_a_refused_application, a_rollback_names_what_it_skips,
+               a_fix_with_a_slow_migration_follows_a_crash, the_next_file_removes_what_a_rollback_restored,
+               an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}

@@ -1,7 +1,7 @@
 """The real operator on the API server in memory, with a model of Kubernetes' controllers and of the kubelet.
 
-Words in a pod decide its fate: an image with "missing" cannot be pulled, and a program with "crash" in its image, arguments or
-variables exits. `started` has the image and the variables that each running container has read.
+Words in a pod decide its fate: an image with "missing" cannot be pulled, one with "slow" starts late, and a program with "crash" in its
+image, arguments or variables exits. `started` has the image and the variables that each running container has read.
 """
 import base64
 import hashlib
@@ -20,7 +20,7 @@ GROUPS = {"deployments": "apis/apps/v1", "replicasets": "apis/apps/v1", "statefu
           "scalableapps": "apis/scalableapp.dev/v1alpha1"}
 CRASH_LOG = ["starting", "ValueError: the cause", "API_TOKEN=hush-hush", "failed to boot"]
 REVISION = "deployment.kubernetes.io/revision"
-RETRY_SECONDS = {"crash": 1.5, "config": 8.0, "pull": 8.0, "starting": 0.5}
+RETRY_SECONDS = {"crash": 1.5, "config": 8.0, "pull": 8.0, "starting": 0.5, "slow": 10.0}
 
 
 def now() -> str:
@@ -72,7 +72,8 @@ class Controllers:
     def step(self) -> None:
         self._pods = self.api.all("pods")
         for pod in self._pods:
-            if time.monotonic() >= self._next_attempt.setdefault(pod["metadata"]["uid"], time.monotonic() + RETRY_SECONDS["starting"]):
+            wait = RETRY_SECONDS["slow" if "slow" in pod["spec"]["containers"][0]["image"] else "starting"]
+            if time.monotonic() >= self._next_attempt.setdefault(pod["metadata"]["uid"], time.monotonic() + wait):
                 self._start(pod)
         sets = self.api.all("replicasets")
         for deployment in self.api.all("deployments"):
