@@ -6013,6 +6013,8 @@ spec:
                   fix:
                     type: string
                     maxLength: 1024
+                  permanent:
+                    type: boolean
               causes:
                 type: array
                 maxItems: 32
@@ -6043,6 +6045,8 @@ spec:
                     fix:
                       type: string
                       maxLength: 1024
+                    permanent:
+                      type: boolean
               warnings:
                 type: array
                 maxItems: 32
@@ -6060,6 +6064,9 @@ spec:
                     message:
                       type: string
                       maxLength: 1024
+                    pod:
+                      type: string
+                      maxLength: 253
               endpoints:
                 type: array
                 maxItems: 32
@@ -6236,6 +6243,8 @@ spec:
                             fix:
                               type: string
                               maxLength: 1024
+                            permanent:
+                              type: boolean
                         startedAt:
                           type: string
                           format: date-time

@@ -31,10 +31,8 @@ bool primaryCannotStepDown(const Scene& scene, const run::Target& target) {
     const auto& app = scene.seen.app;
     const auto set = target.name.substr(0, target.name.rfind('-'));
     return app && target.role == topology::kPrimary &&
-           std::ranges::any_of(app->reports, [&](const api::Condition& report) {
-               const auto member = report.message.substr(0, report.message.find(" stepped down"));
-               return report.reason == "PrimarySteppedDown" &&
-                      member.substr(0, member.rfind('-')) == set;
+           std::ranges::any_of(app->steppedDown, [&](const std::string& member) {
+               return member.substr(0, member.rfind('-')) == set;
            });
 }
 

@@ -28,6 +28,19 @@ api::Conditions withWarnings(api::Conditions reports, const base::Json& app) {
     return reports;
 }
 
+std::vector<std::string> primariesThatSteppedDown(const base::Json& app) {
+    std::vector<std::string> out;
+    for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
+        if (base::viewAt(warning, "/reason") == "PrimarySteppedDown") {
+            // Operators before 0.8 name the pod only in the message.
+            const auto message = base::textAt(warning, "/message");
+            out.push_back(
+                base::textAt(warning, "/pod", message.substr(0, message.find(" stepped down"))));
+        }
+    }
+    return out;
+}
+
 // Only a cache that may evict any key is known to hold nothing that the application needs.
 std::string cacheFlushObstacle(const api::ScalableApp& spec) {
     if (!spec.cache) {
@@ -189,6 +202,7 @@ App parseApp(const base::Json& app) {
     out.reconciling = reconciling != nullptr && reconciling->status == api::kTrue;
     out.platform = api::platformOf(app);
     readSetsAndShards(app, out);
+    out.steppedDown = primariesThatSteppedDown(app);
     out.reports = withWarnings(std::move(conditions), app);
     const auto spec = api::parseScalableApp(app, api::UnknownFields::Ignore);
     if (!spec) {

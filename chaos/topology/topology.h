@@ -151,6 +151,7 @@ struct App {
     Activity activity = {};
     // Its conditions, followed by its warnings and its root cause, which have no `status`.
     api::Conditions reports = {};
+    std::vector<std::string> steppedDown = {};  // the primaries that did in the last ten minutes
     int64_t fallbackStatus = 0;  // of resilience.degradation.staticResponse; 0: it has none
     std::string fallbackBody = {};
     std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost

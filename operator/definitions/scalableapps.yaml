@@ -127,6 +127,7 @@ spec:
                     node: {description: "The affected node.", type: string, maxLength: 253}
                     message: {description: "The cause in words.", type: string, maxLength: 32768}
                     fix: {description: "Suggested fix.", type: string, maxLength: 1024}
+                    permanent: {description: "With `ImagePullBackOff`: the image was refused, so a retry alone does not help.", type: boolean}
                 causes:
                   description: "The known cause of each tier whose condition is False."
                   type: array
@@ -145,6 +146,7 @@ spec:
                       tier: {description: "The tier that it concerns.", type: string, maxLength: 63}
                       reason: {description: "Machine-readable reason, in one word.", type: string, maxLength: 63}
                       message: {description: "The problem and its remedy.", type: string, maxLength: 1024}
+                      pod: {description: "With `PrimarySteppedDown`: the former primary.", type: string, maxLength: 253}
                 endpoints:
                   description: "Addresses at which the application is reachable."
                   type: array

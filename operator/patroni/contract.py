@@ -425,6 +425,7 @@ class GuardTag:
     unenforced: str | None = None
     findings: tuple[GuardFinding, ...] | None = None
     login_unused: bool | None = None
+    bypassed: bool | None = None  # the schema changed without the guarded login, which is the first cause in `unenforced`
     recorder: str | None = None  # identifies the member's statistics, and changes when it loses its volume
 
 

@@ -95,30 +95,41 @@ std::vector<Failure> unconfigured() {
     };
 }
 
+Failure permanently(Failure failure) {
+    failure.permanent = true;
+    return failure;
+}
+
 std::vector<Failure> withoutImage() {
     using enum Source;
     constexpr const char* kReason = "ImagePullBackOff";
     return {
-        {Image, kReason, "no match for platform", kReason,
-         "the image has no variant for this node's CPU architecture", kOtherProcessor, ""},
+        permanently({Image, kReason, "no match for platform", kReason,
+                     "the image has no variant for this node's CPU architecture", kOtherProcessor,
+                     ""}),
         {Image, kReason, "toomanyrequests", kReason, "the registry's rate limit was reached",
          "log in to the registry with `$TIER.overrides.imagePullSecrets`, or wait", kDescribe},
         {Image, kReason, "no space left", kReason, "the node's disk is full",
          "free the disk, or add a node", kNodes},
-        {Image, kReason, "signature validation failed", kReason, "its signature is not accepted",
-         "sign the image as the nodes' policy requires", kDescribe},
-        {Image, kReason, "x509", kReason, "the registry's certificate is not trusted",
-         "let the nodes trust it", kDescribe},
-        {Image, kReason, "http response to https", kReason, "the registry speaks HTTP only",
-         "let the nodes' container runtime use HTTP for it", kDescribe},
-        {Image, kReason, "no such host", kReason, "the registry cannot be found", kCorrectImage,
-         kDescribe},
-        {Image, kReason, "unauthorized", kReason, "access denied", kPullSecret, kDescribe},
-        {Image, kReason, "denied", kReason, "access denied", kPullSecret, kDescribe},
-        {Image, kReason, "authorization failed", kReason, "access denied", kPullSecret, kDescribe},
-        {Image, kReason, "forbidden", kReason, "access denied", kPullSecret, kDescribe},
-        {Image, kReason, "not found", kReason, "not found", kCorrectImage, ""},
-        {Image, kReason, "manifest unknown", kReason, "not found", kCorrectImage, ""},
+        permanently({Image, kReason, "signature validation failed", kReason,
+                     "its signature is not accepted",
+                     "sign the image as the nodes' policy requires", kDescribe}),
+        permanently({Image, kReason, "x509", kReason, "the registry's certificate is not trusted",
+                     "let the nodes trust it", kDescribe}),
+        permanently({Image, kReason, "http response to https", kReason,
+                     "the registry speaks HTTP only",
+                     "let the nodes' container runtime use HTTP for it", kDescribe}),
+        permanently({Image, kReason, "no such host", kReason, "the registry cannot be found",
+                     kCorrectImage, kDescribe}),
+        permanently(
+            {Image, kReason, "unauthorized", kReason, "access denied", kPullSecret, kDescribe}),
+        permanently({Image, kReason, "denied", kReason, "access denied", kPullSecret, kDescribe}),
+        permanently({Image, kReason, "authorization failed", kReason, "access denied", kPullSecret,
+                     kDescribe}),
+        permanently(
+            {Image, kReason, "forbidden", kReason, "access denied", kPullSecret, kDescribe}),
+        permanently({Image, kReason, "not found", kReason, "not found", kCorrectImage, ""}),
+        permanently({Image, kReason, "manifest unknown", kReason, "not found", kCorrectImage, ""}),
         {Image, kReason, "connection refused", kReason, "the registry does not answer",
          kCorrectImage, kDescribe},
         {Image, kReason, "timeout", kReason, "the registry does not answer", kCorrectImage,

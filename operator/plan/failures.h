@@ -41,6 +41,8 @@ struct Failure {
     const char* fix;         // empty: that depends, and the command shows on what
     const char* command;     // that shows more; empty: there is nothing more
     bool needsHelp = false;  // no retry of the platform can heal it
+    // An image was refused. It may still be pushed or permitted, so only the deadline stalls it.
+    bool permanent = false;
 };
 
 // For a member of a StatefulSet, root_cause.cpp adds what to do if the node is gone.

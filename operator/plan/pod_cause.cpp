@@ -403,6 +403,7 @@ Cause causeOf(const Failure& failure, const std::string& message) {
     out.reason = failure.reason;
     out.detail = *failure.detail == '\0' ? shortened(message) : failure.detail;
     out.needsHelp = failure.needsHelp;
+    out.permanent = failure.permanent;
     out.fix = failure.fix;
     return out;
 }

@@ -112,7 +112,10 @@ std::optional<Cause> claimFailure(const Workload& workload) {
 
 // The operator chooses the commands of a member, so a missing one is the image's fault.
 void blameImage(const Json& pod, Cause& cause) {
-    bool missing = cause.detail.starts_with("exit code 127") ||
+    constexpr int64_t kCommandNotFound = 127;
+    const auto status = api::mainContainerStatus(pod);
+    const auto& exit = status.exit ? status.exit : status.lastExit;
+    bool missing = (cause.reason == "CrashLoopBackOff" && exit && exit->code == kCommandNotFound) ||
                    contains(cause.detail, "executable file not found");
     const auto& server = api::mainContainer(pod);
     bool ofServer = cause.container.empty() || cause.container == textAt(server, "/name");
@@ -201,7 +204,8 @@ Told Cause::told(const std::string& tier) const {
             .container = container,
             .node = node,
             .cause = out,
-            .fix = fix.empty() || !ours ? "" : fixFor(fix, tier)};
+            .fix = fix.empty() || !ours ? "" : fixFor(fix, tier),
+            .permanent = reason == "ImagePullBackOff" ? std::optional(permanent) : std::nullopt};
 }
 
 std::string Cause::text(const std::string& tier) const {
@@ -216,6 +220,9 @@ Json statusOfCause(const Told& told) {
             out[name] = told.*member;
         }
     }
+    if (told.permanent) {
+        out["permanent"] = *told.permanent;
+    }
     return out;
 }
 
@@ -224,6 +231,7 @@ Told causeInStatus(const Json& fields) {
     for (const auto& [name, member] : kToldFields) {
         out.*member = textAt(fields, std::string("/") + name);
     }
+    out.permanent = base::boolAt(fields, "/permanent");
     return out;
 }
 

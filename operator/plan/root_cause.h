@@ -31,6 +31,7 @@ struct Told {
     std::string node = {};
     std::string cause = {};  // the condition's message without the fix
     std::string fix = {};
+    std::optional<bool> permanent = {};  // only of ImagePullBackOff, and not before operator 0.8
 };
 
 base::Json statusOfCause(const Told& told);
@@ -57,6 +58,7 @@ struct Cause {
     // Of the affected pods the first by name, so that the status does not depend on their order.
     std::string pod = {};
     std::string node = {};
+    bool permanent = false;  // as in the table of failures
 
     Told told(const std::string& tier) const;
     std::string text(const std::string& tier) const;

@@ -58,6 +58,7 @@ struct SinglePoint {
 struct Warning {
     std::string reason;   // CamelCase
     std::string message;  // with the remedy
+    std::string pod = {};
 };
 
 // What a tier runs instead of a default image that cannot use its data.
@@ -243,8 +244,11 @@ struct TierReport {
     bool isRefused = false;       // the operator cannot build it, or a part of it, from the spec
     bool podsAreApplied = false;  // its workloads are as the operator asks for them
     bool podsAreSettled = false;  // `state.settled` as the tier gave it
-    // Its pods run the release before a held one, so their trouble does not stall this generation.
+    // Its pods run the release before a held one, or serve only the outgoing release. Their trouble
+    // does not stall this generation.
     bool runsEarlierRelease = false;
+    // Its cause is of a server that this generation replaces or removes, which may be the fix.
+    bool causeIsOutdated = false;
     std::optional<base::WallTime> stepBeganAt = {};  // as its pods show it (progress.h)
 };
 

@@ -56,7 +56,7 @@ TAGS = {
             move=contract.RunningMove(name="shard_2", to=1, step="Copying"),
             last=contract.FinishedMove(name="shard_1", cluster=1, seconds=14, pause_milliseconds=180))),
     "guard": dataclasses.replace(MEMBER, masking="Off", guard=contract.GuardTag(
-        login_unused=True, recorder="5c1e9a04",
+        login_unused=True, bypassed=True, recorder="5c1e9a04",
         id="7d1f0b52c3", step="Waiting", waits_for="a transaction of app in app, open since 09:30:00Z", statements=212, unchecked=4,
         seconds=10800, unenforced="the statements that were sent to a standby are not checked, because it did not list them",
         findings=(contract.GuardFinding(database="app", reason="MigrationBreaksRelease", accepted=True,

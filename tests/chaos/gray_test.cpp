@@ -89,14 +89,12 @@ TEST(FreezeRun, ANodeWithoutPtraceDoesNotSupportIt) {
 }
 
 TEST(FreezeRun, SparesAPrimaryThatMayNotStepDownAgain) {
-    const auto isSpared = [](const std::string& former) {
+    const auto isSpared = [](base::Json warning) {
         run::Run run;
         run.spec.target.tier = "Database";
         run.spec.target.role = topology::kPrimary;
         run::Seen seen;
-        const base::Json warning{{"tier", "database"},
-                                 {"reason", "PrimarySteppedDown"},
-                                 {"message", former + " stepped down as primary (CommitsStalled)"}};
+        warning["reason"] = "PrimarySteppedDown";
         seen.app =
             parsedApp(base::dumpJson({{"status", {{"warnings", base::Json::array({warning})}}}}));
         auto& pod = seen.pods.emplace_back();
@@ -108,8 +106,9 @@ TEST(FreezeRun, SparesAPrimaryThatMayNotStepDownAgain) {
         return refusal && refusal->reason == "NoTarget" &&
                refusal->message.find("PrimarySteppedDown") != std::string::npos;
     };
-    EXPECT_TRUE(isSpared("shop-pg-0"));
-    EXPECT_FALSE(isSpared("shop-pg-s1-0"));
+    EXPECT_TRUE(isSpared({{"pod", "shop-pg-0"}, {"message", "any words"}}));
+    EXPECT_FALSE(isSpared({{"pod", "shop-pg-s1-0"}}));
+    EXPECT_TRUE(isSpared({{"message", "shop-pg-0 stepped down as primary"}})) << "operator 0.7";
 }
 
 TEST(FreezeRun, AKilledInjectorIsFollowedByAThawAndThenByADelete) {

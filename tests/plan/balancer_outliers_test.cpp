@@ -118,14 +118,6 @@ TEST_F(BalancerOutliers, ACanaryHoldsIt) {
     expectHeld();
 }
 
-TEST_F(BalancerOutliers, FullConnectionSlotsHoldIt) {
-    auto& ready = shop_.conditions.emplace_back();
-    ready.type = "Ready";
-    ready.status = api::kTrue;
-    ready.message = "database: TooManyConnections: PostgreSQL refuses new connections";
-    expectHeld();
-}
-
 TEST_F(BalancerOutliers, AFullPoolerHoldsIt) {
     seen_.answers["pooler/findings/shop-pooler-a"] = {200, R"({"full":true})"};
     expectHeld();

@@ -65,13 +65,13 @@ bool repeatFailedMigration(const NamedApp& app, const Json& before) {
                          .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
                                           api::kTierLabel + "=migration"},
                         {});
+    // The Jobs of a release's shards end with the same hash.
+    const auto name = plan::migrationName(*spec);
+    const auto release = name.substr(name.rfind('-'));
     bool any = false;
     for (const auto& job : jobs ? jobs->items : std::vector<kube::ObjectPtr>()) {
         const auto& meta = job->meta();
-        // The cause names the Job, which may be that of a shard.
-        if (plan::endedAs(job->json(), "Failed") != nullptr &&
-            textAt(before, "/status/rootCause/message").find('"' + meta.key.name + '"') !=
-                std::string::npos &&
+        if (plan::endedAs(job->json(), "Failed") != nullptr && meta.key.name.ends_with(release) &&
             app.client.remove(type, meta.key, meta.uid, {})) {
             std::cout << "Running the failed migration again (Job " << meta.key.name << ")\n";
             any = true;

@@ -1,7 +1,6 @@
 #include "cli/everyday/rollout.h"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <iostream>
 #include <map>
@@ -17,6 +16,7 @@
 #include "cli/status/causes.h"
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
+#include "plan/failures.h"
 #include "plan/release/candidate.h"
 #include "plan/release/release_record.h"
 #include "reconcile/resources.h"
@@ -38,14 +38,15 @@ bool isInRelease(const plan::Told& cause) {
            cause.tier == "migration";
 }
 
-// The operator waits for its deadline, because the image may still be pushed. The words are those of
-// plan/failures.cpp, without the failures that pass by themselves.
+// The operator waits for its deadline, because the image may still be pushed.
 bool imageIsRefused(const plan::Told& cause) {
-    return cause.reason == "ImagePullBackOff" &&
-           std::ranges::any_of(
-               std::array{"not found", "access denied", "cannot be found", "no variant",
-                          "not accepted", "not trusted", "HTTP only"},
-               [&](const char* words) { return cause.cause.find(words) != std::string::npos; });
+    if (cause.permanent || cause.reason != "ImagePullBackOff") {
+        return cause.permanent.value_or(false);
+    }
+    // Operators before 0.8 publish only the message.
+    return std::ranges::any_of(plan::failures(), [&](const plan::Failure& failure) {
+        return failure.permanent && plan::contains(cause.cause, failure.detail);
+    });
 }
 
 const Json& lastReleaseOf(const Json& app) {

@@ -173,7 +173,8 @@ class Guard:
                     self._note(commit_check.accepted(database))
                     if commit_check.was_bypassed(database):
                         causes = joined([BYPASSED, *(self._tag.unenforced or "").split("; ")])
-                        self._tag = dataclasses.replace(self._tag, unenforced=causes, login_unused=None)  # one cause is enough
+                        self._tag = dataclasses.replace(self._tag, unenforced=causes, bypassed=True,
+                                                        login_unused=None)  # one cause is enough
                     commit_check.remove(database)
                 logins.hand_over_objects(cursor, logins.MIGRATION)
                 sql.run(cursor, "COMMENT ON ROLE {} IS NULL", logins.MIGRATION)

@@ -9,6 +9,7 @@
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
+#include "plan/database/sharding/clusters.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
@@ -249,9 +250,17 @@ std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& obs
     return primary == nullptr ? std::nullopt : std::optional(primary->tags);
 }
 
-bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed) {
-    const auto tags = app.database ? primaryTags(clusterOf(app), observed) : std::nullopt;
+bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed, int64_t cluster) {
+    const auto tags = app.database ? primaryTags(clusterOf(app, cluster), observed) : std::nullopt;
     return tags && tags->login == "TooManyConnections";
+}
+
+bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed) {
+    auto clusters = app.database && app.database->sharding ? furtherClusters(app, observed)
+                                                           : std::set<int64_t>();
+    clusters.insert(0);
+    return std::ranges::any_of(
+        clusters, [&](int64_t cluster) { return databaseSlotsAreFull(app, observed, cluster); });
 }
 
 int64_t maxConnections(const api::Database& database) {

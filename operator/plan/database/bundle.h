@@ -113,8 +113,10 @@ std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& obs
 // Empty: no primary answers.
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 
-// The primary of cluster 0 refused the last login check for lack of a connection slot.
-bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed);
+// The cluster's primary refused the last login check for lack of a connection slot.
+bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed,
+                          int64_t cluster = 0);
+bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed);
 
 int64_t maxConnections(const api::Database& database);
 

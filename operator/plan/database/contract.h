@@ -701,6 +701,7 @@ struct GuardTag {
     std::string unenforced = {};
     std::vector<GuardFinding> findings = {};
     bool loginUnused = false;
+    bool bypassed = false;  // the first cause in `unenforced` is a change without the guarded login
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -711,6 +712,7 @@ struct GuardTag {
         key("seconds", self.seconds);
         key("unenforced", self.unenforced);
         key("loginUnused", self.loginUnused);
+        key("bypassed", self.bypassed);
         key("findings", self.findings);
     }
 };

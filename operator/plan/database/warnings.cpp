@@ -108,7 +108,8 @@ void warnOfAvoidedMembers(const DatabaseCluster& cluster, TierState& out) {
             {.reason = "PrimarySteppedDown",
              .message = lineOf(last->member, kLongestTagWord) + " stepped down as primary (" +
                         lineOf(last->reason, kLongestTagWord) +
-                        "), and no other primary will for 10 minutes: check its volume and node"});
+                        "), and no other primary will for 10 minutes: check its volume and node",
+             .pod = lineOf(last->member, kLongestTagWord)});
     }
     if (const auto* slow = cluster.find(primary->tags.slowStandby)) {
         out.warnings.push_back(

@@ -210,12 +210,7 @@ std::optional<api::Condition> troubledDependency(const api::ScalableApp& app,
         }
     }
     // A database with full connection slots stays ready, and fails only the pods without one.
-    const auto* ready = api::findCondition(app.conditions, "Ready");
-    if (ready != nullptr && ready->message.find("TooManyConnections") != std::string::npos) {
-        return *ready;
-    }
-    // An unready web pod takes the place of that message.
-    if (databaseSlotsAreFull(app, observed)) {
+    if (slotsOfAnyClusterAreFull(app, observed)) {
         api::Condition out;
         out.message = "database: TooManyConnections: every connection slot is taken";
         return out;

@@ -102,10 +102,11 @@ void addUnenforced(GuardRecord& record, const std::string& causes) {
 
 // Before the first release, there is no code whose statements could go unchecked. A login that
 // bypasses the guard is still reported, because the next migration would use it too.
-void forgetUncheckedStatements(GuardRecord& record) {
-    for (const auto& cause : causesInLine(std::exchange(record.unenforced, ""))) {
-        if (cause.find("statements") == std::string::npos) {
-            addUnenforced(record, cause);
+void forgetUncheckedStatements(Primaries& primaries) {
+    for (auto& [cluster, tags] : primaries) {
+        if (tags && tags->guard) {
+            auto& causes = tags->guard->unenforced;
+            causes = tags->guard->bypassed ? causes.substr(0, causes.find("; ")) : "";
         }
     }
 }
@@ -289,7 +290,10 @@ GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
                             unfinishedMigration(observed) == nullptr && jobIsDue(app, observed);
         return begins ? begun(app, observed, tagsOfPrimaries(app, observed), out) : out;
     }
-    const auto primaries = tagsOfPrimaries(app, observed);
+    auto primaries = tagsOfPrimaries(app, observed);
+    if (!previousReleaseServes(app) && liveWebDeployments(observed).empty()) {
+        forgetUncheckedStatements(primaries);
+    }
     collectFindings(primaries, out);
     // A record that was recovered from a Job has no basis.
     if (out.step != GuardStep::Arming && out.step != GuardStep::Waiting && out.statements == 0 &&
@@ -300,9 +304,6 @@ GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
         followArmed(app, observed, primaries, out);
     } else {
         followDisarming(app, observed, primaries, out);
-    }
-    if (!previousReleaseServes(app) && liveWebDeployments(observed).empty()) {
-        forgetUncheckedStatements(out);
     }
     return out;
 }

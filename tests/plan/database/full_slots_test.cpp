@@ -39,6 +39,8 @@ TEST(FullSlots, AreAWarningAndHoldOutlierDetectionWhileAWebPodIsUnready) {
                                testing::HasSubstr("add `database.pooler`")));
     EXPECT_TRUE(plan::troubledDependency(shop, seen));
     EXPECT_FALSE(plan::troubledDependency(shop, withLogin(shop, "Works")));
+    EXPECT_TRUE(plan::holdsOutliers(shop, seen));
+    EXPECT_FALSE(plan::holdsOutliers(shop, withLogin(shop, "Works")));
 }
 
 class RolloutToAPooler : public testing::Test {

@@ -271,6 +271,15 @@ TEST_F(Guard, AFirstInstallationHasNoStatementsThatCouldGoUnchecked) {
     EXPECT_THAT(warnings(), Not(HasSubstr("PartiallyEnforced")));
 }
 
+TEST_F(Guard, AFirstInstallationReportsABypassedLoginInAnyWords) {
+    run(kAlone, guarded());
+    answer("Ready", {{"unenforced", "too many schemas"}});
+    endJob(job(), "Complete");
+    answer("Disarmed",
+           {{"unenforced", "statements bypassed it; too many schemas"}, {"bypassed", true}});
+    EXPECT_THAT(warnings(), AllOf(HasSubstr("statements bypassed it"), Not(HasSubstr("schemas"))));
+}
+
 TEST_F(Guard, WhatIsNotGuardedIsReported) {
     run(kAlone);
     run(kAlone,
