@@ -203,7 +203,9 @@ class Planner {
         const auto& app = releases_.plannedBy(tier);
         TierReport report{.tier = &tier, .state = tier.state(app, observed_)};
         report.podsAreSettled = report.state.settled;
-        report.runsEarlierRelease = releases_.heldBy() != HeldBy::Nothing && runsRelease(tier);
+        report.causeIsOutdated = !tier.wanted(releases_.candidate());
+        report.runsEarlierRelease =
+            report.causeIsOutdated || (releases_.heldBy() != HeldBy::Nothing && runsRelease(tier));
         allowForStart(report.state, observed_.now);
         warnOfStuckResizes(tier.name, observed_, report.state);
         std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
@@ -308,6 +310,7 @@ class Planner {
         }
         report.isRefused = true;
         report.runsEarlierRelease = false;
+        report.causeIsOutdated = false;
         report.state.cause = problem;
         report.state.settled = false;
         keep_.emplace_back(report.tier->name);

@@ -12,6 +12,8 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/pod/web_pods.h"
+#include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
 
 namespace plan {
@@ -67,21 +69,69 @@ Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
     return out;
 }
 
-// The step is the start of the pod that has waited longest, if a pod waits.
-Moment beginOfOwnStep(const Observed& observed, const char* tier, std::chrono::seconds deadline) {
+// How much longer than the deadline a pod may take to start. A default says nothing about the program.
+std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, std::string_view tier) {
+    int64_t longest = app.progressDeadlineSeconds;
+    const auto allow = [&]<class Health>(const Health& health) {
+        if (health.startupSeconds > Health().startupSeconds) {
+            longest = std::max(longest, health.startupSeconds);
+        }
+    };
+    if (tier == kWebTier || tier == kCanaryTier) {
+        allow(app.web.health);
+    } else if (tier == "workers") {
+        for (const auto& worker : app.workers) {
+            allow(worker.health);
+        }
+    }
+    return std::chrono::seconds(longest - app.progressDeadlineSeconds);
+}
+
+// A singleton's successor waits until then.
+Moment endOfGracePeriods(const Observed& observed, const char* tier) {
+    Moment out;
+    for (const auto* child : childrenOf(observed, tier)) {
+        if (base::viewAt(*child, "/kind") == "Pod" && mayRun(*child, observed.now)) {
+            out = std::max(out, momentAt(*child, "/metadata/deletionTimestamp"));
+        }
+    }
+    return out;
+}
+
+// Kubernetes dates the last progress of a rollout, which an autoscaler's pods do not change.
+Moment lastStepOfRollouts(const Observed& observed) {
+    Moment out;
+    for (const auto& child : observed.children) {
+        const auto* progress = base::viewAt(child, "/kind") == "Deployment"
+                                   ? api::conditionOf(child, "Progressing")
+                                   : nullptr;
+        if (progress != nullptr && base::viewAt(*progress, "/status") == api::kTrue) {
+            out = std::max(out, momentAt(*progress, "/lastUpdateTime"));
+        }
+    }
+    return out;
+}
+
+// The step is the start of the pod that has waited longest. Without one, the tier may wait for
+// another, as a new zone does for the load balancers.
+Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, const char* tier) {
+    const std::chrono::seconds deadline(app.progressDeadlineSeconds);
     Moment waitsSince;
     Moment lastReady;
     for (const char* kind : {"Deployment", "StatefulSet"}) {
         for (const auto& workload : workloadsIn(observed, tier, kind)) {
             for (const auto* pod : workload.pods) {
                 lastReady = std::max(lastReady, firstReadiness(*pod, deadline));
-                if (!api::isReadyPod(*pod)) {
+                // A pod that fails is the tier's cause, unless its Deployment is on its way out.
+                if (const auto cause = causeOfPod(*pod); cause && cause->starting) {
                     waitsSince = std::min(waitsSince ? waitsSince : observed.now, creationOf(*pod));
                 }
             }
         }
     }
-    return waitsSince ? waitsSince : lastReady;
+    return waitsSince ? *waitsSince + furtherStartupTime(app, tier)
+                      : std::max({lastReady, endOfGracePeriods(observed, tier),
+                                  lastStepOfRollouts(observed)});
 }
 
 // A release adds such a server, so its entry has not ended.
@@ -110,9 +160,11 @@ bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& obser
 }
 
 // A terminating pod still counts against the quota. The ReplicaSet doubles its pause with each
-// refusal, so it tries again within as long as that pod took. Empty: the quota has no such room.
+// refusal, so it tries again within as long as that pod took.
 Moment endOfQuotaWait(const Observed& observed, const char* tier, const Cause& cause) {
     constexpr std::chrono::seconds kRetryMargin{5};
+    // A pod may have ended between the refusal and this plan.
+    constexpr std::chrono::seconds kFirstRetry{2};
     base::WallTime since;
     if (!base::parseTime(cause.since, since)) {
         return std::nullopt;
@@ -127,7 +179,7 @@ Moment endOfQuotaWait(const Observed& observed, const char* tier, const Cause& c
             return since + 2 * grace + kRetryMargin;
         }
     }
-    return std::nullopt;
+    return since + kFirstRetry;
 }
 
 bool hasTerminatingPod(const Observed& observed, const char* tier) {
@@ -145,12 +197,30 @@ void excuseQuota(const Observed& observed, const char* tier, Cause& cause, TierS
     cause.needsHelp = end <= observed.now && !hasTerminatingPod(observed, tier);
 }
 
+bool isOfOutdatedServer(const Observed& observed, const TierReport& report, const Cause& cause) {
+    const auto* pod = findChild(observed, "Pod", cause.pod);
+    if (pod == nullptr || api::controllerOf(*pod).kind != "StatefulSet") {
+        return false;
+    }
+    const auto* servers =
+        findChild(observed, "StatefulSet", std::string(api::controllerOf(*pod).name));
+    return servers != nullptr &&
+           (!report.podsAreApplied ||
+            countAt(servers, "/status/observedGeneration") <
+                countAt(servers, "/metadata/generation") ||
+            base::viewAt(*servers, "/status/updateRevision") !=
+                base::viewAt(*pod, "/metadata/labels/controller-revision-hash"));
+}
+
 }  // namespace
 
 void excusePassingFailures(const api::ScalableApp& app, const Observed& observed,
                            std::vector<TierReport>& reports) {
     for (auto& report : reports) {
         auto& cause = report.state.cause;
+        if (cause && !report.isRefused && isOfOutdatedServer(observed, report, *cause)) {
+            report.causeIsOutdated = true;
+        }
         if (cause && cause->reason == "QuotaExceeded" && cause->needsHelp) {
             excuseQuota(observed, report.tier->name, *cause, report.state);
         } else if (cause && cause->reason == "CrashLoopBackOff" && runsRelease(*report.tier) &&
@@ -170,7 +240,8 @@ void dateProgress(const api::ScalableApp& app, const Observed& observed,
     for (auto& report : reports) {
         if (!report.state.settled) {
             report.stepBeganAt =
-                std::max(shared, beginOfOwnStep(observed, report.tier->name, deadline));
+                std::max({shared, beginOfOwnStep(app, observed, report.tier->name),
+                          report.causeIsOutdated ? lastStepOfRollouts(observed) : std::nullopt});
         }
     }
 }

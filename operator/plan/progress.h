@@ -14,7 +14,8 @@
 
 namespace plan {
 
-// A crash while a server starts for the first time, and a quota that an outgoing pod still fills.
+// A crash while a server starts for the first time, a quota that an outgoing pod still fills, and the
+// failure of a server's pod that is about to be replaced.
 void excusePassingFailures(const api::ScalableApp& app, const Observed& observed,
                            std::vector<TierReport>& reports);
 

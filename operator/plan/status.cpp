@@ -24,7 +24,8 @@ struct Trouble {
     bool needsHelp = false;
     bool known = false;    // a cause beyond "it is on its way"
     bool serving = false;  // it hurts nobody yet: the autoscaler cannot add pods
-    Told told;             // the message as fields
+    bool isOutdated = false;
+    Told told;  // the message as fields
     std::optional<base::WallTime> stepBeganAt;
 };
 
@@ -40,11 +41,12 @@ Trouble troubleOf(const TierReport& report) {
     if (state.cause) {
         out.told = state.cause->told(report.tier->name);
         out.known = !state.cause->starting;
-        out.needsHelp = state.cause->needsHelp;
+        out.needsHelp = state.cause->needsHelp && !report.causeIsOutdated;
         out.message = state.cause->text(report.tier->name);
         if (out.known) {
             out.reason = state.cause->reason;
-            out.since = state.cause->since;
+            out.since = report.causeIsOutdated ? "" : state.cause->since;
+            out.isOutdated = report.causeIsOutdated;
         }
     }
     return out;
@@ -64,12 +66,19 @@ bool isInFront(const Tier& tier) {
     return tier.proxy || tier.outside;
 }
 
+// Long work that no other tier waits for, such as a new standby's copy.
+bool worksInBackground(const TierState& state) {
+    return state.hasOwnTimeout && !state.preparing && !state.settled && state.serving &&
+           (!state.cause || state.cause->starting);
+}
+
 // A tier that hurts before one that does not, a known cause before an unknown one: what is in front
 // of no pods waits for nothing but them.
 std::optional<Trouble> worst(const std::vector<TierReport>& reports, bool ofThisGeneration) {
     std::vector<Trouble> all;
     for (const auto& report : reports) {
-        if (isTrouble(report.state) && !(ofThisGeneration && report.runsEarlierRelease)) {
+        const bool hasNoDeadline = report.runsEarlierRelease || worksInBackground(report.state);
+        if (isTrouble(report.state) && !(ofThisGeneration && hasNoDeadline)) {
             all.push_back(troubleOf(report));
         }
     }
@@ -134,7 +143,9 @@ base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::Wal
         return since;
     }
     const auto begin = beginInConditions(app, now);
-    return trouble.known ? begin : std::max(begin, trouble.stepBeganAt.value_or(begin));
+    return trouble.known && !trouble.isOutdated
+               ? begin
+               : std::max(begin, trouble.stepBeganAt.value_or(begin));
 }
 
 class Judge {
@@ -216,8 +227,10 @@ class Judge {
     // no object shows when this one ended.
     bool awaitsOwnTimeout(const std::vector<TierReport>& reports, const Trouble& trouble) {
         if (trouble.known || trouble.needsHelp ||
-            std::ranges::none_of(reports,
-                                 [](const TierReport& one) { return one.state.hasOwnTimeout; })) {
+            std::ranges::none_of(reports, [&](const TierReport& one) {
+                return one.state.hasOwnTimeout && !one.state.settled &&
+                       (one.tier == trouble.tier || !worksInBackground(one.state));
+            })) {
             return false;
         }
         const std::chrono::seconds half(app_.progressDeadlineSeconds / 2);
@@ -368,6 +381,9 @@ void putWarning(Json& status, const std::string& tier, const Warning& warning) {
     if (status["warnings"].size() < kMostWarnings) {
         status["warnings"].push_back(
             {{"tier", tier}, {"reason", warning.reason}, {"message", warning.message}});
+        if (!warning.pod.empty()) {
+            status["warnings"].back()["pod"] = warning.pod;
+        }
     }
 }
 

@@ -88,6 +88,7 @@ void reportUnfinishedRestore(const api::ScalableApp& app, const Json& container,
         out.cause.reset();
         out.doing = "Restoring";
         out.progress = "restoring the files";
+        out.hasOwnTimeout = true;  // each request to the repository has one
     }
 }
 

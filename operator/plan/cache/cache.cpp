@@ -85,6 +85,12 @@ std::optional<Cause> classProblem(const ScalableApp& app, const CacheSet& set,
     return std::nullopt;
 }
 
+// It stays only for the pods of the outgoing release, so the spec's settings need not fit it.
+bool isDroppedSet(const ScalableApp& app, const CacheSet& set) {
+    return app.candidate().cache &&
+           std::ranges::count(cacheSets(app.candidate()), set.name, &CacheSet::name) == 0;
+}
+
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     const AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
@@ -92,6 +98,10 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     for (const auto& asked : cacheSets(app)) {
         auto problem = persistenceProblem(app, asked, observed);
         problem = problem ? problem : classProblem(app, asked, observed);
+        if (problem && isDroppedSet(app, asked)) {
+            append(childrenOf(observed, kCacheTier), out.staying);
+            continue;
+        }
         if (problem) {
             refusePart(std::move(*problem), out);
             continue;

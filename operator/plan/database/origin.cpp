@@ -71,7 +71,8 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
             .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
     } else if (db.spec.restore && out.doing == "WaitingForPrimary") {
         out.doing = "Restoring";
-        out.hasOwnTimeout = !step.empty();  // the member gives up a repository that stays silent
+        // The member gives up a repository that stays silent.
+        out.hasOwnTimeout = out.hasOwnTimeout || !step.empty();
         const auto& time = db.spec.restore->targetTime;
         reportObserved(db.app,
                        {.kind = "Restore",

@@ -38,7 +38,8 @@ using base::Json;
 using namespace std::chrono_literals;
 
 constexpr auto kPollSoon = 1s;
-constexpr size_t kLongestState = 64;  // that the definition takes
+constexpr const char* kCopyingState = "creating replica";  // in Patroni's words
+constexpr size_t kLongestState = 64;                       // that the definition takes
 
 struct Database {
     Workload workload;
@@ -155,7 +156,7 @@ std::optional<Cause> causeOf(const Cluster& db, const Database& database, base::
         ofPods->fix.clear();
     }
     if (const auto* member = ofPods ? database.cluster.find(ofPods->pod) : nullptr;
-        member != nullptr && member->state == "creating replica") {
+        member != nullptr && member->state == kCopyingState) {
         ofPods->reason = "Starting";
         ofPods->detail = member->name + " is copying the primary's data";
         ofPods->fix.clear();
@@ -391,6 +392,9 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     out.doing = doingOf(db, database);
     out.progress = progressOf(db, database);
     out.cause = causeOf(db, database, observed.now);
+    // A large database takes hours to copy, and PostgreSQL ends a copy that has gone silent.
+    out.hasOwnTimeout =
+        std::ranges::count(database.cluster.members, kCopyingState, &DatabaseMember::state) > 0;
     const auto set = databaseSet(db);
     const auto view = observeSet(set, observed);
     if (auto problem =

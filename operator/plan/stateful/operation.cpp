@@ -63,6 +63,7 @@ void report(const Progress& progress, base::WallTime now, TierState& out) {
                               {"deadline", base::formatTime(operation.deadline)},
                               {"parameters", operation.parameters}});
     if (operation.running()) {
+        out.hasOwnTimeout = true;
         sooner(out.requeueAfter, untilAfter(operation.deadline, now));
     } else if (progress.justEnded) {
         out.events.push_back({.warning = operation.step == kFailed,

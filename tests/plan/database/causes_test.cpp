@@ -52,6 +52,20 @@ TEST(DatabaseCauses, AStandbyThatIsBeingClonedIsStarting) {
                 HasSubstr("Starting: shop-pg-1 is copying the primary's data"));
 }
 
+TEST(DatabaseCauses, AStandbysCopyHasNoDeadline) {
+    const auto isStalledAfterAnHour = [](const char* state) {
+        auto spec = app(R"({"replicas":1})");
+        auto seen = running(spec, {{"leader"}, {"replica", {.ready = false, .state = state}}});
+        for (int i = 0; i < 3; ++i, seen.now += std::chrono::minutes(30)) {
+            const auto status = plan::planApp(spec, seen).status;
+            spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
+        }
+        return api::findCondition(spec.conditions, "Stalled") != nullptr;
+    };
+    EXPECT_FALSE(isStalledAfterAnHour("creating replica"));
+    EXPECT_TRUE(isStalledAfterAnHour("starting"));
+}
+
 api::Condition conditionOf(const char* type, const std::vector<Member>& members) {
     auto spec = app(R"({"replicas":)" + std::to_string(members.size() - 1) + "}");
     auto status = plan::planApp(spec, running(spec, members)).status;

@@ -66,6 +66,17 @@ TEST(BrokenPlanner, ThatRecordsNoReleaseIsFound) {
               rule::kServed);
 }
 
+TEST(BrokenPlanner, ThatStallsAGoodChangeIsFound) {
+    const auto stall = [](const ModelCluster& /*cluster*/, plan::Plan& planned) {
+        for (auto& condition : planned.status["conditions"]) {
+            if (condition["type"] == "Reconciling") {
+                condition["type"] = "Stalled";
+            }
+        }
+    };
+    EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kSecondImage)}, stall), rule::kStalled);
+}
+
 TEST(BrokenPlanner, ThatBypassesThePageIsFound) {
     EXPECT_EQ(
         ruleBrokenBy({stepOf(kEnterMaintenance), stepOf(kSecondImage)}, leadingVisitorsTo("web")),

@@ -61,8 +61,16 @@ std::map<std::string, Json> objectsOfOperator(const ModelCluster& cluster) {
             }
         }
     }
-    // The API server's default, which the model does not fill in.
     for (auto& [key, object] : out) {
+        const Json::json_pointer variables("/spec/template/spec/containers/0/env");
+        if (object.contains(variables) &&
+            base::viewAt(object[variables].back(), "/name") == kForeignVariable) {
+            object[variables].erase(object[variables].size() - 1);
+            if (object[variables].empty()) {
+                object[variables.parent_pointer()].erase("env");
+            }
+        }
+        // The API server's default, which the model does not fill in.
         if (key.starts_with("CronJob/")) {
             object["spec"].emplace("suspend", false);
         }

@@ -6,6 +6,7 @@
 #include "api/object.h"
 #include "api/pod.h"
 #include "plan/common/annotations.h"
+#include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/model/model_cluster.h"
 
@@ -37,6 +38,8 @@ Json containerStateFor(PodState state, const std::string& since, const std::stri
             return {{"waiting", {{"reason", "ImagePullBackOff"}, {"message", message}}}};
         case PodState::NoSecret:
             return {{"waiting", {{"reason", "CreateContainerConfigError"}, {"message", message}}}};
+        case PodState::Crashing:
+            return {{"waiting", {{"reason", "CrashLoopBackOff"}}}};
         case PodState::Succeeded:
         case PodState::Failed:
             return {{"terminated",
@@ -47,10 +50,11 @@ Json containerStateFor(PodState state, const std::string& since, const std::stri
 }
 
 const char* phaseFor(PodState state) {
-    return state == PodState::Succeeded                             ? "Succeeded"
-           : state == PodState::Failed                              ? "Failed"
-           : state == PodState::Ready || state == PodState::Unready ? "Running"
-                                                                    : "Pending";
+    return state == PodState::Succeeded ? "Succeeded"
+           : state == PodState::Failed  ? "Failed"
+           : state == PodState::Ready || state == PodState::Unready || state == PodState::Crashing
+               ? "Running"
+               : "Pending";
 }
 
 Json referenceToController(const Json& owner) {
@@ -103,6 +107,16 @@ Json deploymentStatus(const Json& deployment, const PodCounts& pods, base::WallT
          {{"type", "Progressing"},
           {"status", "True"},
           {"reason", complete ? "NewReplicaSetAvailable" : "ReplicaSetUpdated"}}});
+    const bool wasComplete =
+        progressing != nullptr && progressing->reason == "NewReplicaSetAvailable";
+    const bool advances =
+        progressing == nullptr ||
+        (!wasComplete &&
+         (complete || pods.updated > base::intAt(deployment, "/status/updatedReplicas") ||
+          pods.ready > base::intAt(deployment, "/status/readyReplicas")));
+    out["conditions"][1]["lastUpdateTime"] =
+        advances ? base::formatTime(now)
+                 : textAt(deployment, "/status/conditions/1/lastUpdateTime");
     return out;
 }
 
@@ -156,6 +170,7 @@ bool ModelCluster::setState(Stored& pod, PodState state, const std::string& mess
     if (std::exchange(pod.state, state) == state && pod.object.contains("status")) {
         return false;
     }
+    pod.stateSince = now_;
     const auto since = base::formatTime(now_);
     Json status{{"phase", phaseFor(state)},
                 {"podIP", "pod-" + pod.name()},
@@ -167,10 +182,33 @@ bool ModelCluster::setState(Stored& pod, PodState state, const std::string& mess
              {"image", container["image"]},
              {"ready", state == PodState::Ready},
              {"state", containerStateFor(state, since, message)}});
+        if (state == PodState::Crashing) {
+            status["containerStatuses"].back().update(
+                {{"restartCount", 2},
+                 {"lastState", containerStateFor(PodState::Failed, since, "")}});
+        }
     }
     pod.object["status"] = std::move(status);
     touch(pod);
     return true;
+}
+
+base::WallTime ModelCluster::endOfWait(const Stored& pod) const {
+    if (pod.state == PodState::Pending) {
+        return pod.stateSince + obstacles.podStart;
+    }
+    return pod.isReady() && pod.tier() == "migration" ? pod.stateSince + obstacles.migration
+                                                      : base::WallTime();
+}
+
+std::optional<std::chrono::milliseconds> ModelCluster::timeUntilNextPod() const {
+    std::optional<std::chrono::milliseconds> out;
+    for (const auto& [name, pod] : all("Pod")) {
+        if (endOfWait(pod) > now_) {
+            plan::sooner(out, std::chrono::ceil<std::chrono::milliseconds>(endOfWait(pod) - now_));
+        }
+    }
+    return out;
 }
 
 bool ModelCluster::runPod(const std::string& name) {
@@ -192,6 +230,13 @@ bool ModelCluster::runPod(const std::string& name) {
     }
     if (base::viewAt(api::mainContainer(pod->object), "/image") == kBrokenImage) {
         return setState(*pod, PodState::NoImage, "Back-off pulling image");
+    }
+    if (endOfWait(*pod) > now_) {
+        return false;
+    }
+    if (base::viewAt(api::mainContainer(pod->object), "/image") == kCrashingImage) {
+        const bool isOfJob = pod->workload.starts_with("Job/");
+        return setState(*pod, isOfJob ? PodState::Failed : PodState::Crashing);
     }
     // The user's own Secrets all exist.
     for (const auto& secret : secretsInEnvironmentOf(pod->object)) {
@@ -244,6 +289,25 @@ bool ModelCluster::syncReplicaSet(Stored& deployment) {
     return rollsOut;
 }
 
+// Under a quota the surge is one pod, and the ReplicaSet reports each refusal until it tries again.
+bool ModelCluster::quotaAdmitsPod(Stored& deployment) {
+    if (!obstacles.tightQuota || deployment.tier() != "web") {
+        return true;
+    }
+    const int64_t room = replicasAskedOf(deployment) + 1;
+    if (std::ssize(podsOf(deployment)) >= room) {
+        return false;
+    }
+    const auto key = keyOfWorkload(deployment);
+    const bool isFull = std::ranges::count_if(real_["Pod"], [&](const auto& pod) {
+                            return pod.second.workload == key;
+                        }) >= room;
+    if (isFull) {
+        deployment.refusedSince = base::formatTime(now_);
+    }
+    return !isFull;
+}
+
 // With a surge of all pods.
 bool ModelCluster::syncPods(Stored& deployment) {
     const auto* current = lookUp("ReplicaSet", deployment.name() + "-" + deployment.revision);
@@ -268,10 +332,12 @@ bool ModelCluster::syncPods(Stored& deployment) {
             terminate(*pod);
         }
     }
-    for (; updated < wanted && (!recreates || before == writes_); ++updated) {
+    const auto refusedBefore = std::exchange(deployment.refusedSince, "");
+    for (; updated < wanted && (!recreates || before == writes_) && quotaAdmitsPod(deployment);
+         ++updated) {
         addPod(*current, deployment, current->name() + "-" + std::to_string(created_));
     }
-    return writes_ != before;
+    return writes_ != before || deployment.refusedSince != refusedBefore;
 }
 
 bool ModelCluster::syncStatus(Stored& deployment) {
@@ -283,7 +349,14 @@ bool ModelCluster::syncStatus(Stored& deployment) {
         return false;
     }
     const auto pods = countPodsOf(deployment, podsOf(deployment));
-    return set(deployment, "/status", deploymentStatus(deployment.object, pods, now_));
+    auto status = deploymentStatus(deployment.object, pods, now_);
+    if (!deployment.refusedSince.empty()) {
+        status["conditions"].push_back({{"type", "ReplicaFailure"},
+                                        {"status", "True"},
+                                        {"message", "exceeded quota: pods"},
+                                        {"lastTransitionTime", deployment.refusedSince}});
+    }
+    return set(deployment, "/status", status);
 }
 
 // ---- StatefulSets
@@ -358,7 +431,7 @@ bool ModelCluster::syncJob(Stored& job) {
         return true;
     }
     auto& pod = *pods.front();
-    if (pod.isReady()) {
+    if (pod.isReady() && endOfWait(pod) <= now_) {
         const auto& arguments = base::arrayAt(api::mainContainer(pod.object), "/args");
         const bool fails = std::ranges::count(arguments, Json(kFailingArgument)) > 0;
         return setState(pod, fails ? PodState::Failed : PodState::Succeeded);

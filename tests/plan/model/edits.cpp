@@ -118,6 +118,10 @@ Edit editByPatch(const std::string& mergePatch) {
     }};
 }
 
+Edit drawImage(std::mt19937& random) {
+    return editByPatch(R"({"web": {"image": "shop:)" + std::to_string(1 + random() % 4) + "\"}}");
+}
+
 Edits::Edits(const Json& schema) : fields_(test::specFields(schema)) {
     std::erase_if(fields_, [](const test::SpecField& field) {
         return std::ranges::any_of(kLeftOutOfTheWalk,
@@ -266,8 +270,7 @@ Edit Edits::drawAny(const Json& spec, const std::string& section, std::mt19937& 
     const auto& switches = switches_.at(section);
     switch (random() % 10) {
         case 0:
-            return editByPatch(R"({"web": {"image": "shop:)" + std::to_string(1 + random() % 4) +
-                               "\"}}");
+            return drawImage(random);
         case 1:
         case 2:
             return setting(anyField, random);
@@ -313,6 +316,43 @@ std::optional<Edit> Edits::drawChange(const Json& spec, const test::SpecField& f
         }
     }
     return std::nullopt;
+}
+
+std::optional<Edit> Edits::drawNewValue(const Json& spec, std::mt19937& random) const {
+    std::vector<size_t> present;
+    for (size_t i = 0; i < fields_.size(); ++i) {
+        if (const auto* value = base::at(spec, pointers_[i]);
+            value != nullptr && value->is_primitive()) {
+            present.push_back(i);
+        }
+    }
+    std::ranges::shuffle(present, random);
+    for (const size_t i : present) {
+        for (const auto& sample : fields_[i].specs) {
+            Edit edit{.apply = [this, pointer = pointers_[i],
+                                value = *base::at(sample, pointers_[i])](const Json& from) {
+                if (base::at(from, pointer) == nullptr) {
+                    return std::optional<Json>();
+                }
+                auto to = from;
+                to[Json::json_pointer(pointer)] = value;
+                return ifValid(from, std::move(to));
+            }};
+            if (edit.apply(spec)) {
+                return edit;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+std::set<std::string> Edits::fieldsWithNewValue(const Json& from, const Json& to) const {
+    auto out = changedFields(from, to);
+    std::erase_if(out, [&](const std::string& path) {
+        const auto pointer = pointerOfPath(path);
+        return base::at(from, pointer) == nullptr || base::at(to, pointer) == nullptr;
+    });
+    return out;
 }
 
 std::set<std::string> Edits::changedFields(const Json& from, const Json& to) const {

@@ -26,6 +26,8 @@ struct Edit {
 
 Edit editByPatch(const std::string& mergePatch);
 
+Edit drawImage(std::mt19937& random);
+
 // So many seeds in a row try every field between them.
 inline constexpr uint32_t kSeedsForAllFields = 12;
 
@@ -44,7 +46,11 @@ class Edits {
     // Empty: no value of the field fits `spec`.
     std::optional<Edit> drawChange(const base::Json& spec, const test::SpecField& field,
                                    std::mt19937& random) const;
+    // Another value for a field that `spec` has. Empty: none was found.
+    std::optional<Edit> drawNewValue(const base::Json& spec, std::mt19937& random) const;
     std::set<std::string> changedFields(const base::Json& from, const base::Json& to) const;
+    // Those that are set in both.
+    std::set<std::string> fieldsWithNewValue(const base::Json& from, const base::Json& to) const;
 
     // Whether the schema's rules about the previous value allow it.
     bool allowsChange(const base::Json& from, const base::Json& to) const;

@@ -45,8 +45,21 @@ std::string changedImmutableField(const Json& before, const Json& after) {
     return "";
 }
 
+constexpr const char* kVariablesOfTemplate = "/spec/template/spec/containers/0/env";
+
+Json foreignVariable() {
+    return {{"name", kForeignVariable}, {"value", "1"}};
+}
+
+bool hasForeignVariable(const Json& workload) {
+    return std::ranges::count(base::arrayAt(workload, kVariablesOfTemplate), foreignVariable()) > 0;
+}
+
 // An apply keeps the fields that others own.
 Json afterApply(Json intent, const Json& present) {
+    if (hasForeignVariable(present)) {
+        intent[Json::json_pointer(kVariablesOfTemplate)].push_back(foreignVariable());
+    }
     for (const char* kept :
          {"/metadata/uid", "/metadata/creationTimestamp", "/status",
           "/metadata/annotations/deployment.kubernetes.io~1revision",
@@ -122,6 +135,17 @@ void ModelCluster::restart(const std::string& deployment) {
     set(real_["Deployment"].at(deployment),
         "/spec/template/metadata/annotations/kubectl.kubernetes.io~1restartedAt",
         std::to_string(++created_));
+    see("Deployment");
+}
+
+void ModelCluster::addForeignVariable() {
+    for (auto& [name, deployment] : real_["Deployment"]) {
+        if (deployment.isInAnyOf({"web", "workers"}) && !hasForeignVariable(deployment.object)) {
+            Json variables = base::arrayAt(deployment.object, kVariablesOfTemplate);
+            variables.push_back(foreignVariable());
+            set(deployment, kVariablesOfTemplate, variables);
+        }
+    }
     see("Deployment");
 }
 

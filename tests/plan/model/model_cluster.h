@@ -22,8 +22,19 @@ namespace model_test {
 // A container with this image never starts, and a Job with this argument fails.
 inline constexpr const char* kBrokenImage = "broken:1";
 inline constexpr const char* kFailingArgument = "--fail";
+inline constexpr const char* kCrashingImage = "crashing:1";
+// Somebody adds it to a Deployment, and an apply keeps it.
+inline constexpr const char* kForeignVariable = "ADDED_BY_HAND";
 
-enum class PodState { Pending, Unready, Ready, NoImage, NoSecret, Succeeded, Failed };
+enum class PodState { Pending, Unready, Ready, NoImage, NoSecret, Crashing, Succeeded, Failed };
+
+// What makes a change slow without making it fail.
+struct Obstacles {
+    std::chrono::seconds podStart{0};
+    std::chrono::seconds migration{0};
+    // Each Deployment of web pods has room for one further pod, and a terminating pod fills it.
+    bool tightQuota = false;
+};
 
 // An object of the API server. The other members repeat what controllers look up most often.
 struct Stored {
@@ -35,7 +46,9 @@ struct Stored {
     bool terminating = false;
     std::map<std::string, std::string> patchedAnnotations = {};  // an apply keeps them
     int64_t version = 0;
-    bool isHandMade = false;  // by a test: no controller or kubelet looks after it
+    base::WallTime stateSince = {};  // of a pod
+    std::string refusedSince = {};   // of a Deployment whose next pod exceeds the quota
+    bool isHandMade = false;         // by a test: no controller or kubelet looks after it
 
     bool isReady() const { return state == PodState::Ready && !terminating; }
     std::string name() const { return base::textAt(object, "/metadata/name"); }
@@ -58,6 +71,8 @@ class ModelCluster {
     void replaceSpec(const base::Json& spec);
     // As the plugin does it. The operator sees that Deployment at once.
     void restart(const std::string& deployment);
+    // As `kubectl set env` does it, to each Deployment of web pods and workers.
+    void addForeignVariable();
     // It dies in its next reconcile, after so many writes, and then starts without any answers.
     void crashOperatorAfter(int writes);
     void loseStatus();
@@ -82,6 +97,8 @@ class ModelCluster {
     void settle();
     // Lets time pass, and reconciles. False: the operator wrote nothing, and its status is the same.
     bool reconcileAfter(std::chrono::milliseconds time);
+    // Until the next pod has overcome `obstacles`; empty: none waits for time.
+    std::optional<std::chrono::milliseconds> timeUntilNextPod() const;
 
     // For a test that stands in for the operator, and has made `planned` from `seen`. Takes over the
     // clock of `seen` and the test's changes to its objects, and carries the plan out. Each pod then
@@ -111,6 +128,7 @@ class ModelCluster {
 
     // Autoscalers keep any count within their bounds. Otherwise they ask for their minimum.
     bool loadNeedsEveryPod = false;
+    Obstacles obstacles;
     std::function<void()> afterEachPlan = [] {};
     std::function<void()> afterPodsChange = [] {};
     // Stands for a fault in the planner.
@@ -152,7 +170,9 @@ class ModelCluster {
     std::vector<Stored*> podsOf(const Stored& workload);
     void terminate(Stored& pod);
     bool setState(Stored& pod, PodState state, const std::string& message = "");
+    base::WallTime endOfWait(const Stored& pod) const;
     bool runPod(const std::string& name);
+    bool quotaAdmitsPod(Stored& deployment);
     bool syncReplicaSet(Stored& deployment);
     bool syncPods(Stored& deployment);
     bool syncStatus(Stored& deployment);

@@ -66,6 +66,7 @@ Promises::Promises(ModelCluster& cluster) : cluster_(cluster) {
         checkPods();
         checkReleases();
         checkReady();
+        checkStalled();
     };
     noteEdit();
 }
@@ -84,6 +85,10 @@ std::string Promises::storedRelease() const {
 void Promises::noteEdit() {
     const auto& app = cluster_.app();
     closed_ = closed_ && app.maintenance.enabled;
+    stalledMessage_.clear();
+    // The page was all that visitors have ever got.
+    since_.podsFailed =
+        since_.podsFailed || (since_.maintenance && !app.maintenance.enabled && !webWasReady_);
     since_.maintenance = since_.maintenance || app.maintenance.enabled;
     since_.mayDeleteVolumes =
         since_.mayDeleteVolumes || app.deletionPolicy == api::DeletionPolicy::Delete;
@@ -140,6 +145,7 @@ void Promises::checkPods() {
                                             base::arrayAt(task, "/args")));
         }
     }
+    webWasReady_ = webWasReady_ || webIsReady;
     since_.webHadNoPod = since_.webHadNoPod || !webIsReady;
     noteSingleMembers();
     checkServices();
@@ -338,6 +344,16 @@ void Promises::checkReleases() {
                 throw Violation(rule::kRelease, "no canary has run " + process);
             }
         }
+    }
+}
+
+// Nobody helps in a walk, except by the next edit.
+void Promises::checkStalled() {
+    if (cluster_.isTrue("Stalled")) {
+        const auto* stalled = api::findCondition(cluster_.app().conditions, "Stalled");
+        stalledMessage_ = stalled->reason + ": " + stalled->message;
+    } else if (cluster_.isReady() && !stalledMessage_.empty()) {
+        throw Violation(rule::kStalled, stalledMessage_);
     }
 }
 

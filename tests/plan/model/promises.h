@@ -27,6 +27,8 @@ inline constexpr const char* kRelease = "a release waits for its migration and c
 inline constexpr const char* kReady = "Ready means that the generation serves";
 inline constexpr const char* kRest = "at rest it is Ready or names a remedy, and writes nothing";
 inline constexpr const char* kServed = "at rest and Ready, the last release is recorded as served";
+inline constexpr const char* kStalled =
+    "a generation that becomes Ready by itself was never Stalled";
 inline constexpr const char* kFresh = "it ends like a fresh application";
 inline constexpr const char* kUndo = "undoing a broken edit ends Ready";
 inline constexpr const char* kAccepted = "the API server accepts every write";
@@ -47,6 +49,8 @@ class Promises {
 
     void noteEdit();
     void noteFailedPods() { since_.podsFailed = true; }
+    // Somebody else has changed pod templates, so Ready has to be reached again.
+    void noteForeignEdit() { readyGeneration_ = 0; }
     // What earlier specs asked for excuses nothing from here on.
     void noteRest();
 
@@ -77,6 +81,7 @@ class Promises {
     void checkData();
     void checkReleases();
     void checkReady();
+    void checkStalled();
     std::vector<const Stored*> podsBehind(const std::string& service) const;
     void follow(const std::string& service, std::set<std::string>& ends) const;
     std::set<std::string> endsOfVisitors() const;
@@ -88,14 +93,16 @@ class Promises {
     std::optional<Holds> holdsAtCrash_;  // from storing that release until a plan completes
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
     bool visitorsWereServed_ = false;
+    bool webWasReady_ = false;
     bool closed_ = false;
     std::set<std::string> claims_;
     std::set<std::string> secrets_;
-    std::set<std::string> bindingVariables_{"SERVICE_BINDING_ROOT"};
+    std::set<std::string> bindingVariables_{"SERVICE_BINDING_ROOT", kForeignVariable};
     std::map<std::string, std::string> processes_;  // by workload
     std::set<std::string> releasedProcesses_;       // of web pods
     std::set<std::string> testedProcesses_;
     std::set<std::string> migrations_;  // that have completed
+    std::string stalledMessage_;        // since the last edit
     int64_t readyGeneration_ = 0;
     bool readyWithDroppedParts_ = false;
     std::map<std::string, std::string> readyRevisions_;  // by workload

@@ -25,6 +25,33 @@ bool reachesStep(ModelCluster& cluster, const std::string& step) {
     return textAt(cluster.status(), "/canary/step") == step;
 }
 
+TEST(FaultsOfWalks, TheFixOfAServerIsNotStalledByTheOldPods) {
+    for (const char* fix : {R"({"cache": {"image": null}})", R"({"cache": null})"}) {
+        expectEveryPromiseKept({{.edit = editByPatch(R"({"cache": {}})"), .broken = "/cache/image"},
+                                stepOf(fix, kUntilRest, Mishap::PodsStartSlowly)});
+    }
+}
+
+TEST(FaultsOfWalks, ASetThatIsDroppedNeedNotFitTheNewPersistence) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"cache": {}})"),
+         stepOf(R"({"cache": {"purpose": "Session", "persistence": "AppendOnly"}})")});
+}
+
+TEST(FaultsOfWalks, WebPodsThatWaitForSlowBalancersAreNotStalled) {
+    expectEveryPromiseKept({{.edit = editByPatch(R"({"resilience": {"timeoutSeconds": 1}})"),
+                             .broken = "/web/image",
+                             .rounds = 13},
+                            stepOf(R"({"web": {"image": "shop:2"}, "zones": [{"name": "a"}]})",
+                                   kUntilRest, Mishap::PodsStartSlowly)},
+                           4);
+}
+
+TEST(FaultsOfWalks, AQuotaThatAnEndedPodHasFreedStallsNothing) {
+    expectEveryPromiseKept({stepOf("{}"), stepOf(kSecondImage, kUntilRest, Mishap::QuotaIsTight)},
+                           8);
+}
+
 TEST(FaultsOfWalks, LibpqTimeoutsGetTheirCanary) {
     expectEveryPromiseKept({stepOf(kWithCanary), stepOf(R"({"libpqTimeouts": true})")}, 1);
 }

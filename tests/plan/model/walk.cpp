@@ -19,15 +19,17 @@ constexpr const char* kFirstSpecOfAWalk = R"({"web": {"image": "shop:1"}})";
 constexpr int kEditsBeforeInstall = 5;
 constexpr int kManifestsAfterInstall = 9;
 constexpr int kFreeEditsOfAManifest = 2;
+constexpr int kNewValuesOfAManifest = 3;
 constexpr int kMostRoundsUntilRest = 400;
 
-Json withBrokenField(Json spec, const std::string& pointer) {
+Json withBrokenField(Json spec, const Step& step) {
+    const auto& pointer = step.broken;
     if (pointer == "/migration" && spec.contains("migration")) {
         spec["migration"]["args"] = Json::array({kFailingArgument});
     } else if (pointer.ends_with("/image") &&
                base::at(spec, pointer.substr(0, pointer.rfind('/'))) != nullptr) {
         auto broken = spec;
-        broken[Json::json_pointer(pointer)] = kBrokenImage;
+        broken[Json::json_pointer(pointer)] = step.crashes ? kCrashingImage : kBrokenImage;
         // `loadBalancer.image`, for one, needs more than its section.
         if (api::parseScalableApp({{"apiVersion", api::kApiVersion},
                                    {"kind", api::kKind},
@@ -57,6 +59,11 @@ void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
             continue;
         }
         const auto wait = cluster.lastPlan().requeueAfter;
+        if (const auto next = cluster.timeUntilNextPod()) {
+            // Fewer plans than the operator would make, but each pod's last moment has one.
+            cluster.reconcileAfter(*next > 1s ? *next - 1s : *next);
+            continue;
+        }
         // A canary's share expires unless it is renewed, also while its rollout needs help.
         const bool onlyRenewsShare = !textAt(cluster.status(), "/canary/shareUntil").empty() &&
                                      !textAt(cluster.status(), "/rootCause/fix").empty();
@@ -145,7 +152,8 @@ class Walker {
             spec_ = std::move(*next);
         }
         std::mt19937 random(step.seed);
-        if (auto manifest = withBrokenField(spec_, step.broken); manifest != applied_) {
+        cluster_.obstacles = {};
+        if (auto manifest = withBrokenField(spec_, step); manifest != applied_) {
             applied_ = std::move(manifest);
             cluster_.replaceSpec(applied_);
             ++result_.edits;
@@ -179,12 +187,32 @@ class Walker {
         }
     }
 
+    // Each is as long as the spec allows.
+    bool setObstacle(Mishap mishap) {
+        const auto& app = cluster_.app();
+        if (mishap == Mishap::PodsStartSlowly) {
+            result_.story += "# Each pod starts just before the deadline.\n";
+            cluster_.obstacles.podStart = std::chrono::seconds(app.progressDeadlineSeconds * 4 / 5);
+        } else if (mishap == Mishap::MigrationIsLong && app.migration) {
+            result_.story += "# The migration ends just before its timeout.\n";
+            cluster_.obstacles.migration = std::chrono::seconds(app.migration->timeoutSeconds - 1);
+        } else if (mishap == Mishap::QuotaIsTight) {
+            result_.story += "# The quota has room for one further web pod.\n";
+            cluster_.obstacles.tightQuota = true;
+        }
+        return mishap >= Mishap::PodsStartSlowly;
+    }
+
     void suffer(Mishap mishap, std::mt19937& random) {
-        if (mishap == Mishap::None) {
+        if (mishap == Mishap::None || setObstacle(mishap)) {
             return;
         }
         runRounds(static_cast<int>(random() % 8), random);
-        if (mishap == Mishap::OperatorCrashes) {
+        if (mishap == Mishap::VariableIsAdded) {
+            result_.story += "# Somebody adds a variable to the Deployments.\n";
+            promises_.noteForeignEdit();
+            cluster_.addForeignVariable();
+        } else if (mishap == Mishap::OperatorCrashes) {
             result_.story += "# The operator crashes.\n";
             cluster_.crashOperatorAfter(static_cast<int>(random() % 4));
         } else if (mishap == Mishap::StatusIsLost) {
@@ -246,7 +274,7 @@ class Walker {
 };
 
 std::string drawBrokenField(const Json& spec, std::mt19937& random) {
-    std::vector<std::string> fields{"/web/image"};
+    std::vector<std::string> fields(3, "/web/image");
     for (const std::string section :
          {"loadBalancer", "cdn", "database", "cache", "queue", "workers/0", "migration"}) {
         if (base::at(spec, "/" + section) != nullptr) {
@@ -259,9 +287,12 @@ std::string drawBrokenField(const Json& spec, std::mt19937& random) {
 }  // namespace
 
 std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
-    constexpr std::array kMishaps{Mishap::OperatorCrashes, Mishap::OperatorCrashes,
-                                  Mishap::StatusIsLost,    Mishap::StatusIsLost,
-                                  Mishap::BalancersFail,   Mishap::EdgesFail};
+    constexpr std::array kMishaps{
+        Mishap::OperatorCrashes, Mishap::OperatorCrashes, Mishap::StatusIsLost,
+        Mishap::StatusIsLost,    Mishap::BalancersFail,   Mishap::EdgesFail,
+        Mishap::VariableIsAdded, Mishap::VariableIsAdded, Mishap::PodsStartSlowly,
+        Mishap::PodsStartSlowly, Mishap::MigrationIsLong, Mishap::MigrationIsLong,
+        Mishap::QuotaIsTight,    Mishap::QuotaIsTight};
     std::mt19937 random(seed);
     const auto sections = edits.drawSections(random);
     auto spec = base::parseJson(kFirstSpecOfAWalk).value();
@@ -274,6 +305,9 @@ std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
     // Only with a canary is there a promise about every change of the processes.
     if (random() % 2 == 0) {
         add(editByPatch(R"({"web": {"canary": {}}})"));
+    }
+    if (random() % 2 == 0) {
+        add(editByPatch(R"({"migration": {"command": ["up"], "timeoutSeconds": 3600}})"));
     }
     for (int i = 0; i < kEditsBeforeInstall; ++i) {
         add(edits.draw(spec, sections, random));
@@ -295,16 +329,29 @@ std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
             }
             share.pop_back();
         }
+        for (int i = 0; i < kNewValuesOfAManifest; ++i) {
+            if (auto edit = edits.drawNewValue(spec, random)) {
+                add(std::move(*edit));
+            }
+        }
+        if (random() % 2 == 0) {
+            add(drawImage(random));
+        }
         out[first].mayUndo = [&edits](const Json& from, const Json& to) {
             return edits.allowsChange(from, to);
         };
-        if (random() % (broken.empty() ? 10 : 2) == 0) {
+        if (random() % (broken.empty() ? 6 : 2) == 0) {
             broken = broken.empty() ? drawBrokenField(spec, random) : "";
         }
         auto& step = out.back();
         step.broken = broken;
-        step.rounds = random() % 3 == 0 ? kUntilRest : 1 + static_cast<int>(random() % 13);
-        step.mishap = random() % 4 == 0 ? kMishaps.at(random() % kMishaps.size()) : Mishap::None;
+        step.crashes = random() % 2 == 0;
+        step.mishap = random() % 2 == 0 ? kMishaps.at(random() % kMishaps.size()) : Mishap::None;
+        // Time passes only on the way to rest.
+        const bool needsTime =
+            step.mishap == Mishap::PodsStartSlowly || step.mishap == Mishap::MigrationIsLong;
+        step.rounds =
+            needsTime || random() % 3 == 0 ? kUntilRest : 1 + static_cast<int>(random() % 13);
     }
     return out;
 }

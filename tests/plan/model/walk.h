@@ -15,7 +15,18 @@
 
 namespace model_test {
 
-enum class Mishap { None, OperatorCrashes, StatusIsLost, BalancersFail, EdgesFail };
+enum class Mishap {
+    None,
+    OperatorCrashes,
+    StatusIsLost,
+    BalancersFail,
+    EdgesFail,
+    VariableIsAdded,
+    // These last until the next edit.
+    PodsStartSlowly,
+    MigrationIsLong,
+    QuotaIsTight
+};
 
 inline constexpr int kUntilRest = -1;
 
@@ -23,6 +34,7 @@ struct Step {
     Edit edit;
     // A field that is wrong in this step's manifest only: the pointer to an image, or "/migration".
     std::string broken = {};
+    bool crashes = false;  // the broken image can be pulled
     Mishap mishap = Mishap::None;
     int rounds = kUntilRest;  // of ModelCluster::stepMost, before the next edit arrives
     uint32_t seed = 1;        // for the order in which things happen

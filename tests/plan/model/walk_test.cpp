@@ -29,8 +29,14 @@ class Walks : public testing::Test {
         manifests_ += result.manifests.size();
         comparisons_ += result.comparisons;
         for (size_t i = 1; i < result.manifests.size(); ++i) {
-            changed_.merge(
-                editsOfSchema().changedFields(result.manifests[i - 1], result.manifests[i]));
+            const auto& from = result.manifests[i - 1];
+            const auto& to = result.manifests[i];
+            changed_.merge(editsOfSchema().changedFields(from, to));
+            withNewValue_.merge(editsOfSchema().fieldsWithNewValue(from, to));
+            if (from.at("web").at("image") != to.at("web").at("image")) {
+                ++images_;
+                imagesUnderCanary_ += to.at("web").contains("canary") ? 1 : 0;
+            }
         }
         if (!result.violation) {
             return;
@@ -47,6 +53,8 @@ class Walks : public testing::Test {
     void expectThoroughWalks(int64_t walks) const {
         EXPECT_GT(comparisons_, walks);
         EXPECT_GT(changed_.size(), editsOfSchema().fields().size() / 2);
+        EXPECT_GT(withNewValue_.size(), editsOfSchema().fields().size() / 4);
+        EXPECT_GT(imagesUnderCanary_, walks);
     }
 
     void TearDown() override {
@@ -59,7 +67,9 @@ class Walks : public testing::Test {
             }
         }
         std::cout << edits_ << " edits in " << manifests_ << " manifests, " << comparisons_
-                  << " comparisons with a fresh application; " << count << " of "
+                  << " comparisons with a fresh application; " << images_ << " new images, "
+                  << imagesUnderCanary_ << " of them under a canary; " << withNewValue_.size()
+                  << " fields got another value; " << count << " of "
                   << editsOfSchema().fields().size() << " fields were never changed:" << unchanged
                   << "\n";
     }
@@ -68,7 +78,10 @@ class Walks : public testing::Test {
     int64_t edits_ = 0;
     size_t manifests_ = 0;
     int64_t comparisons_ = 0;
+    int64_t images_ = 0;
+    int64_t imagesUnderCanary_ = 0;
     std::set<std::string> changed_;
+    std::set<std::string> withNewValue_;
 };
 
 TEST_F(Walks, OfFixedSeedsKeepEveryPromise) {

@@ -17,7 +17,7 @@ using base::textAt;
 
 api::ScalableApp shopWith(const std::string& image, const std::string& more = "{}") {
     auto spec = base::parseJson(more).value();
-    spec["web"] = {{"image", image}, {"replicas", 2}};
+    spec["web"].update({{"image", image}, {"replicas", 2}});
     spec["progressDeadlineSeconds"] = 30;
     auto out = api::parseScalableApp({{"apiVersion", api::kApiVersion},
                                       {"kind", api::kKind},
@@ -80,6 +80,24 @@ TEST_F(Progress, EachPodOfARolloutGetsTheWholeDeadline) {
     newestWebPod()["metadata"]["creationTimestamp"] = base::formatTime(cluster_.seen.now);
     EXPECT_EQ(stalledAfter(20s), "");
     EXPECT_EQ(stalledAfter(11s), "ProgressDeadlineExceeded");
+}
+
+TEST_F(Progress, APodGetsAStartupTimeThatIsLongerThanTheDeadline) {
+    begin();
+    release("shop:2", R"({"web": {"health": {"startupSeconds": 90}}})", "web");
+    EXPECT_EQ(stalledAfter(85s), "");
+    EXPECT_EQ(stalledAfter(6s), "ProgressDeadlineExceeded");
+}
+
+TEST_F(Progress, TheCauseSaysWhetherAnImageWasRefused) {
+    begin();
+    release("shop:2", "{}", "web");
+    for (const auto& [message, permanent] : {std::pair{"not found", true}, {"timeout", false}}) {
+        newestWebPod()["status"]["containerStatuses"][0]["state"] = {
+            {"waiting", {{"reason", "ImagePullBackOff"}, {"message", message}}}};
+        stalledAfter(1s);
+        EXPECT_EQ(base::boolAt(status_, "/rootCause/permanent"), permanent);
+    }
 }
 
 TEST_F(Progress, APodThatFlapsIsNoProgress) {
@@ -147,7 +165,7 @@ TEST_F(Progress, AQuotaStallsARolloutOnlyIfNoOutgoingPodFreesIt) {
          {"status", "True"},
          {"message", "exceeded quota: pods"},
          {"lastTransitionTime", base::formatTime(cluster_.seen.now)}});
-    EXPECT_EQ(stalledAfter(1s), "QuotaExceeded");
+    EXPECT_EQ(stalledAfter(2s), "QuotaExceeded");
     auto& outgoing = (*cluster_.pods("web").front())["metadata"];
     outgoing["deletionTimestamp"] = base::formatTime(cluster_.seen.now + 30s);
     EXPECT_EQ(stalledAfter(1s), "");

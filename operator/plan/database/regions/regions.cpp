@@ -163,6 +163,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     followDrain(app, geo, observed, out);
     const bool inForce = geo.primary.term <= out.summary.value("term", int64_t{0});
     const bool copying = tag.reason == "Copying";
+    out.hasOwnTimeout = copying;  // as any standby's copy
     // The primary region serves without the other one, so it stays Ready.
     out.settled = inForce && !copying && (name == "Primary" || name == "Following") &&
                   tag.reason != "TwoPrimaries";

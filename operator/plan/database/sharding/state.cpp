@@ -53,6 +53,7 @@ void join(const char* type, int64_t cluster, ExtraCondition own, TierState& out)
 void followTiming(const TierState& part, TierState& out) {
     sooner(out.requeueAfter, part.requeueAfter);
     sooner(out.pollEvery, part.pollEvery);
+    out.hasOwnTimeout = out.hasOwnTimeout || part.hasOwnTimeout;
 }
 
 Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& out) {
