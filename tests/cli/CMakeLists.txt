@@ -17,9 +17,9 @@ set_tests_properties(unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp PROP
 
 foreach(group Table Stories)
   string(TOLOWER ${group} word)
-  add_test(NAME unit.Deploy.${group}
-           COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/deploy/deploy_test.py $<TARGET_FILE:kubectl-scalableapp>
-                   $<TARGET_FILE:scalableapp-operator> $<TARGET_FILE:test-apiserver> ${word})
-  set_tests_properties(unit.Deploy.${group} PROPERTIES LABELS unit TIMEOUT 600)
+  add_test(NAME component.Deploy.${group}
+           COMMAND ${PROJECT_SOURCE_DIR}/tests/cluster/api-server 1.34 python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/deploy/deploy_test.py
+                   $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:scalableapp-operator> ${word})
+  set_tests_properties(component.Deploy.${group} PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
 endforeach()
 add_dependencies(cli_test test-apiserver)

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "api/labels.h"
+#include "cli/common/last_applied.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "cli/everyday/config_changes.h"
@@ -216,6 +217,10 @@ void printSecretChange(const NamedApp& app, const SecretTarget& target,
             std::cerr << "warning: " << warning << '\n';
         }
     }
+    if (!target.writer.empty()) {
+        std::cerr << "warning: " << target.writer << " writes the Secret " << secret
+                  << ", and can overwrite this change: make it in that source too\n";
+    }
     if (app.json.is_null()) {
         std::cout << "There is no ScalableApp " << app.key.name
                   << " yet, so nothing is restarted.\n";
@@ -226,6 +231,27 @@ void printSecretChange(const NamedApp& app, const SecretTarget& target,
                    return process.first == "migration" || process.first.starts_with("job/");
                })) {
         std::cout << "A job or a migration that is running keeps the old values until it ends.\n";
+    }
+}
+
+void warnOfKeysInManifest(const NamedApp& app, const SecretTarget& target, const Json& changed) {
+    if (!target.data || !target.writer.empty()) {
+        return;
+    }
+    const auto applied =
+        lastAppliedOf(withLastApplied(app.client, secretType(), target.key, Json::object()));
+    std::vector<std::string> keys;
+    for (const auto& item : changed.items()) {
+        if (base::at(applied, "/data/" + item.key()) != nullptr ||
+            base::at(applied, "/stringData/" + item.key()) != nullptr) {
+            keys.push_back(item.key());
+        }
+    }
+    if (!keys.empty()) {
+        std::cerr
+            << "warning: a manifest has set " << namesWithCommas(keys)
+            << ", and its next `deploy` or `kubectl apply` overwrites this change: make it in "
+               "that file too\n";
     }
 }
 
@@ -251,6 +277,7 @@ int changeSecret(const NamedApp& app, const SecretFlags& flags, PlanSecretChange
         return complain(version.error().message, kFailed);
     }
     printSecretChange(app, *target, *change);
+    warnOfKeysInManifest(app, *target, change->data);
     if (!deployments->empty()) {
         return restartAndFollow(app, *deployments, target->key.name, *version,
                                 flags.timeoutSeconds);

@@ -5,7 +5,9 @@
 
 #include "api/fields.h"
 #include "api/labels.h"
+#include "api/object.h"
 #include "api/scalable_app.h"
+#include "cli/adopt/tools.h"
 #include "cli/common/generated_names.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/stored_release.h"
@@ -183,6 +185,14 @@ base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
     return {};
 }
 
+// Controllers such as External Secrets and Sealed Secrets own the Secrets that they write.
+std::string otherWriterOf(const Json& secret) {
+    if (const auto owner = api::controllerOf(secret); !owner.name.empty()) {
+        return std::string(owner.kind) + " " + std::string(owner.name);
+    }
+    return adopt::toolOf(secret).value_or(adopt::Tool()).name;
+}
+
 }  // namespace
 
 base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::string& named) {
@@ -198,6 +208,7 @@ base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::stri
             return base::fail(generatedSecretRefusal(out->key.name));  // for another application
         }
         out->data = secret.value("data", Json::object());
+        out->writer = otherWriterOf(secret);
     } else if (!found.error().is(kube::ErrorKind::NotFound)) {
         return base::fail("Secret " + out->key.name + ": " + found.error().str());
     }

@@ -20,6 +20,7 @@ struct SecretTarget {
     std::map<std::string, base::Json> readers;
     // About other workloads that may read the Secret, and are not restarted.
     std::vector<std::string> warnings;
+    std::string writer = {};  // the controller or the tool that sets its content; empty: none
 };
 
 // `app.json` is null if the application does not exist yet. `named` is the value of --secret.

@@ -1,6 +1,7 @@
-"""deploy_test.py PLUGIN OPERATOR API_SERVER GROUP [REGEX]: exit 0 means in force, and exit 1 has this attempt's cause.
+"""deploy_test.py PLUGIN OPERATOR GROUP [REGEX]: exit 0 means in force, and exit 1 has this attempt's cause.
 
 GROUP is `table` (what changed, against what happens) or `stories`. Each case has its own namespace, and they run side by side.
+Run it through tests/cluster/api-server, which provides the API server and kubectl.
 """
 import base64
 import json
@@ -18,7 +19,7 @@ from typing import Any, Callable
 
 from model_cluster import Json, ModelCluster
 
-PLUGIN, OPERATOR, API_SERVER, GROUP = sys.argv[1:5]
+PLUGIN, OPERATOR, GROUP = sys.argv[1:4]
 CAUSE = "ValueError: the cause"
 
 
@@ -36,8 +37,7 @@ class Shop:
         self.more: list[Json] = []
 
     def run(self, *words: str, code: int = 0, stdin: str = "") -> str:
-        environment = {"PATH": f"{Path(__file__).resolve().parent}:{os.environ['PATH']}", "API_URL": self.cluster.api.url,
-                       "KUBECONFIG": str(self.cluster.kubeconfig)}
+        environment = {"PATH": os.environ["PATH"], "KUBECACHEDIR": os.environ["KUBECACHEDIR"], "KUBECONFIG": str(self.cluster.kubeconfig)}
         done = subprocess.run([PLUGIN, *words, *([] if words[:2] == ("deploy", "-f") else ["-n", self.namespace])], input=stdin, text=True,
                               env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=200)
         self.transcript += f"$ {' '.join(words)}\n{done.stdout}"
@@ -330,6 +330,17 @@ def another_tool_has_changed_a_secret(shop: Shop) -> None:
     assert "the Secret keys has changed since pods read it" in shop.run("deploy", "shop", "--image", "shop:1")
 
 
+def a_secret_that_will_be_overwritten_is_set(shop: Shop) -> None:
+    shop.deploy()
+    assert "overwrite" not in shop.run("secret", "set", "shop", "OTHER", stdin="hush")
+    assert "a manifest has set API_KEY" in shop.run("secret", "set", "shop", "API_KEY", stdin="hush-second")
+    owner = {"apiVersion": "external-secrets.io/v1", "kind": "ExternalSecret", "name": "vault", "uid": "1", "controller": True}
+    for metadata, writer in (({"annotations": {"meta.helm.sh/release-name": "shop"}}, "Helm"),
+                             ({"ownerReferences": [owner]}, "ExternalSecret vault")):
+        shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"metadata": metadata})
+        assert f"{writer} writes the Secret keys" in shop.run("secret", "set", "shop", "OTHER", stdin="hush")
+
+
 def a_rollback_names_what_it_skips(shop: Shop) -> None:
     shop.deploy()
     shop.deploy("--image", "shop:crash", code=1)
@@ -379,7 +390,8 @@ def values_are_hidden_unless_asked_for(shop: Shop) -> None:
 def a_file_has_two_applications_and_namespaces(shop: Shop) -> None:
     other = shop.namespace + "-2"
     shop.more = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": other}},
-                 {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "extra", "namespace": other}},
+                 {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "extra", "namespace": other},
+                  "spec": {"ports": [{"port": 80}]}},
                  {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": "blog", "namespace": other},
                   "spec": {"web": {"image": "blog:1", "replicas": 1}}}]
     assert "a second ScalableApp" in shop.deploy("--image", "shop:2", code=1)
@@ -397,7 +409,7 @@ def cases() -> dict[str, Callable[[Shop], None]]:
                another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten,
                a_secret_is_applied_before_a_refused_application, a_rollback_names_what_it_skips,
                a_fix_with_a_slow_migration_follows_a_crash, the_next_file_removes_what_a_rollback_restored,
-               an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret]
+               an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret, a_secret_that_will_be_overwritten_is_set]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}
@@ -410,16 +422,16 @@ def passes(cluster: ModelCluster, number: int, name: str, case: Callable[[Shop],
     except Exception:
         print(f"FAILED {name}\n{shop.transcript}{traceback.format_exc()}", flush=True)
         return False
-    print(f"passed {name}\n{shop.transcript if len(sys.argv) > 5 else ''}", end="", flush=True)
+    print(f"passed {name}\n{shop.transcript if len(sys.argv) > 4 else ''}", end="", flush=True)
     return True
 
 
 with tempfile.TemporaryDirectory() as folder:
-    model = ModelCluster(Path(folder), API_SERVER, OPERATOR)
+    model = ModelCluster(Path(folder), OPERATOR)
     try:
         with ThreadPoolExecutor(12) as pool:
             results = [pool.submit(passes, model, number, name, case) for number, (name, case) in enumerate(cases().items())
-                       if re.search("".join(sys.argv[5:]), name)]
+                       if re.search("".join(sys.argv[4:]), name)]
     finally:
         model.close()
 sys.exit(0 if results and all(result.result() for result in results) else 1)

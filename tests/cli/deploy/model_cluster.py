@@ -1,4 +1,4 @@
-"""The real operator on the API server in memory, with a model of Kubernetes' controllers and of the kubelet.
+"""The real operator on the empty API server at $KUBECONFIG, with a model of Kubernetes' controllers and of the kubelet.
 
 Words in a pod decide its fate: an image with "missing" cannot be pulled, one with "slow" starts late, and a program with "crash" in its
 image, arguments or variables exits. `started` has the image and the variables that each running container has read.
@@ -7,6 +7,7 @@ import base64
 import hashlib
 import http.server
 import json
+import os
 import subprocess
 import threading
 import time
@@ -32,19 +33,20 @@ class Api:
         self.url = url
         self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
-    def raw(self, method: str, target: str, body: bytes | None, content_type: str) -> tuple[int, bytes]:
-        request = urllib.request.Request(self.url + target, body, {"Content-Type": content_type}, method=method)
+    def raw(self, method: str, target: str, body: bytes | None, headers: dict[str, str]) -> tuple[int, str, bytes]:
+        request = urllib.request.Request(self.url + target, body, headers, method=method)
         try:
             with self._opener.open(request, timeout=60) as answer:
-                return answer.status, answer.read()
+                return answer.status, answer.headers["Content-Type"], answer.read()
         except urllib.error.HTTPError as error:
-            return error.code, error.read()
+            return error.code, error.headers["Content-Type"], error.read()
 
     def call(self, method: str, plural: str, namespace: str = "", name: str = "", body: Json | None = None) -> Json:
         """An empty object if the server refuses."""
         target = "/" + "/".join(filter(None, [GROUPS.get(plural, "api/v1"), namespace and "namespaces/" + namespace, plural, name]))
-        status, text = self.raw(method, target, body and json.dumps(body).encode() or None,
-                                "application/merge-patch+json" if method == "PATCH" else "application/json")
+        status, _, text = self.raw(method, target, body and json.dumps(body).encode() or None,
+                                   {"Content-Type": "application/merge-patch+json" if method == "PATCH" else "application/json"})
+        assert status not in (400, 422), text
         return json.loads(text) if status < 300 else {}
 
     def all(self, plural: str, namespace: str = "") -> list[Json]:
@@ -80,11 +82,16 @@ class Controllers:
             self._roll_out(deployment, [one for one in sets if owner_uid(one) == deployment["metadata"]["uid"]])
         for servers in self.api.all("statefulsets"):
             self._run_servers(servers)
-        for job in self.api.all("jobs"):
+        jobs = self.api.all("jobs")
+        for job in jobs:
             self._run_job(job)
+        for pod in self._pods:  # the garbage collector
+            if pod["metadata"]["ownerReferences"][0]["kind"] == "Job" and all(job["metadata"]["uid"] != owner_uid(pod) for job in jobs):
+                self._change("DELETE", "pods", pod)
 
     def _create(self, plural: str, owner: Json, kind: str, name: str, template: Json) -> Json:
         meta = owner["metadata"]
+        self.api.call("POST", "serviceaccounts", meta["namespace"], body={"metadata": {"name": "default"}})
         reference = {"apiVersion": "batch/v1" if kind == "Job" else "apps/v1", "kind": kind, "name": meta["name"], "uid": meta["uid"],
                      "controller": True}
         return self.api.call("POST", plural, meta["namespace"], body={
@@ -102,7 +109,7 @@ class Controllers:
         self.api.call(method, plural, one["metadata"]["namespace"], one["metadata"]["name"] + part, body)
 
     def _report(self, plural: str, one: Json, status: Json) -> None:
-        if any(one.get("status", {}).get(field) != value for field, value in status.items()):
+        if any((one.get("status", {}).get(field) or None) != (value or None) for field, value in status.items()):
             self._change("PATCH", plural, one, {"status": status}, "/status")
 
     def _roll_out(self, deployment: Json, sets: list[Json]) -> None:
@@ -113,7 +120,8 @@ class Controllers:
         if current is None or current["metadata"]["annotations"][REVISION] != str(newest):
             note = {"metadata": {"labels": template["metadata"]["labels"], "annotations": {REVISION: str(newest + 1)}}}
             if current is None:
-                self._create("replicasets", deployment, "Deployment", name, {**note, "spec": {"template": template}})
+                self._create("replicasets", deployment, "Deployment", name, {
+                    **note, "spec": {"template": template, "selector": deployment["spec"]["selector"]}})
             else:
                 self._change("PATCH", "replicasets", current, note)
             self._change("PATCH", "deployments", deployment, {"metadata": {"annotations": {REVISION: str(newest + 1)}}})
@@ -137,6 +145,8 @@ class Controllers:
         current = [pod for pod in pods if pod["spec"]["containers"][0]["resources"] == wanted["resources"]]
         if not pods:
             wanted["image"] = self.server_images[servers["metadata"]["namespace"]]
+            template["spec"].setdefault("volumes", []).extend(
+                {"name": claim["metadata"]["name"], "emptyDir": {}} for claim in servers["spec"].get("volumeClaimTemplates", []))
             self._create("pods", servers, "StatefulSet", servers["metadata"]["name"] + "-0", template)
         elif not current:
             self._change("DELETE", "pods", pods[0])
@@ -150,11 +160,11 @@ class Controllers:
         if job.get("status", {}).get("conditions"):
             return
         if not pods:
-            job["spec"]["template"]["metadata"]["labels"]["batch.kubernetes.io/job-name"] = job["metadata"]["name"]
             self._new_pod(job, "Job")
         elif (end := {"Succeeded": "Complete", "Failed": "Failed"}.get(pods[0].get("status", {}).get("phase"))):
-            self._report("jobs", job, {"conditions": [{"type": end, "status": "True", "lastTransitionTime": now()}],
-                                       "completionTime": now() if end == "Complete" else None})
+            types = ["SuccessCriteriaMet" if end == "Complete" else "FailureTarget", end]
+            self._report("jobs", job, {"conditions": [{"type": one, "status": "True", "lastTransitionTime": now()} for one in types],
+                                       "startTime": job["metadata"]["creationTimestamp"], "completionTime": now() if end == "Complete" else None})
 
     def _read(self, namespace: str, container: Json) -> dict[str, str] | str:
         """The image, the arguments and the variables, or the name of a Secret that is missing."""
@@ -210,27 +220,23 @@ class Controllers:
 
 
 def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServer:
-    """Adds what the API server in memory lacks: logs, and dry runs."""
-    api = controllers.api
+    """Adds the pods' logs, for which the API server would ask a kubelet."""
 
     class Front(http.server.BaseHTTPRequestHandler):
-        def answer(self) -> tuple[int, bytes]:
+        def answer(self) -> tuple[int, str, bytes]:
             body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
             words = self.path.split("?")[0].split("/")
-            namespace = words[words.index("namespaces") + 1] if "namespaces" in words else ""
-            if words[-1] == "log":
-                lines = controllers.logs.get((namespace, words[-2]), [])
-                return 200, "".join((line if "timestamps" in self.path else line.split(" ", 1)[1]) + "\n" for line in lines).encode()
-            if "dryRun" not in self.path:
-                return api.raw(self.command, self.path, body or None, self.headers.get("Content-Type", "application/json"))
-            if api.call("GET", "namespaces", name=namespace):
-                return 200, body
-            return 404, json.dumps({"kind": "Status", "reason": "NotFound", "code": 404,
-                                    "message": f'namespaces "{namespace}" not found'}).encode()
+            if words[-1] != "log":
+                headers = {name: self.headers[name] for name in ("Accept", "Content-Type") if name in self.headers}
+                return controllers.api.raw(self.command, self.path, body or None, headers)
+            lines = controllers.logs.get((words[-4], words[-2]), [])
+            return 200, "text/plain", "".join(
+                (line if "timestamps" in self.path else line.split(" ", 1)[1]) + "\n" for line in lines).encode()
 
         def do_GET(self) -> None:
-            status, text = self.answer()
+            status, content_type, text = self.answer()
             self.send_response(status)
+            self.send_header("Content-Type", content_type)
             self.send_header("Content-Length", str(len(text)))
             self.end_headers()
             self.wfile.write(text)
@@ -246,21 +252,30 @@ def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServe
     return Server(("127.0.0.1", 0), Front)
 
 
+def install_definitions_and_policy() -> None:
+    for source in (Path(__file__).with_name("policy.yaml"), Path(__file__).resolve().parents[3] / "crds"):
+        subprocess.run(["kubectl", "apply", "--server-side", "-f", source], check=True, stdout=subprocess.DEVNULL)
+    subprocess.run(["kubectl", "wait", "--for=condition=Established", "crds", "--all"], check=True, stdout=subprocess.DEVNULL)
+
+
 class ModelCluster:
-    def __init__(self, folder: Path, api_server: str, operator: str) -> None:
-        port = folder / "port"
-        self._processes = [subprocess.Popen([api_server, "--port-file", port, "--kubeconfig-file", folder / "direct"])]
-        while not (port.exists() and port.read_text().endswith("\n")):
-            assert self._processes[0].poll() is None
-            time.sleep(0.05)
-        self.api = Api(f"http://127.0.0.1:{port.read_text().strip()}")
+    def __init__(self, folder: Path, operator: str) -> None:
+        install_definitions_and_policy()
+        proxy = subprocess.Popen(["kubectl", "proxy", "--port=0"], stdout=subprocess.PIPE, text=True)
+        assert proxy.stdout
+        self._processes = [proxy]
+        self.api = Api("http://" + proxy.stdout.readline().split()[-1])
         with open(folder / "operator.log", "w") as log:
             self._processes.append(subprocess.Popen(
-                [operator, "--kubeconfig", folder / "direct", "--listen", "127.0.0.1:0", "--leader-elect=false"], stdout=log, stderr=log))
+                [operator, "--kubeconfig", os.environ["KUBECONFIG"], "--listen", "127.0.0.1:0", "--leader-elect=false"],
+                stdout=log, stderr=log, text=True))
         self.controllers = Controllers(self.api)
         self._front = front_for_plugin(self.controllers)
         self.kubeconfig = folder / "config"
-        self.kubeconfig.write_text((folder / "direct").read_text().replace(self.api.url, f"http://127.0.0.1:{self._front.server_port}"))
+        self.kubeconfig.write_text(json.dumps({
+            "apiVersion": "v1", "kind": "Config", "current-context": "front", "users": [{"name": "front", "user": {}}],
+            "clusters": [{"name": "front", "cluster": {"server": f"http://127.0.0.1:{self._front.server_port}"}}],
+            "contexts": [{"name": "front", "context": {"cluster": "front", "user": "front"}}]}))
         self._stop = threading.Event()
         self._threads = [threading.Thread(target=work) for work in (self._front.serve_forever, self._control)]
         for thread in self._threads:
