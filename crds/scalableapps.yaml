@@ -7377,6 +7377,10 @@ spec:
                       type: integer
                       format: int32
                       minimum: 0
+                    outdated:
+                      type: integer
+                      format: int32
+                      minimum: 0
                     primary:
                       type: string
                       maxLength: 253

@@ -602,6 +602,7 @@ spec:
                       id: {description: "Name of the set within its tier: `main`, `s1` and so on, `cache` or `sessions`.", type: string, maxLength: 63}
                       size: {<<: *pods, description: "Desired number of members."}
                       ready: {<<: *pods, description: "Number of ready members."}
+                      outdated: {<<: *pods, description: "Number of members that still have to be replaced. Absent if none."}
                       primary: {description: "The pod that accepts writes; absent while none does.", type: string, maxLength: 253}
                       binding: {description: "The Secret with the application's address and login.", type: string, maxLength: 253}
                 operations:

@@ -12,6 +12,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/common/worker_routes.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
@@ -70,21 +71,20 @@ Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
 }
 
 // How much longer than the deadline a pod may take to start. A default says nothing about the program.
-std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, std::string_view tier) {
-    int64_t longest = app.progressDeadlineSeconds;
-    const auto allow = [&]<class Health>(const Health& health) {
-        if (health.startupSeconds > Health().startupSeconds) {
-            longest = std::max(longest, health.startupSeconds);
-        }
+std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, const Json& workload) {
+    const auto beyondDeadline = [&]<class Health>(const Health& health) {
+        const bool isRaised =
+            health.startupSeconds > std::max(Health().startupSeconds, app.progressDeadlineSeconds);
+        return std::chrono::seconds(isRaised ? health.startupSeconds - app.progressDeadlineSeconds
+                                             : 0);
     };
-    if (tier == kWebTier || tier == kCanaryTier) {
-        allow(app.web.health);
-    } else if (tier == "workers") {
-        for (const auto& worker : app.workers) {
-            allow(worker.health);
-        }
+    if (tierOf(workload) == kWebTier || tierOf(workload) == kCanaryTier) {
+        return beyondDeadline(app.web.health);
     }
-    return std::chrono::seconds(longest - app.progressDeadlineSeconds);
+    const auto worker = std::ranges::find_if(app.workers, [&](const api::Worker& one) {
+        return base::viewAt(workload, "/metadata/name") == workerName(app, one.name);
+    });
+    return worker == app.workers.end() ? std::chrono::seconds(0) : beyondDeadline(worker->health);
 }
 
 // A singleton's successor waits until then.
@@ -124,12 +124,14 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
                 lastReady = std::max(lastReady, firstReadiness(*pod, deadline));
                 // A pod that fails is the tier's cause, unless its Deployment is on its way out.
                 if (const auto cause = causeOfPod(*pod); cause && cause->starting) {
-                    waitsSince = std::min(waitsSince ? waitsSince : observed.now, creationOf(*pod));
+                    const auto begin = creationOf(*pod).value_or(base::WallTime()) +
+                                       furtherStartupTime(app, *workload.deployment);
+                    waitsSince = std::min(waitsSince.value_or(begin), begin);
                 }
             }
         }
     }
-    return waitsSince ? *waitsSince + furtherStartupTime(app, tier)
+    return waitsSince ? waitsSince
                       : std::max({lastReady, endOfGracePeriods(observed, tier),
                                   lastStepOfRollouts(observed)});
 }
@@ -171,7 +173,9 @@ Moment endOfQuotaWait(const Observed& observed, const char* tier, const Cause& c
     }
     for (const auto& workload : workloadsIn(observed, tier, "Deployment")) {
         const auto& deployment = *workload.deployment;
-        if (!hasOnlyCurrentPods(deployment) &&
+        const auto oldPods = countAt(&deployment, "/status/replicas") -
+                             countAt(&deployment, "/status/updatedReplicas");
+        if (oldPods > 0 && oldPods < countAt(&deployment, "/spec/replicas") &&
             std::ranges::any_of(workload.pods,
                                 [](const Json* pod) { return api::isReadyPod(*pod); })) {
             const std::chrono::seconds grace(

@@ -156,7 +156,7 @@ class Judge {
     void judge(const std::vector<TierReport>& reports) {
         auto trouble = worst(reports, false);
         auto own = worst(reports, true);
-        own = own && !own->serving ? own : trouble;
+        own = own && !own->serving && !atRest(*own) ? own : trouble;
         bool ready = undone_.empty() && (!trouble || trouble->serving || atRest(*trouble));
         if (undone_.empty()) {
             if (!ready) {

@@ -120,7 +120,7 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
             before_[object] = textAt(read(object), "/metadata/resourceVersion");
         }
     }
-    for (const auto& deployment : deployments().valueOr({})) {
+    for (const auto& deployment : programDeployments(client_, app_).valueOr({})) {
         templates_[textAt(deployment, "/metadata/name")] = podTemplateIn(deployment);
     }
     if (hasDocuments()) {
@@ -130,13 +130,13 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
     }
 }
 
-base::Result<std::vector<Json>> ConfigChanges::deployments() const {
-    const auto found =
-        client_.list(programDeploymentType(),
-                     {.namespace_ = app_.namespace_,
-                      .labelSelector = std::string(api::kAppLabel) + "=" + app_.name + "," +
-                                       selectorOfTiers(programTiers())},
-                     {});
+base::Result<std::vector<Json>> programDeployments(kube::Client& client,
+                                                   const kube::ObjectKey& app) {
+    const auto found = client.list(programDeploymentType(),
+                                   {.namespace_ = app.namespace_,
+                                    .labelSelector = std::string(api::kAppLabel) + "=" + app.name +
+                                                     "," + selectorOfTiers(programTiers())},
+                                   {});
     if (!found) {
         return base::fail(found.error().str());
     }
@@ -208,16 +208,17 @@ bool ConfigChanges::awaitsOperator(const Json& app) {
     const auto now = std::chrono::steady_clock::now();
     operatorDeadline_ = operatorDeadline_.value_or(now + kLongestWait);
     return now < *operatorDeadline_ && followsConfig(app) &&
-           std::ranges::any_of(deployments().valueOr({}), [&](const Json& deployment) {
-               const auto outdated = outdatedIn(deployment, app);
-               return std::ranges::any_of(versionsNotedOn(deployment), [&](const auto& noted) {
-                   return outdated.contains(noted.first);
+           std::ranges::any_of(
+               programDeployments(client_, app_).valueOr({}), [&](const Json& deployment) {
+                   const auto outdated = outdatedIn(deployment, app);
+                   return std::ranges::any_of(versionsNotedOn(deployment), [&](const auto& noted) {
+                       return outdated.contains(noted.first);
+                   });
                });
-           });
 }
 
 base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json& app) {
-    const auto all = deployments();
+    const auto all = programDeployments(client_, app_);
     const auto byHand = "kubectl scalableapp restart " + app_.name + " -n " + app_.namespace_;
     if (!all && hasDocuments() && warnedOf_.insert("").second) {
         std::cerr << "warning: pods may still have the earlier content of " << objectsIn(before_)

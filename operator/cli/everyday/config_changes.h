@@ -27,6 +27,10 @@ using ConfigVersions = std::map<std::string, std::string>;
 // Null for a kind other than ConfigMap and Secret.
 const kube::ResourceType* configTypeOf(const std::string& kind);
 
+// Of the web pods, the canary and the workers.
+base::Result<std::vector<base::Json>> programDeployments(kube::Client& client,
+                                                         const kube::ObjectKey& app);
+
 std::string selectorOfPods(const base::Json& deployment);
 
 // A merge patch that restarts the Deployment. It notes the versions, or the operator would restart
@@ -52,7 +56,6 @@ class ConfigChanges {
     std::vector<std::string> replaced() const;
 
   private:
-    base::Result<std::vector<base::Json>> deployments() const;
     base::Json read(const std::string& object) const;
     bool isOutdatedIn(const base::Json& deployment, const std::string& object,
                       const base::Json& content) const;

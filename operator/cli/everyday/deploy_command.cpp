@@ -9,11 +9,11 @@
 #include "cli/common/manifest.h"
 #include "cli/everyday/config_changes.h"
 #include "cli/everyday/documents.h"
+#include "cli/everyday/foreign_settings.h"
 #include "cli/everyday/secret_target.h"
 #include "cli/plan/plan_command.h"
 #include "plan/common/job_runs.h"
 #include "plan/release/migrated.h"
-#include "plan/release/release_record.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -35,7 +35,7 @@ base::Status useImage(const std::string& image, Manifest& manifest) {
 // An application of the file, with what the cluster had before the file was applied.
 struct DeployedApp {
     kube::ObjectKey key;
-    const api::ScalableApp& inFile;
+    const Manifest& inFile;
     Json before;
     ConfigChanges config;
 };
@@ -101,33 +101,14 @@ void warnOfOtherReaders(const NamedApp& app, const ConfigChanges& config,
     }
 }
 
-// kubectl removes only the fields that it has applied before.
-void warnOfSettingsNotInFile(const NamedApp& app, const api::ScalableApp& inFile) {
-    const auto live = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
-    if (!live) {
-        return;
-    }
-    std::string names;
-    for (const auto& name :
-         plan::changedSettings(plan::releaseSettings(inFile), plan::releaseSettings(*live))) {
-        names += (names.empty() ? "" : ", ") + name;
-    }
-    if (!names.empty()) {
-        std::cerr << "warning: " << app.key.name
-                  << " keeps settings that the file does not have: " << names
-                  << ". Add them to the file, or remove them: kubectl edit scalableapp "
-                  << app.key.name << " -n " << app.key.namespace_ << '\n';
-    }
-}
-
 int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Manifest>& inFile,
                    int timeoutSeconds) {
     globals.namespace_ = deployed.key.namespace_;
     const int code = withApp(globals, deployed.key.name, [&](const NamedApp& app) {
-        warnOfSettingsNotInFile(app, deployed.inFile);
+        warnOfForeignSettings(app, deployed.inFile);
         warnOfOtherReaders(app, deployed.config, inFile);
         return followRollout(app,
-                             {.image = deployed.inFile.web.image,
+                             {.image = deployed.inFile.app.web.image,
                               .timeoutSeconds = timeoutSeconds,
                               .before = std::make_optional<Json>(deployed.before),
                               .written = std::make_optional<Json>(app.json),
@@ -153,7 +134,7 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
                                   manifest.app.name};
         const auto live = session.client->get(reconcile::scalableApps(), key, {});
         deployed.push_back({.key = key,
-                            .inFile = manifest.app,
+                            .inFile = manifest,
                             .before = live ? (*live)->json() : Json::object(),
                             .config = ConfigChanges(*session.client, key, manifests.others)});
         objects.push_back(manifest.object);

@@ -80,16 +80,26 @@ bool changesOnlyPrograms(const Json& before, const Json& now) {
     return before.contains("spec") && base::sameJson(rest(before), rest(now));
 }
 
-// Only servers that the change left alone keep `Ready` from a new release that has served.
-bool servesDespiteServers(const Json& before, const Json& now, const plan::Told& cause) {
+// The server still serves, and no change waits for it: neither this one, nor one that is repeated.
+bool isOfServerLeftAlone(const Json& before, const Json& now, const plan::Told& cause) {
     const auto tier = std::ranges::find_if(
         plan::tiers(), [&](const plan::Tier& one) { return cause.tier == one.name; });
-    const auto& release = lastReleaseOf(now);
+    const bool isNewRelease =
+        base::intAt(lastReleaseOf(now), "/number") > base::intAt(lastReleaseOf(before), "/number");
+    const bool awaitsMembers =
+        std::ranges::any_of(base::arrayAt(now, "/status/sets"), [&](const Json& set) {
+            return base::viewAt(set, "/tier") == cause.tier && set.contains("outdated");
+        });
     return tier != plan::tiers().end() && tier->bindings != nullptr &&
-           api::hasCondition(now, tier->condition) && api::hasCondition(now, "WebReady") &&
-           !api::releaseServedAt(release).empty() &&
-           base::intAt(release, "/number") > base::intAt(lastReleaseOf(before), "/number") &&
-           changesOnlyPrograms(before, now);
+           api::hasCondition(now, tier->condition) && changesOnlyPrograms(before, now) &&
+           (isNewRelease || !awaitsMembers);
+}
+
+bool releaseServes(const Json& app) {
+    return !api::releaseServedAt(lastReleaseOf(app)).empty() &&
+           api::hasCondition(app, "WebReady") &&
+           (api::conditionOf(app, "WorkersReady") == nullptr ||
+            api::hasCondition(app, "WorkersReady"));
 }
 
 // Operators before 0.8 do not publish `heldBy`.
@@ -208,11 +218,22 @@ class RolloutFollower {
         const bool isOthers =
             goal_.image.empty()
                 ? releaseIsHeld(now) || isSameCause(cause, earlier_) || cause.reason == "Paused"
-                : (isSameCause(cause, earlier_) || state.step == Step::Failed) &&
-                      servesDespiteServers(before_, now, cause);
+                : (isSameCause(cause, earlier_) || state.step == Step::Failed ||
+                   lastReleaseOf(now).contains("cause")) &&
+                      isOfServerLeftAlone(before_, now, cause);
         if (state.step != Step::Serves && !isOthers) {
             return judgeCause(now, {.message = state.message, .cause = cause},
                               state.step == Step::Failed);
+        }
+        // `Ready` and `Stalled` are then about the server, and say nothing of the release.
+        if (isOthers && !goal_.image.empty()) {
+            if (lastReleaseOf(now).contains("heldBy")) {
+                return judgeHeldRelease(now);
+            }
+            watchEveryDeployment();
+            if (!releaseServes(now) && !unfinishedDeployment()) {
+                return judgeCause(now, {.message = "waiting for the release to roll out"}, false);
+            }
         }
         const auto unfinished = unfinishedDeployment();
         if (!unfinished && !awaitsConfig_) {
@@ -232,6 +253,28 @@ class RolloutFollower {
         return unfinished ? judgePods(now, *unfinished)
                           : judgeCause(now, {.message = "waiting for the operator to restart pods"},
                                        false);
+    }
+
+    std::optional<int> judgeHeldRelease(const Json& now) {
+        const auto& release = lastReleaseOf(now);
+        const auto cause = plan::causeInStatus(release.value("cause", Json::object()));
+        const auto outcome = base::viewAt(release, "/outcome");
+        return judgeCause(
+            now,
+            {.message = cause.reason.empty()
+                            ? "the release is held by: " + textAt(release, "/heldBy")
+                            : cause.cause + (cause.fix.empty() ? "" : "; " + cause.fix),
+             .cause = cause},
+            outcome == "MigrationFailed" || outcome == "Withdrawn" || imageIsRefused(cause));
+    }
+
+    void watchEveryDeployment() {
+        for (const auto& one : programDeployments(app_.client, app_.key).valueOr({})) {
+            if (auto name = textAt(one, "/metadata/name");
+                std::ranges::count(deployments_, name) == 0) {
+                deployments_.push_back(std::move(name));
+            }
+        }
     }
 
     std::string whyOvertaken(const Json& now, const RolloutState& state) const {
@@ -271,8 +314,9 @@ class RolloutFollower {
             if (cause && !cause->starting) {
                 cause->pod = textAt(pod, "/metadata/name");
                 const auto told = cause->told(tier);
-                return judgeCause(now, {.message = cause->text(tier), .cause = told},
-                                  cause->needsHelp || imageIsRefused(told));
+                return judgeCause(
+                    now, {.message = cause->text(tier), .cause = told},
+                    cause->needsHelp || imageIsRefused(told) || hasMissedDeadline(deployment));
             }
         }
         return judgeCause(

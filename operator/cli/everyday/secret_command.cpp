@@ -4,10 +4,8 @@
 #include <functional>
 #include <iostream>
 
-#include "api/labels.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/target.h"
-#include "cli/common/tier_lists.h"
 #include "cli/everyday/config_changes.h"
 #include "cli/everyday/secret_readers.h"
 #include "cli/everyday/secret_target.h"
@@ -153,26 +151,16 @@ const kube::ResourceType& restartedDeployments() {
 }
 
 base::Result<std::vector<Json>> deploymentsReading(const NamedApp& app, const std::string& secret) {
-    std::vector<Json> out;
     if (app.json.is_null()) {
-        return out;
+        return std::vector<Json>();
     }
-    const auto all =
-        app.client.list(restartedDeployments(),
-                        {.namespace_ = app.key.namespace_,
-                         .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
-                                          selectorOfTiers(programTiers())},
-                        {});
-    if (!all) {
-        return base::fail(all.error().str());
+    auto all = programDeployments(app.client, app.key);
+    if (all) {
+        std::erase_if(*all, [&](const Json& deployment) {
+            return !plan::secretsOf(deployment.at("spec")).contains(secret);
+        });
     }
-    for (const auto& item : all->items) {
-        if (auto deployment = item->json();
-            plan::secretsOf(deployment.at("spec")).contains(secret)) {
-            out.push_back(std::move(deployment));
-        }
-    }
-    return out;
+    return all;
 }
 
 int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,

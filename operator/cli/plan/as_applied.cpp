@@ -29,8 +29,11 @@ Json merged(const Json& last, const Json& wanted, Json live) {
 
 }  // namespace
 
-Json specAsApplied(const Json& live, const Json& manifest) {
-    const auto last = lastAppliedOf(live);
+Json specAsApplied(const Json& live, const Json& manifest, bool byKubectl) {
+    auto last = lastAppliedOf(live);
+    if (byKubectl) {
+        last.emplace("spec", Json::object());
+    }
     const auto* before = base::at(last, "/spec");
     const auto* now = base::at(live, "/spec");
     if (before == nullptr || !before->is_object() || now == nullptr || !now->is_object()) {

@@ -3,7 +3,8 @@
 //
 //   manifest.object["spec"] = cli::specAsApplied(live, manifest.object);
 //
-// Where nobody has applied it that way before, the manifest's own spec.
+// Where nobody has applied it that way before, another tool is assumed to replace the whole spec,
+// unless `byKubectl` is set.
 // Thread safety: pure.
 #pragma once
 
@@ -11,6 +12,7 @@
 
 namespace cli {
 
-base::Json specAsApplied(const base::Json& live, const base::Json& manifest);
+base::Json specAsApplied(const base::Json& live, const base::Json& manifest,
+                         bool byKubectl = false);
 
 }  // namespace cli

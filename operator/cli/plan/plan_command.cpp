@@ -229,7 +229,7 @@ void askServer(kube::Client& dryRun, const Manifest& manifest, const base::Json&
 }
 
 kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Client& dryRun,
-                                                Manifest manifest) {
+                                                Manifest manifest, bool byKubectl) {
     kube::Meta meta;
     meta.key = {manifest.app.namespace_, manifest.app.name};
     auto live = client.get(reconcile::scalableApps(), meta.key, {});
@@ -240,8 +240,9 @@ kube::ApiResult<std::vector<Change>> compareAll(kube::Client& client, kube::Clie
     base::Json before = live ? (*live)->json() : base::Json::object();
     if (live) {
         meta = (*live)->meta();
-        manifest.object["spec"] = specAsApplied(
-            withLastApplied(client, reconcile::scalableApps(), meta.key, before), manifest.object);
+        manifest.object["spec"] =
+            specAsApplied(withLastApplied(client, reconcile::scalableApps(), meta.key, before),
+                          manifest.object, byKubectl);
         auto app = api::parseScalableApp(manifest.object, api::UnknownFields::Ignore);
         if (!app) {
             return std::vector<Change>{refusalOf(manifest.app.name, app.error().message)};
@@ -324,7 +325,7 @@ int printDifferences(const Globals& globals, const Manifests& manifests,
         if (base::at(manifest.object, "/metadata/namespace") == nullptr) {
             manifest.app.namespace_ = session->namespace_;
         }
-        auto changes = compareAll(*session->client, *dryRun->client, manifest);
+        auto changes = compareAll(*session->client, *dryRun->client, manifest, isPreview);
         if (!changes && isPreview && changes.error().is(kube::ErrorKind::Forbidden)) {
             complain("the changes cannot be shown: " + changes.error().str());
             continue;

@@ -7,9 +7,11 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/release_entry.h"
+#include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/stored_release.h"
 #include "cli/release/history_commands.h"
+#include "reconcile/resources.h"
 
 namespace cli {
 namespace {
@@ -171,6 +173,13 @@ int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
         auto earlier = earlierRelease(app.json, replicaSets, flags.revision, record.valueOr({}));
         if (!earlier) {
             return complain(earlier.error().message, kFailed);
+        }
+        auto edited = app.json;
+        edited.merge_patch(earlier->patch);
+        for (const auto& step : patchOfLastApplied(
+                 withLastApplied(app.client, reconcile::scalableApps(), app.key, app.json),
+                 edited)) {
+            earlier->patch[Json::json_pointer(kLastAppliedPointer)] = step.at("value");
         }
         auto patched = app.merge(earlier->patch);
         if (!patched) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/object.h"
 #include "api/pod.h"
 #include "plan/common/web_groups.h"
 
@@ -48,6 +49,15 @@ bool hasOnlyCurrentPods(const Json& deployment) {
 bool hasRolledOutTo(const Json& deployment, int64_t pods) {
     return hasOnlyCurrentPods(deployment) && countAt(&deployment, "/status/replicas") >= pods &&
            countAt(&deployment, "/status/availableReplicas") >= pods;
+}
+
+bool hasEndedRollout(const Json& deployment) {
+    const auto* progressing = api::conditionOf(deployment, "Progressing");
+    const bool hasCompleted =
+        progressing != nullptr && base::viewAt(*progressing, "/reason") == "NewReplicaSetAvailable";
+    return hasRolledOutTo(
+        deployment,
+        hasCompleted ? 0 : std::min<int64_t>(countAt(&deployment, "/spec/replicas"), 1));
 }
 
 std::string countOf(int64_t ready, int64_t wanted) {

@@ -24,6 +24,9 @@ bool hasOnlyCurrentPods(const base::Json& deployment);
 // The same, and at least `pods` are available.
 bool hasRolledOutTo(const base::Json& deployment, int64_t pods);
 
+// It has only current pods, and one is available or has been. Pods that fail later do not undo that.
+bool hasEndedRollout(const base::Json& deployment);
+
 // "2 of 3 pods ready"; while pods move: "3 of 3 pods ready, 1 more for now".
 std::string countOf(int64_t ready, int64_t wanted);
 

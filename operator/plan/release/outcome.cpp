@@ -35,7 +35,7 @@ std::string migrationOutcome(const ScalableApp& app, const Observed& observed) {
 bool workersAreRolledOut(const ScalableApp& app, const Observed& observed) {
     return allWorkersExist(app, observed) &&
            std::ranges::all_of(childrenOf(observed, "workers"), [](const Json* child) {
-               return base::viewAt(*child, "/kind") != "Deployment" || hasOnlyCurrentPods(*child);
+               return base::viewAt(*child, "/kind") != "Deployment" || hasEndedRollout(*child);
            });
 }
 
@@ -45,7 +45,8 @@ bool isRolledOut(const ScalableApp& app, const Observed& observed,
     return workersAreRolledOut(app, observed) &&
            std::ranges::all_of(reports, [](const TierReport& report) {
                return report.tier->name == std::string_view(kWebTier)
-                          ? report.podsAreApplied && report.podsAreSettled
+                          ? report.podsAreApplied &&
+                                (report.podsAreSettled || report.state.doing == kScaledToZero)
                           : report.podsAreApplied || !runsRelease(*report.tier);
            });
 }

@@ -72,16 +72,6 @@ bool hasSameRoute(const api::Worker& one, const api::Worker& other) {
            one.http->path == other.http->path;
 }
 
-// Pods that fail after their rollout has ended hold nothing back.
-bool hasEndedRollout(const Json& deployment) {
-    const auto* progressing = api::conditionOf(deployment, "Progressing");
-    const bool hasCompleted =
-        progressing != nullptr && base::viewAt(*progressing, "/reason") == "NewReplicaSetAvailable";
-    return hasRolledOutTo(
-        deployment,
-        hasCompleted ? 0 : std::min<int64_t>(countAt(&deployment, "/spec/replicas"), 1));
-}
-
 // When `zones` change, such a Deployment serves the outgoing release until the new ones take over.
 const Json* leavingWebDeployment(const TierIntents& wanted, const Observed& observed) {
     for (const auto* child : childrenOf(observed, "web")) {

@@ -83,6 +83,9 @@ Json setStatus(const MemberSet& set, const SetView& view, const std::string& pri
     if (!primary.empty()) {
         out["primary"] = primary;
     }
+    if (const auto outdated = outdatedMembers(view); !outdated.empty()) {
+        out["outdated"] = outdated.size();
+    }
     return out;
 }
 

@@ -311,6 +311,17 @@ def the_next_file_removes_what_a_rollback_restored(shop: Shop) -> None:
     assert shop.running("API_TOKEN", "web") == {None}
 
 
+def the_next_file_removes_the_arguments_of_an_image_rollback(shop: Shop) -> None:
+    shop.spec["web"]["args"] = ["old"]
+    shop.deploy()
+    del shop.spec["web"]["args"]
+    shop.deploy("--image", "shop:2")
+    shop.run("rollback", "shop")
+    assert shop.running("args", "web") == {"old"}
+    shop.deploy("--image", "shop:3")
+    assert shop.running("args", "web") == {""}
+
+
 def an_edit_by_hand_is_named_and_not_promised_to_go(shop: Shop) -> None:
     shop.settings["MAIL_HOST"] = "mail"
     shop.deploy()
@@ -339,6 +350,53 @@ def a_secret_that_will_be_overwritten_is_set(shop: Shop) -> None:
                              ({"ownerReferences": [owner]}, "ExternalSecret vault")):
         shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"metadata": metadata})
         assert f"{writer} writes the Secret keys" in shop.run("secret", "set", "shop", "OTHER", stdin="hush")
+
+
+def lose_a_cache_member(shop: Shop) -> None:
+    shop.spec |= {"cache": {"highlyAvailable": True}, "progressDeadlineSeconds": 30}
+    shop.cluster.controllers.server_images[shop.namespace] = "redis:7"
+    shop.deploy()
+    shop.cluster.controllers.without_node.add((shop.namespace, "shop-redis-2"))
+    shop.cluster.api.call("DELETE", "pods", shop.namespace, "shop-redis-2")
+    shop.await_status("Unschedulable")
+
+
+def good_changes_pass_while_a_server_has_no_node(shop: Shop) -> None:
+    lose_a_cache_member(shop)
+    shop.await_status('"Stalled"')
+    for what, word in (("configmap", "second"), ("migration", "slow"), ("image", "slow")):
+        in_force = shop.change(what, word)
+        assert "not Ready for another reason" in shop.deploy() and in_force()
+    shop.run("deploy", "shop", "--image", "shop:slow")
+
+
+def bad_releases_fail_while_a_server_has_no_node(shop: Shop) -> None:
+    lose_a_cache_member(shop)
+    assert CAUSE in shop.deploy("--image", "shop:crash", code=1)
+    assert "not found" in shop.deploy("--image", "shop:missing", code=1)
+    shop.spec["workers"].append({"name": "new", "args": ["crash"]})
+    assert CAUSE in shop.deploy("--image", "shop:2", code=1)
+    assert "servedAt" not in shop.app()["status"]["web"]["releases"][-1]
+
+
+def additions_of_others_are_named(shop: Shop) -> None:
+    shop.change("migration", "first")
+    assert "keeps" not in shop.deploy()
+    shop.cluster.api.call("PATCH", "scalableapps", shop.namespace, "shop", {"spec": {"migration": {"env": [{"name": "A", "value": "1"}]}}})
+    subprocess.run(["kubectl", "set", "env", "-n", shop.namespace, "deployment/shop-web", "DEBUG=1"], check=True, capture_output=True)
+    said = shop.deploy("--image", "shop:2")
+    assert "does not have: migration.env." in said and "shop-web keeps variables that somebody has added: DEBUG." in said
+    subprocess.run(said.split("To remove them: ")[1].splitlines()[0].split(), check=True, capture_output=True)
+    assert "keeps variables" not in shop.deploy("--image", "shop:2")
+
+
+def an_application_was_created_by_another_tool(shop: Shop) -> None:
+    shop.spec["jobs"] = [{"name": "purge", "schedule": "@daily", "args": ["purge"]}]
+    subprocess.run(["kubectl", "create", "-f", "-"], input=shop.file(), text=True, check=True, capture_output=True)
+    shop.await_status('"Released"')
+    del shop.spec["jobs"]
+    said = shop.deploy()
+    assert "does not have: jobs.purge" in said and "remove CronJob" not in said
 
 
 def a_rollback_names_what_it_skips(shop: Shop) -> None:
@@ -402,14 +460,17 @@ def a_file_has_two_applications_and_namespaces(shop: Shop) -> None:
 def cases() -> dict[str, Callable[[Shop], None]]:
     if GROUP == "table":
         return {f"{what} {outcome.__name__}": partial(outcome, what) for outcome, changes in TABLE.items() for what in changes}
-    stories = [a_secret_comes_with_an_image, restarts_are_turned_off, a_secret_was_applied_by_an_interrupted_deploy,
+    stories = [good_changes_pass_while_a_server_has_no_node, bad_releases_fail_while_a_server_has_no_node,
+               a_secret_comes_with_an_image, restarts_are_turned_off, a_secret_was_applied_by_an_interrupted_deploy,
                another_tool_has_changed_a_configmap, a_missing_secret_is_created, a_secret_is_set_while_a_migration_has_failed,
                an_earlier_migration_is_not_shown_again, values_are_hidden_unless_asked_for, a_file_has_two_applications_and_namespaces,
                a_rollback_ends_a_hold_with_a_changed_configmap, a_secret_comes_with_the_return_to_the_serving_image,
                another_application_reads_the_secret, a_shell_command_has_secrets, a_variable_is_miswritten,
                a_secret_is_applied_before_a_refused_application, a_rollback_names_what_it_skips,
                a_fix_with_a_slow_migration_follows_a_crash, the_next_file_removes_what_a_rollback_restored,
-               an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret, a_secret_that_will_be_overwritten_is_set]
+               an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret, a_secret_that_will_be_overwritten_is_set,
+               additions_of_others_are_named, an_application_was_created_by_another_tool,
+               the_next_file_removes_the_arguments_of_an_image_rollback]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}

@@ -67,6 +67,7 @@ class Controllers:
         self.started: dict[str, dict[str, str]] = {}
         self.logs: dict[tuple[str, str], list[str]] = {}
         self.server_images: dict[str, str] = {}  # by namespace: what a new pod of a StatefulSet pulls
+        self.without_node: set[tuple[str, str]] = set()  # namespaces and names of pods
         self._next_attempt: dict[str, float] = {}
         self._pods: list[Json] = []
         self._serial = 0
@@ -143,11 +144,12 @@ class Controllers:
         pods = self._pods_of(servers)
         wanted = template["spec"]["containers"][0]
         current = [pod for pod in pods if pod["spec"]["containers"][0]["resources"] == wanted["resources"]]
-        if not pods:
+        names = {f"{servers['metadata']['name']}-{number}" for number in range(servers["spec"]["replicas"])}
+        if missing := names - {pod["metadata"]["name"] for pod in pods}:
             wanted["image"] = self.server_images[servers["metadata"]["namespace"]]
             template["spec"].setdefault("volumes", []).extend(
                 {"name": claim["metadata"]["name"], "emptyDir": {}} for claim in servers["spec"].get("volumeClaimTemplates", []))
-            self._create("pods", servers, "StatefulSet", servers["metadata"]["name"] + "-0", template)
+            self._create("pods", servers, "StatefulSet", min(missing), template)
         elif not current:
             self._change("DELETE", "pods", pods[0])
         ready = sum(map(is_ready, current))
@@ -186,6 +188,10 @@ class Controllers:
 
     def _start(self, pod: Json) -> None:
         meta, container = pod["metadata"], pod["spec"]["containers"][0]
+        if (meta["namespace"], meta["name"]) in self.without_node:
+            self._report("pods", pod, {"conditions": [{"type": "PodScheduled", "status": "False", "reason": "Unschedulable",
+                                                       "lastTransitionTime": meta["creationTimestamp"]}]})
+            return
         before = pod.get("status", {})
         read = self._read(meta["namespace"], container)
         status: Json = {"name": container["name"], "ready": False, "restartCount": 0}

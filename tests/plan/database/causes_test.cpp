@@ -55,6 +55,7 @@ TEST(DatabaseCauses, AStandbyThatIsBeingClonedIsStarting) {
 TEST(DatabaseCauses, AStandbysCopyHasNoDeadline) {
     const auto isStalledAfterAnHour = [](const char* state) {
         auto spec = app(R"({"replicas":1})");
+        spec.web.replicas = 0;  // or their missing pods would stall it
         auto seen = running(spec, {{"leader"}, {"replica", {.ready = false, .state = state}}});
         for (int i = 0; i < 3; ++i, seen.now += std::chrono::minutes(30)) {
             const auto status = plan::planApp(spec, seen).status;

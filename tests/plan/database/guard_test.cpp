@@ -356,6 +356,7 @@ TEST_F(Guard, AReleaseRunsUntilItsLastPodHasEnded) {
 }
 
 TEST_F(Guard, ACauseThatAPrimaryFindsAtTheEndIsAdded) {
+    run(kAlone);
     run(kAlone, guarded());
     answer("Ready", {{"unenforced", "evicted"}});
     endJob(job(), "Complete");

@@ -249,8 +249,7 @@ class Walker {
             throw Violation(fresh.isReady() ? rule::kUndo : rule::kRest, reasonOfReady(cluster_));
         }
         const auto& releases = base::arrayAt(cluster_.status(), "/web/releases");
-        if (cluster_.app().web.leastReplicas() > 0 &&
-            (releases.empty() || !releases.back().contains("servedAt"))) {
+        if (releases.empty() || !releases.back().contains("servedAt")) {
             throw Violation(rule::kServed, base::dumpJson(releases));
         }
         promises_.noteRest();

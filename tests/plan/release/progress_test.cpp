@@ -89,6 +89,14 @@ TEST_F(Progress, APodGetsAStartupTimeThatIsLongerThanTheDeadline) {
     EXPECT_EQ(stalledAfter(6s), "ProgressDeadlineExceeded");
 }
 
+TEST_F(Progress, AWorkerDoesNotGetTheStartupTimeOfAnother) {
+    const std::string slow = R"({"name": "slow", "health": {"port": 80, "startupSeconds": 1800}})";
+    begin(R"({"workers": [)" + slow + "]}");
+    release("shop:1", R"({"workers": [{"name": "mail"}, )" + slow + "]}", "workers");
+    EXPECT_EQ(stalledAfter(31s), "ProgressDeadlineExceeded");
+    EXPECT_FALSE(lastRelease().contains("servedAt")) << "its new worker has never run";
+}
+
 TEST_F(Progress, TheCauseSaysWhetherAnImageWasRefused) {
     begin();
     release("shop:2", "{}", "web");
@@ -171,6 +179,8 @@ TEST_F(Progress, AQuotaStallsARolloutOnlyIfNoOutgoingPodFreesIt) {
     EXPECT_EQ(stalledAfter(1s), "");
     outgoing.erase("deletionTimestamp");
     setReady(newestWebPod(), true);
+    EXPECT_EQ(stalledAfter(1s), "QuotaExceeded") << "no old pod has ended";
+    (*cluster_.find("Deployment", "shop-web"))["status"]["replicas"] = 3;
     EXPECT_EQ(stalledAfter(1s), "") << "the ReplicaSet has not tried again yet";
     EXPECT_EQ(stalledAfter(10min), "QuotaExceeded");
 }
