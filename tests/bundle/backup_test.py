@@ -286,6 +286,22 @@ class BesideAnUpload(VolumeBackups):
             self.backup.evaluate("from scalableapp.backup import pgbackrest\npgbackrest.Configuration('repository').run(*values)", command)
 
 
+class BehindAFailure(VolumeBackups):
+    def test_a_request_does_not_get_the_failure_of_the_backup_before_it(self) -> None:
+        checkpointer = int(self.primary.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'"))
+        os.kill(checkpointer, signal.SIGSTOP)  # a backup begins with a checkpoint
+        request = (self.python, "-I", "-m", "backup.request", "backup", "full")
+        self.backup.start(*request)
+        waiting = "FROM pg_stat_activity WHERE wait_event LIKE 'Checkpoint%' AND backend_type = 'client backend'"
+        eventually("the first backup waits", lambda: self.primary.sql("SELECT pid " + waiting))
+        second = self.backup.start(*request)
+        time.sleep(5)  # no status shows that the request has arrived
+        self.primary.sql("SELECT pg_terminate_backend(pid) " + waiting)
+        time.sleep(3)  # so that the request polls before the next backup ends
+        os.kill(checkpointer, signal.SIGCONT)
+        self.assertEqual(second.wait(120), 0)
+
+
 class Stalled(VolumeBackups):
     def waiting(self) -> int:
         return len(glob.glob(self.primary.data + "/pg_wal/archive_status/*.ready"))

@@ -299,6 +299,7 @@ class Repository:
         in_a_row = 0
         while True:
             self.wake.clear()
+            requested = self.requested
             try:
                 self.step()
                 self.problem, in_a_row = None, 0
@@ -306,7 +307,9 @@ class Repository:
             except Exception as error:
                 self.problem = error if isinstance(error, pgbackrest.Problem) else pgbackrest.Problem("BackupFailed", repr(error))
                 logger.error("%s", self.problem)
-                self.failures, self.system = self.failures + 1, None
+                self.system = None
+                if self.requested == requested:  # a request that came meanwhile gets an attempt of its own, at once
+                    self.failures += 1
                 # A backup that fails at its end is expensive to repeat.
                 longest = LONGEST_RETRY_SECONDS if self.problem.reason == "BackupFailed" else 30
                 pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1

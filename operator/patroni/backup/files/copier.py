@@ -126,6 +126,7 @@ class Copier:
         in_a_row = 0
         while True:
             self.wake.clear()
+            requested = self.requested
             try:
                 self.step()
                 self.problem, in_a_row = None, 0
@@ -133,7 +134,8 @@ class Copier:
             except Exception as error:
                 self.problem = error if isinstance(error, Problem) else Problem("BackupFailed", repr(error))
                 logger.error("%s", self.problem)
-                self.failures += 1
+                if self.requested == requested:  # a request that came meanwhile gets an attempt of its own, at once
+                    self.failures += 1
                 longest = LONGEST_RETRY_SECONDS if self.problem.reason == "BackupFailed" else 30
                 pause, in_a_row = min(FIRST_RETRY_SECONDS << min(in_a_row, 8), longest), in_a_row + 1
             self.wake.wait(pause)
