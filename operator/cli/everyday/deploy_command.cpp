@@ -49,14 +49,14 @@ bool keepsChangedConfig(const DeployedApp& deployed) {
 }
 
 // The remedy of a failed migration may be a Secret or the data, which the operator does not see. So
-// a new deployment of the same release is a new attempt. Returns whether a Job was deleted.
-bool repeatFailedMigration(const NamedApp& app, const Json& before) {
+// a new deployment of the same release is a new attempt. Returns the deleted Jobs' UIDs.
+std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& before) {
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
     if (!spec || !spec->migration || spec->management == api::Management::Observe ||
         base::viewAt(before, "/status/rootCause/tier") != "migration" ||
         !api::hasCondition(before, "Stalled") ||
         base::viewAt(before, "/status/migration/job") != plan::migrationName(*spec)) {
-        return false;
+        return {};
     }
     const auto& type = *reconcile::childType("batch/v1", "Job");
     const auto jobs =
@@ -68,16 +68,16 @@ bool repeatFailedMigration(const NamedApp& app, const Json& before) {
     // The Jobs of a release's shards end with the same hash.
     const auto name = plan::migrationName(*spec);
     const auto release = name.substr(name.rfind('-'));
-    bool any = false;
+    std::vector<std::string> deleted;
     for (const auto& job : jobs ? jobs->items : std::vector<kube::ObjectPtr>()) {
         const auto& meta = job->meta();
         if (plan::endedAs(job->json(), "Failed") != nullptr && meta.key.name.ends_with(release) &&
             app.client.remove(type, meta.key, meta.uid, {})) {
             std::cout << "Running the failed migration again (Job " << meta.key.name << ")\n";
-            any = true;
+            deleted.push_back(meta.uid);
         }
     }
-    return any;
+    return deleted;
 }
 
 // The database, or an application that is not in the file, may read a Secret of the file.
@@ -113,7 +113,7 @@ int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Man
                               .before = std::make_optional<Json>(deployed.before),
                               .written = std::make_optional<Json>(app.json),
                               .config = &deployed.config,
-                              .repeatsMigration = repeatFailedMigration(app, deployed.before)});
+                              .deletedJobs = repeatFailedMigration(app, deployed.before)});
     });
     if (code == kFailed && keepsChangedConfig(deployed)) {
         std::cerr << kConfigStaysChanged;

@@ -366,7 +366,7 @@ class RolloutFollower {
                        : std::chrono::seconds(0);
         }
         if (cause.pod.empty()) {
-            const bool changed = goal_.repeatsMigration || !deployments_.empty() ||
+            const bool changed = !goal_.deletedJobs.empty() || !deployments_.empty() ||
                                  base::intAt(before_, "/metadata/generation") !=
                                      base::intAt(now, "/metadata/generation");
             return changed ? kShortestRetry : std::chrono::seconds(0);
@@ -408,7 +408,12 @@ class RolloutFollower {
         }
         const bool runs = !api::hasCondition(now, "Migrated");
         if (runs || migrationRan_ || (job != job_ && hasEndedSinceStart(job))) {
-            printNewLogLines(app_, "batch.kubernetes.io/job-name=" + job, printed_);
+            // The pods of a failed attempt have the same Job name, and go only a moment later.
+            auto selector = "batch.kubernetes.io/job-name=" + job;
+            for (const auto& uid : goal_.deletedJobs) {
+                selector += ",batch.kubernetes.io/controller-uid!=" + uid;
+            }
+            printNewLogLines(app_, selector, printed_);
         }
         migrationRan_ = runs;
         job_ = job;

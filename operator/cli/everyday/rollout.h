@@ -26,8 +26,7 @@ struct RolloutGoal {
     std::optional<base::Json> written = {};
     // Brought into force once the operator has applied the release. It must outlive the call.
     ConfigChanges* config = nullptr;
-    // The command has deleted the Job of a migration that had failed.
-    bool repeatsMigration = false;
+    std::vector<std::string> deletedJobs = {};  // UIDs of the failed migrations that it repeats
 };
 
 struct RolloutState {

@@ -33,13 +33,14 @@ TEST_F(Deploy, ARollbackTakesTheLastReleaseDespiteAForeignVariable) {
     ASSERT_TRUE(kubectl({"set", "env", "deployment/shop-web", "DEBUG=1"}).ok());
     const auto second = deploy(", env: [{name: MODE, value: second}]");
     ASSERT_TRUE(second.ok()) << second.out << second.err;
-    const auto third = deploy("");
+    const std::string withoutVariable = ", health: {startupSeconds: 70}";
+    const auto third = deploy(withoutVariable);
     ASSERT_TRUE(third.ok()) << third.out << third.err;
 
     const auto back = plugin({"release", "rollback", "shop"}, 180s);
     ASSERT_TRUE(back.ok()) << back.out << back.err;
     EXPECT_THAT(variablesOfPods(), HasSubstr("second"));
-    ASSERT_TRUE(deploy("").ok());
+    ASSERT_TRUE(deploy(withoutVariable).ok());
     EXPECT_THAT(variablesOfPods(), testing::Not(HasSubstr("second")));
 }
 
