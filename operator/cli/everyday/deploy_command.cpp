@@ -107,13 +107,12 @@ int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Man
     const int code = withApp(globals, deployed.key.name, [&](const NamedApp& app) {
         warnOfForeignSettings(app, deployed.inFile);
         warnOfOtherReaders(app, deployed.config, inFile);
-        return followRollout(app,
-                             {.image = deployed.inFile.app.web.image,
-                              .timeoutSeconds = timeoutSeconds,
-                              .before = std::make_optional<Json>(deployed.before),
-                              .written = std::make_optional<Json>(app.json),
-                              .config = &deployed.config,
-                              .deletedJobs = repeatFailedMigration(app, deployed.before)});
+        return followRollout(app, {.image = deployed.inFile.app.web.image,
+                                   .timeoutSeconds = timeoutSeconds,
+                                   .before = std::make_optional<Json>(deployed.before),
+                                   .written = std::make_optional<Json>(app.json),
+                                   .config = &deployed.config,
+                                   .deletedJobs = repeatFailedMigration(app, deployed.before)});
     });
     if (code == kFailed && keepsChangedConfig(deployed)) {
         std::cerr << kConfigStaysChanged;

@@ -74,8 +74,9 @@ std::string remedyOf(const Cluster& db, const DatabaseCluster& cluster, const st
     }
     for (const auto& member : cluster.members) {
         if (member.streams() && isSound(member)) {
-            return "Make another member the primary: kubectl scalableapp switchover" + ofApp +
-                   " --to " + member.name + ". Then let this one clone it: " + clone;
+            return ("Make another member the primary: kubectl scalableapp switchover" + ofApp +
+                    " --to " + member.name + ". Then let this one clone it: ")
+                .append(clone);
         }
     }
     return "No standby can replace it. If only an index is damaged, run REINDEX" +

@@ -6,6 +6,7 @@
 #include "plan/database/members.h"
 #include "plan/plan.h"
 #include "plan/root_cause.h"
+#include "plan/status.h"
 
 namespace {
 
@@ -52,19 +53,26 @@ TEST(DatabaseCauses, AStandbyThatIsBeingClonedIsStarting) {
                 HasSubstr("Starting: shop-pg-1 is copying the primary's data"));
 }
 
-TEST(DatabaseCauses, AStandbysCopyHasNoDeadline) {
-    const auto isStalledAfterAnHour = [](const char* state) {
+TEST(DatabaseCauses, AStandbysCopyStopsOnlyTheDatabasesDeadline) {
+    const auto stalledAfterAnHour = [](const char* state, const std::set<std::string>& tiers) {
         auto spec = app(R"({"replicas":1})");
-        spec.web.replicas = 0;  // or their missing pods would stall it
         auto seen = running(spec, {{"leader"}, {"replica", {.ready = false, .state = state}}});
         for (int i = 0; i < 3; ++i, seen.now += std::chrono::minutes(30)) {
-            const auto status = plan::planApp(spec, seen).status;
+            std::vector<plan::TierReport> reports;
+            for (const auto& tier : plan::tiers()) {
+                if (tiers.contains(tier.name)) {
+                    reports.push_back({.tier = &tier, .state = tier.state(spec, seen)});
+                }
+            }
+            const auto status = plan::judge(spec, reports, "", seen.now, std::nullopt).status;
             spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
         }
-        return api::findCondition(spec.conditions, "Stalled") != nullptr;
+        const auto* stalled = api::findCondition(spec.conditions, "Stalled");
+        return stalled == nullptr ? "" : stalled->message.substr(0, stalled->message.find(':'));
     };
-    EXPECT_FALSE(isStalledAfterAnHour("creating replica"));
-    EXPECT_TRUE(isStalledAfterAnHour("starting"));
+    EXPECT_EQ(stalledAfterAnHour("creating replica", {"database"}), "");
+    EXPECT_EQ(stalledAfterAnHour("starting", {"database"}), "database");
+    EXPECT_EQ(stalledAfterAnHour("creating replica", {"database", "web"}), "web");
 }
 
 api::Condition conditionOf(const char* type, const std::vector<Member>& members) {
