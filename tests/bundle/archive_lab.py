@@ -136,9 +136,12 @@ class ArchiveLab(BackedUpLab):
         time.sleep(6)
 
     def long_transaction(self) -> None:
-        """Writes many segments without a commit, as a large migration does."""
+        """Writes many segments without a commit, as a large migration does. Unlike its writes, these functions ignore a write stop."""
         self.order()
-        self.primary().ask(*["SELECT pg_logical_emit_message(false, '', '')", "SELECT pg_switch_wal()"] * 10)
+        for _ in range(10):
+            self.primary().ask(*(f"SELECT {call} WHERE current_setting('transaction_read_only') = 'off'"
+                                 for call in ("pg_logical_emit_message(false, '', '')", "pg_switch_wal()")))
+            time.sleep(0.2)  # as fast as fill()
         happens(lambda: not self.primary().waiting_segments(), 3)
 
     def fill(self) -> None:
