@@ -71,7 +71,8 @@ TEST(MemberSet, IsPublishedWithItsPrimaryAndBinding) {
     const auto seen = threeOutdated();
     EXPECT_EQ(plan::setStatus(kSet, plan::observeSet(kSet, seen), "shop-pg-1"),
               *base::parseJson(R"({"name":"shop-pg","tier":"database","id":"main","size":3,
-                                   "ready":2,"binding":"shop-database","primary":"shop-pg-1"})"));
+                                   "ready":2,"binding":"shop-database","primary":"shop-pg-1",
+                                   "outdated":3})"));
 }
 
 }  // namespace
