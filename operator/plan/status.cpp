@@ -24,8 +24,7 @@ struct Trouble {
     bool needsHelp = false;
     bool known = false;    // a cause beyond "it is on its way"
     bool serving = false;  // it hurts nobody yet: the autoscaler cannot add pods
-    bool isOutdated = false;
-    Told told;  // the message as fields
+    Told told;             // the message as fields
     std::optional<base::WallTime> stepBeganAt;
 };
 
@@ -46,7 +45,6 @@ Trouble troubleOf(const TierReport& report) {
         if (out.known) {
             out.reason = state.cause->reason;
             out.since = report.causeIsOutdated ? "" : state.cause->since;
-            out.isOutdated = report.causeIsOutdated;
         }
     }
     return out;
@@ -143,9 +141,7 @@ base::WallTime beginOf(const ScalableApp& app, const Trouble& trouble, base::Wal
         return since;
     }
     const auto begin = beginInConditions(app, now);
-    return trouble.known && !trouble.isOutdated
-               ? begin
-               : std::max(begin, trouble.stepBeganAt.value_or(begin));
+    return std::max(begin, trouble.stepBeganAt.value_or(begin));
 }
 
 class Judge {

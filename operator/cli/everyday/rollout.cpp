@@ -160,6 +160,20 @@ std::string settingsChangedSince(const Json& written, const Json& now) {
     return out;
 }
 
+// The pods of a release that has failed stay until the Deployment's controller has made new ones.
+void keepNewestRevision(const Json& deployment, std::vector<Json>& pods) {
+    if (pods.empty() || plan::countAt(&deployment, "/status/updatedReplicas") == 0 ||
+        plan::countAt(&deployment, "/status/observedGeneration") <
+            plan::countAt(&deployment, "/metadata/generation")) {
+        pods.clear();
+        return;
+    }
+    const auto newest = std::ranges::max_element(
+        pods, {}, [](const Json& pod) { return textAt(pod, "/metadata/creationTimestamp"); });
+    const std::string owner(api::controllerOf(*newest).name);
+    std::erase_if(pods, [&](const Json& pod) { return api::controllerOf(pod).name != owner; });
+}
+
 class RolloutFollower {
   public:
     RolloutFollower(const NamedApp& app, const RolloutGoal& goal)
@@ -306,8 +320,11 @@ class RolloutFollower {
     // The status names one cause, which may be another one or older than the restart.
     std::optional<int> judgePods(const Json& now, const Json& deployment) {
         const auto selector = selectorOfPods(deployment);
-        const auto pods = selector.empty() ? std::vector<Json>()
-                                           : podsOf(app_.client, app_.key, selector).valueOr({});
+        auto pods = selector.empty() ? std::vector<Json>()
+                                     : podsOf(app_.client, app_.key, selector).valueOr({});
+        if (!goal_.image.empty()) {
+            keepNewestRevision(deployment, pods);
+        }
         const std::string tier(plan::tierOf(deployment));
         for (const auto& pod : pods) {
             auto cause = api::isDeleting(pod) ? std::nullopt : plan::causeOfPod(pod);
@@ -341,7 +358,9 @@ class RolloutFollower {
         }
         if (hasFailed && waited() >= patience(now)) {
             last_.isEarlier = last_.isEarlier && cause.pod.empty();
-            last_.prefix = prefixForDeadline(now);
+            last_.prefix = isOfServerLeftAlone(before_, now, rootCauseOf(now)) && isInRelease(cause)
+                               ? ""
+                               : prefixForDeadline(now);
             return ++failedPolls_ < kPollsUntilFailure ? std::nullopt : std::optional(fail());
         }
         failedPolls_ = 0;

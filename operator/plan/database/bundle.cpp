@@ -9,7 +9,6 @@
 #include "plan/database/observed.h"
 #include "plan/database/parameters.h"
 #include "plan/database/pods.h"
-#include "plan/database/sharding/clusters.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
@@ -256,11 +255,13 @@ bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed,
 }
 
 bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed) {
-    auto clusters = app.database && app.database->sharding ? furtherClusters(app, observed)
-                                                           : std::set<int64_t>();
-    clusters.insert(0);
-    return std::ranges::any_of(
-        clusters, [&](int64_t cluster) { return databaseSlotsAreFull(app, observed, cluster); });
+    for (int64_t cluster = 0; cluster < api::kMostClusters; ++cluster) {
+        if ((cluster == 0 || app.remembered.cluster(cluster).listed) &&
+            databaseSlotsAreFull(app, observed, cluster)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 int64_t maxConnections(const api::Database& database) {

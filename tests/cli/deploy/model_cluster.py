@@ -166,7 +166,8 @@ class Controllers:
         elif (end := {"Succeeded": "Complete", "Failed": "Failed"}.get(pods[0].get("status", {}).get("phase"))):
             types = ["SuccessCriteriaMet" if end == "Complete" else "FailureTarget", end]
             self._report("jobs", job, {"conditions": [{"type": one, "status": "True", "lastTransitionTime": now()} for one in types],
-                                       "startTime": job["metadata"]["creationTimestamp"], "completionTime": now() if end == "Complete" else None})
+                                       "startTime": job["metadata"]["creationTimestamp"],
+                                       "completionTime": now() if end == "Complete" else None})
 
     def _read(self, namespace: str, container: Json) -> dict[str, str] | str:
         """The image, the arguments and the variables, or the name of a Secret that is missing."""

@@ -32,6 +32,13 @@ TEST(FaultsOfWalks, TheFixOfAServerIsNotStalledByTheOldPods) {
     }
 }
 
+TEST(FaultsOfWalks, ACauseThatLeavesItReadyDoesNotStallASlowRollout) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"database": {}})"),
+         stepOf(R"({"database": {"locale": "de-DE", "resources": {"limits": {"cpu": 2}}}})",
+                kUntilRest, Mishap::PodsStartSlowly)});
+}
+
 TEST(FaultsOfWalks, ASetThatIsDroppedNeedNotFitTheNewPersistence) {
     expectEveryPromiseKept(
         {stepOf(R"({"cache": {}})"),
