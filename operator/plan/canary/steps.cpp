@@ -432,7 +432,8 @@ class CanarySteps {
 
     // The canary keeps its visitors until the web tier has the release, too.
     void finishPromotion() {
-        if (seen_.rolledOutRelease == release_) {
+        const bool isScaledToZero = app_.web.leastReplicas() == 0 && seen_.readyWebPods == 0;
+        if (seen_.rolledOutRelease == release_ || isScaledToZero) {
             enter(kPromoted);
             record_.replicas = 0;
             record_.shareUntil = {};

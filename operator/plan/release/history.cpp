@@ -120,6 +120,15 @@ void closeRelease(Json& entry, const Json& next) {
     }
 }
 
+// The release that had taken its place was never applied, as while the application is paused.
+void reopenRelease(Json& entry) {
+    if (api::releaseServedAt(entry).empty()) {
+        entry.erase("finishedAt");
+    } else {
+        entry["outcome"] = api::kReleasedOutcome;
+    }
+}
+
 void writeOutcome(const ReleaseOutcome& outcome, HeldBy holder, const std::string& now,
                   Json& entry) {
     entry["outcome"] = outcome.outcome;
@@ -202,7 +211,11 @@ void reportHistory(const Releases& releases, const Observed& observed,
     const auto record = currentRecord(app, observed);
     const int64_t number = record.releases.back().number;
     const auto now = base::formatTime(observed.now);
-    std::erase_if(history, [&](const Json& entry) { return numberOfRelease(entry) > number; });
+    const auto isLater = [&](const Json& entry) { return numberOfRelease(entry) > number; };
+    if (std::erase_if(history, isLater) > 0 && !history.empty() &&
+        numberOfRelease(history.back()) == number) {
+        reopenRelease(history.back());
+    }
     if (history.empty() || numberOfRelease(history.back()) != number) {
         auto entry = describedRelease(app, record.releases, now);
         if (!history.empty()) {

@@ -179,5 +179,29 @@ TEST(FaultsOfWalks, ACanaryPodThatNeverEndsHoldsUpNoFinishedRelease) {
               "True");
 }
 
+TEST(FaultsOfWalks, TheMistakeOfADroppedTierStallsNothing) {
+    expectEveryPromiseKept({stepOf(R"({"database": {}})"),
+                            stepOf(R"({"web": {"image": "shop:2"}, "database":
+                    {"parameters": [{"name": "autovacuum_analyze_scale_factor", "value": "b"}]}})"),
+                            stepOf(R"({"web": {"image": "shop:3"}, "database": null})")});
+}
+
+TEST(FaultsOfWalks, APromotionEndsWithoutWebPods) {
+    for (const int rounds : {3, 6, 9, 12}) {
+        expectEveryPromiseKept({stepOf(kWithCanary), stepOf(kSecondImage, rounds),
+                                stepOf(R"({"web": {"replicas": 0}})")});
+    }
+}
+
+TEST(FaultsOfWalks, AnImageThatWasOnlyAskedForInAPauseEndsNoRelease) {
+    for (const int rounds : {2, 9, kUntilRest}) {
+        expectEveryPromiseKept(
+            {stepOf(kSecondImage, rounds),
+             stepOf(R"({"web": {"image": "shop:1"}, "management": "Observe"})", 9),
+             stepOf(R"({"web": {"image": "shop:2"}, "management": null})")},
+            4);
+    }
+}
+
 }  // namespace
 }  // namespace model_test

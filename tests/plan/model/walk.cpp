@@ -41,6 +41,15 @@ Json withBrokenField(Json spec, const Step& step) {
     return spec;
 }
 
+bool namesRemedy(const ModelCluster& cluster) {
+    const auto& status = cluster.status();
+    return !textAt(status, "/rootCause/fix").empty() || !cluster.lastPlan().refusals.empty() ||
+           !cli::remedyFor(
+                textAt(status, "/rootCause/reason"),
+                {.namespace_ = "ns", .app = "shop", .tier = textAt(status, "/rootCause/tier")})
+                .empty();
+}
+
 // `step` does one round. Time passes only when nothing else is left to do.
 void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
     int quiet = 0;
@@ -65,8 +74,8 @@ void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
             continue;
         }
         // A canary's share expires unless it is renewed, also while its rollout needs help.
-        const bool onlyRenewsShare = !textAt(cluster.status(), "/canary/shareUntil").empty() &&
-                                     !textAt(cluster.status(), "/rootCause/fix").empty();
+        const bool onlyRenewsShare =
+            !textAt(cluster.status(), "/canary/shareUntil").empty() && namesRemedy(cluster);
         if (!wait || *wait > 1h || onlyRenewsShare) {
             break;
         }
@@ -77,15 +86,6 @@ void bringToRest(ModelCluster& cluster, const std::function<bool()>& step) {
 std::string reasonOfReady(const ModelCluster& cluster) {
     const auto* ready = api::findCondition(cluster.app().conditions, "Ready");
     return ready == nullptr ? "no condition" : ready->reason + ": " + ready->message;
-}
-
-bool namesRemedy(const ModelCluster& cluster) {
-    const auto& status = cluster.status();
-    return !textAt(status, "/rootCause/fix").empty() || !cluster.lastPlan().refusals.empty() ||
-           !cli::remedyFor(
-                textAt(status, "/rootCause/reason"),
-                {.namespace_ = "ns", .app = "shop", .tier = textAt(status, "/rootCause/tier")})
-                .empty();
 }
 
 // A canary needs visitors.
