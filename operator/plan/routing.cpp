@@ -154,7 +154,9 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
 
 Json originService(const ScalableApp& app, const Observed& observed) {
     const char* entry = nextEntry(app, observed, tierCalled(kEdgeTier).proxy->behind);
-    return serviceTo(app, originName(app), kEdgeTier, entry);
+    Json out = serviceTo(app, originName(app), kEdgeTier, entry);
+    out["spec"]["selector"] = distinctSelector(selectorFor(app, entry), SelectorMark::Component);
+    return out;
 }
 
 std::optional<base::WallTime> webAskedUntil(const ScalableApp& app, const Observed& observed) {

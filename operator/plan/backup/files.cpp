@@ -28,11 +28,12 @@ bool hasFiles(const Cluster& db) {
 
 Json copierService(const api::ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", filesName(app.name), kBackupTier);
-    out["spec"] = {{"selector", selectorFor(app, kBucketTier)},
-                   {"ports", Json::array({{{"name", "admin"},
-                                           {"port", kFilesPort},
-                                           {"targetPort", kFilesPort},
-                                           {"protocol", "TCP"}}})}};
+    out["spec"] = {
+        {"selector", distinctSelector(selectorFor(app, kBucketTier), SelectorMark::Component)},
+        {"ports", Json::array({{{"name", "admin"},
+                                {"port", kFilesPort},
+                                {"targetPort", kFilesPort},
+                                {"protocol", "TCP"}}})}};
     return out;
 }
 

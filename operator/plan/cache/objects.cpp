@@ -26,6 +26,13 @@ Json service(const ScalableApp& app, const CacheSet& set, const std::string& nam
     return out;
 }
 
+Json serviceForClients(const ScalableApp& app, const CacheSet& set, const char* suffix, Json port,
+                       SelectorMark mark) {
+    Json out = service(app, set, set.name + suffix, Json::array({std::move(port)}));
+    out["spec"]["selector"] = distinctSelector(out["spec"]["selector"], mark);
+    return out;
+}
+
 // Members look for one another before they are ready. One that was deleted gets the address again
 // that all others know.
 Json memberService(const ScalableApp& app, const CacheSet& set, int64_t place,
@@ -87,17 +94,18 @@ void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observe
         service(app, set, set.name, Json::array({port("redis", kRedisPort, kRedisPort)}));
     headless["spec"]["clusterIP"] = "None";
     out.objects.push_back(std::move(headless));
-    out.objects.push_back(
-        service(app, set, set.name + "-rw",
-                Json::array({port("redis", kRedisPort, several ? kPrimaryPort : kRedisPort)})));
-    out.objects.push_back(
-        service(app, set, set.name + "-ro",
-                Json::array({port("redis", kRedisPort, several ? kReplicaPort : kRedisPort)})));
+    out.objects.push_back(serviceForClients(
+        app, set, "-rw", port("redis", kRedisPort, several ? kPrimaryPort : kRedisPort),
+        SelectorMark::Component));
+    out.objects.push_back(serviceForClients(
+        app, set, "-ro", port("redis", kRedisPort, several ? kReplicaPort : kRedisPort),
+        SelectorMark::Instance));
     if (!several) {
         return;
     }
-    out.objects.push_back(service(app, set, set.name + "-sentinel",
-                                  Json::array({port("sentinel", kSentinelPort, kSentinelPort)})));
+    out.objects.push_back(serviceForClients(app, set, "-sentinel",
+                                            port("sentinel", kSentinelPort, kSentinelPort),
+                                            SelectorMark::PartOf));
     for (int64_t i = 0; i < set.members; ++i) {
         out.objects.push_back(memberService(app, set, i, observed));
     }

@@ -31,6 +31,23 @@ base::Json selectorFor(const api::ScalableApp& app, const std::string& tier) {
     return out;
 }
 
+base::Json distinctSelector(base::Json selector, SelectorMark mark) {
+    const std::string app = selector.at(api::kAppLabel);
+    const std::string tier = selector.at(api::kTierLabel);
+    switch (mark) {
+        case SelectorMark::Component:
+            selector["app.kubernetes.io/component"] = tier;
+            break;
+        case SelectorMark::Instance:
+            selector["app.kubernetes.io/instance"] = app;
+            break;
+        case SelectorMark::PartOf:
+            selector["app.kubernetes.io/part-of"] = app;
+            break;
+    }
+    return selector;
+}
+
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
                    const std::string& kind, const std::string& name, const std::string& tier) {
     base::Json metadata{

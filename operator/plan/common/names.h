@@ -24,6 +24,11 @@ base::Json labelsFor(const api::ScalableApp& app, const std::string& tier);
 // What selects the pods of a tier: never changes, a Deployment's selector cannot.
 base::Json selectorFor(const api::ScalableApp& app, const std::string& tier);
 
+// Some admission policies refuse a Service whose selector another one has. Every pod of a tier has had
+// these labels since the first release and no patch can change them, so the selector keeps its pods.
+enum class SelectorMark { Component, Instance, PartOf };
+base::Json distinctSelector(base::Json selector, SelectorMark mark);
+
 // Identity, labels and owner reference; the caller adds what the object is about.
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
                    const std::string& kind, const std::string& name, const std::string& tier);

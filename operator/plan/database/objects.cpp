@@ -129,7 +129,7 @@ bool losesOnlyStandby(const Cluster& db, const Observed& observed) {
 
 // Standbys, as long as one is ready: reading goes on at the primary otherwise.
 Json readSelector(const Cluster& db, const Observed& observed) {
-    Json out = selectorFor(db.app, db.tier());
+    Json out = distinctSelector(selectorFor(db.app, db.tier()), SelectorMark::Component);
     auto pods = childrenOf(observed, db.tier());
     bool standbys = std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
         return base::textAt(*pod, "/kind") == "Pod" && api::isReadyPod(*pod) &&

@@ -272,7 +272,7 @@ Json budgetOf(const ScalableApp& app) {
 Json podsService(const ScalableApp& app, const std::string& name, const Json& selector) {
     Json out = childOf(app, "v1", "Service", name, kBalancerTier);
     out["spec"] = {{"clusterIP", "None"},
-                   {"selector", selector},
+                   {"selector", distinctSelector(selector, SelectorMark::PartOf)},
                    {"ports", Json::array({{{"name", kWebPort},
                                            {"port", kBalancerPort},
                                            {"targetPort", kWebPort},

@@ -63,7 +63,10 @@ Json serviceOf(const ScalableApp& app) {
 Json peersServiceOf(const ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", poolerPeersName(app), kPoolerTier);
     out["spec"] = serviceOf(app)["spec"];
-    out["spec"].update({{"clusterIP", "None"}, {"publishNotReadyAddresses", true}});
+    out["spec"].update(
+        {{"clusterIP", "None"},
+         {"publishNotReadyAddresses", true},
+         {"selector", distinctSelector(selectorFor(app, kPoolerTier), SelectorMark::Component)}});
     return out;
 }
 

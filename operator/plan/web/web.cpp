@@ -228,7 +228,9 @@ void keepPods(Handover& handover) {
 // The public Service leads to what stands before the pods, and may be open to the outside.
 Json portsService(const ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", app.name + "-ports", kWebTier);
-    out["spec"] = {{"type", "ClusterIP"}, {"selector", selectorFor(app, kWebTier)}};
+    out["spec"] = {
+        {"type", "ClusterIP"},
+        {"selector", distinctSelector(selectorFor(app, kWebTier), SelectorMark::Instance)}};
     for (const auto& port : app.web.ports) {
         out["spec"]["ports"].push_back({{"name", port.name},
                                         {"port", port.port},

@@ -305,6 +305,7 @@ spec:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: web
     scalableapp.dev/zone: z1
+    app.kubernetes.io/part-of: shop
   ports:
   - name: http
     port: 8080
@@ -330,6 +331,7 @@ spec:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: web
     scalableapp.dev/zone: z2
+    app.kubernetes.io/part-of: shop
   ports:
   - name: http
     port: 8080
@@ -548,6 +550,7 @@ spec:
   selector:
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
+    app.kubernetes.io/component: loadBalancer
   ports:
   - name: http
     port: 80

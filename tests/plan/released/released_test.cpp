@@ -97,6 +97,27 @@ class RecordedApp {
         return changed;
     }
 
+    // "Service/shop -> Deployment/shop-web", for each workload whose pods a Service selects.
+    std::set<std::string> selectedWorkloads() const {
+        std::set<std::string> out;
+        for (const auto& service : seen_.children) {
+            const auto* selector = base::at(service, "/spec/selector");
+            if (service["kind"] != "Service" || selector == nullptr) {
+                continue;
+            }
+            for (const auto& workload : seen_.children) {
+                auto labels = workload.value(Json::json_pointer("/spec/template/metadata/labels"),
+                                             Json::object());
+                const auto before = labels;
+                labels.update(*selector);
+                if (labels == before) {
+                    out.insert(idOf(service) + " -> " + idOf(workload));
+                }
+            }
+        }
+        return out;
+    }
+
     void requestRestart(const std::string& workload, const char* value) {
         const auto there = std::ranges::find(seen_.children, workload, idOf);
         ASSERT_TRUE(there != seen_.children.end()) << workload;
@@ -117,7 +138,10 @@ TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
         }
         ++examples;
         RecordedApp app(file.path());
+        const auto selected = app.selectedWorkloads();
+        EXPECT_FALSE(selected.empty());
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path();
+        EXPECT_THAT(app.selectedWorkloads(), testing::IsSupersetOf(selected)) << file.path();
         EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path() << ", second reconcile";
     }
     EXPECT_GE(examples, 99);
