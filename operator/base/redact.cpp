@@ -10,6 +10,16 @@ namespace base {
 namespace {
 
 constexpr std::string_view kHidden = "***";
+
+constexpr std::array kSecretWords{"secret", "password",   "passwd",       "passphrase",
+                                  "token",  "credential", "authorization"};
+// These are also parts of ordinary words.
+constexpr std::array kShortSecretWords{"pass", "key", "dsn"};
+
+bool hasOneOf(const std::string& text, const auto& words) {
+    return std::ranges::any_of(
+        words, [&](const char* word) { return text.find(word) != std::string::npos; });
+}
 constexpr std::string_view kEndOfWord = " \t\r\n\"'`";
 
 // Where the value ends that begins here: after its closing quote, or with the word.
@@ -68,6 +78,23 @@ std::string withoutPasswords(std::string_view text) {
         out += text[i++];
     }
     return out;
+}
+
+bool suggestsSecret(std::string_view name) {
+    const auto lower = lowerCase(std::string(name));
+    return hasOneOf(lower, kSecretWords) || hasOneOf(lower, kShortSecretWords);
+}
+
+bool suggestsSecretInText(std::string_view word) {
+    const auto lower = lowerCase(std::string(word));
+    const bool looksLikeName =
+        word.find_first_of("_-") != std::string_view::npos ||
+        std::ranges::none_of(word, [](char c) { return c >= 'a' && c <= 'z'; });
+    const bool endsWithShortWord = std::ranges::any_of(
+        kShortSecretWords, [&](const char* one) { return lower.ends_with(one); });
+    return hasOneOf(lower, kSecretWords) || lower.find("apikey") != std::string::npos ||
+           (looksLikeName ? hasOneOf(lower, kShortSecretWords)
+                          : endsWithShortWord && lower != "key");
 }
 
 }  // namespace base

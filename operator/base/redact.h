@@ -14,4 +14,10 @@ namespace base {
 
 std::string withoutPasswords(std::string_view text);
 
+// Whether the name of a variable or an option suggests that its value is a secret.
+bool suggestsSecret(std::string_view name);
+
+// The same for a word in a sentence, where `KeyError` and `passed` are no such names.
+bool suggestsSecretInText(std::string_view word);
+
 }  // namespace base

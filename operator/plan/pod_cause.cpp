@@ -1,6 +1,7 @@
 #include "plan/pod_cause.h"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <regex>
 #include <string_view>
@@ -12,6 +13,8 @@
 #include "base/clock.h"
 #include "base/redact.h"
 #include "base/text.h"
+#include "plan/common/children.h"
+#include "plan/common/log_excerpt.h"
 #include "plan/pod/web_pods.h"
 
 namespace plan {
@@ -224,6 +227,19 @@ bool endedByProbe(const Json& pod, const Json& status, const Json& end) {
             unreadySince(pod, textAt(end, "/startedAt")));
 }
 
+// A termination message is the program's own text, or the end of its log.
+std::string withoutSecretsOfProgram(const Json& pod, const std::string& message) {
+    constexpr std::array kProgramTiers{"web", "canary", "workers", "migration", "jobs", "copy"};
+    if (message.empty() || std::ranges::count(kProgramTiers, tierOf(pod)) == 0) {
+        return message;
+    }
+    std::string out;
+    for (const auto& line : logExcerptOfPod(pod, message)) {
+        out += (out.empty() ? "" : " ") + line;
+    }
+    return out;
+}
+
 PodCause ended(const Json& pod, const Json& status, const Json& end) {
     std::string reason = textAt(end, "/reason");
     std::string message = textAt(end, "/message");
@@ -239,6 +255,7 @@ PodCause ended(const Json& pod, const Json& status, const Json& end) {
     }
     auto number = base::intAt(end, "/exitCode");
     std::string code = number ? "exit code " + std::to_string(*number) : "";
+    message = withoutSecretsOfProgram(pod, message);
     std::string told = code + (code.empty() || message.empty() ? "" : ": ") + message;
     return {Source::End, causeOf(*failureOf(Source::End, reason, code), told)};
 }

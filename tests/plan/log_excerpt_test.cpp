@@ -40,6 +40,40 @@ TEST(LogExcerpt, KeepsOrdinaryErrors) {
     }
 }
 
+TEST(LogExcerpt, MasksEveryNameThatEnvHidesAndNoWordOfASentence) {
+    for (const char* line : {"SMTP_PASS=geheim", "SENTRY_DSN: geheim", "privateKey=geheim",
+                             "PGPASS=geheim", "--api-key=geheim", "passphrase: geheim"}) {
+        EXPECT_EQ(excerptOf(line).at(0).find("geheim"), std::string::npos) << line;
+    }
+    for (const char* line : {"KeyError: 'DATABASE_URL'", "missing key: name", "passed: 3",
+                             "SMTP_HOST=mail is not reachable"}) {
+        EXPECT_THAT(excerptOf(line), ElementsAre(line));
+    }
+}
+
+TEST(LogExcerpt, MasksEveryVariableIfASecretHasUnknownKeys) {
+    api::ScalableApp shared;
+    shared.envFrom.emplace_back().secret = "keys";
+    api::ScalableApp ofWorker;
+    ofWorker.workers.emplace_back().parts.envFrom.emplace_back().secret = "keys";
+    const auto pod =
+        base::parseJson(R"({"spec": {"containers": [{"envFrom": [{"secretRef": {}}]}]}})").value();
+    for (const char* line :
+         {"cannot log in with LOGIN=geheim", "{'SMTP': 'geheim'}", "SMTP_LOGIN: geheim",
+          "map[SALT:geheim]", "{ SALT: 'geheim' }", "\"SMTP\" => \"geheim\""}) {
+        for (const auto& excerpt :
+             {plan::logExcerpt(shared, line), plan::logExcerpt(ofWorker, line),
+              plan::logExcerptOfPod(pod, line)}) {
+            EXPECT_EQ(excerpt.at(0).find("geheim"), std::string::npos) << line;
+        }
+    }
+    for (const char* line : {"ERROR: relation \"orders\" does not exist",
+                             "Error [ERR_MODULE_NOT_FOUND]: Cannot find module", "level=error",
+                             "PG_ERROR: no such table", "SQLSTATE=42P01"}) {
+        EXPECT_THAT(plan::logExcerpt(shared, line), ElementsAre(line));
+    }
+}
+
 TEST(LogExcerpt, DropsAFirstLineThatTheKubeletCut) {
     auto lines = excerptOf("heim@db/app\n" + std::string(2030, '.') + "\nend\n");
     ASSERT_EQ(lines.size(), 2U);

@@ -1,21 +1,12 @@
 #include "cli/common/shown_value.h"
 
-#include <algorithm>
-#include <array>
-
 #include "base/json.h"
-#include "base/lower_case.h"
 #include "base/redact.h"
 
 namespace cli {
 namespace {
 
-bool suggestsSecret(const std::string& name) {
-    const auto lower = base::lowerCase(name);
-    return std::ranges::any_of(
-        std::array{"secret", "pass", "token", "key", "credential", "dsn", "authorization"},
-        [&](const char* word) { return lower.find(word) != std::string::npos; });
-}
+using base::suggestsSecret;
 
 // After the first `NAME=` or `--option ` that suggests a secret, or npos.
 size_t startOfSecretValue(const std::string& word) {

@@ -11,6 +11,7 @@
 #include "cli/copy/preconditions.h"
 #include "plan/backup/repository.h"
 #include "plan/common/copy_gate.h"
+#include "plan/common/log_excerpt.h"
 #include "plan/copy/copy.h"
 #include "reconcile/resources.h"
 
@@ -198,12 +199,11 @@ void Follower::showLog(const std::string& job) const {
     }
     const auto log =
         copy_.client.getRaw(podType().path({copy_.app.namespace_, textAt(*pod, "/metadata/name")}) +
-                                "/log?tailLines=20&limitBytes=8192&container=" +
+                                "/log?tailLines=21&limitBytes=8192&container=" +
                                 textAt(api::mainContainer(*pod), "/name"),
                             {});
-    std::istringstream lines(log.valueOr(""));
-    for (std::string line; std::getline(lines, line);) {
-        std::cerr << "  | " << base::oneLine(line) << "\n";
+    for (const auto& line : plan::logExcerptOfPod(*pod, log.valueOr(""))) {
+        std::cerr << "  | " << line << "\n";
     }
 }
 

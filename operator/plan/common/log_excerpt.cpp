@@ -1,8 +1,10 @@
 #include "plan/common/log_excerpt.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <sstream>
+#include <string_view>
 
 #include "base/lower_case.h"
 #include "base/redact.h"
@@ -26,42 +28,107 @@ bool isAlphanumeric(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0;
 }
 
-std::vector<std::string> secretNames(const api::ScalableApp& app) {
-    std::vector<std::string> out{"password", "passwd", "secret",        "token",
-                                 "_key",     "apikey", "authorization", "credential"};
-    auto add = [&](const std::vector<api::EnvVar>& env) {
+// The variables that a program gets from Secrets.
+struct SecretVariables {
+    std::vector<std::string> names;  // in lower case
+    // It gets all keys of a Secret, whose names the operator cannot read.
+    bool hasUnknownNames = false;
+
+    void add(const std::vector<api::EnvVar>& env, const std::vector<api::EnvSource>& sources) {
         for (const auto& variable : env) {
             if (variable.secretKeyRef) {
-                out.push_back(base::lowerCase(variable.name));
+                names.push_back(base::lowerCase(variable.name));
             }
         }
-    };
-    add(app.env);
-    add(app.web.env);
+        hasUnknownNames |= std::ranges::any_of(
+            sources, [](const api::EnvSource& source) { return !source.secret.empty(); });
+    }
+
+    void add(const std::vector<api::EnvVar>& env, const api::PodParts& parts) {
+        add(env, parts.envFrom);
+        for (const auto* containers : {&parts.initContainers, &parts.sidecars}) {
+            for (const auto& container : *containers) {
+                add(container.env, container.envFrom);
+            }
+        }
+    }
+};
+
+SecretVariables secretVariablesOf(const api::ScalableApp& app) {
+    SecretVariables out;
+    out.add(app.env, app.envFrom);
+    out.add(app.web.env, app.web.parts);
+    for (const auto& worker : app.workers) {
+        out.add(worker.env, worker.parts);
+    }
     if (app.migration) {
-        add(app.migration->settings.env);
+        out.add(app.migration->settings.env, api::PodParts());
     }
     for (const auto& job : app.jobs) {
-        add(job.settings.env);
+        out.add(job.settings.env, api::PodParts());
     }
     return out;
 }
 
-// `NAME=value`, `name: value`, `"name" => value`. Nothing says where the value ends.
-std::string withoutNamedValues(const std::string& line, const std::vector<std::string>& names) {
-    const auto lower = base::lowerCase(line);
-    size_t cut = std::string::npos;
-    for (const auto& name : names) {
-        for (size_t at = lower.find(name); at != std::string::npos; at = lower.find(name, at + 1)) {
-            size_t next =
-                lower.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_-", at + name.size());
-            next = lower.find_first_not_of("\"' ]", next);
-            if (next != std::string::npos && (line[next] == '=' || line[next] == ':')) {
-                cut = std::min(cut, next + 1);
+SecretVariables secretVariablesOfPod(const base::Json& pod) {
+    SecretVariables out;
+    for (const char* list : {"/spec/initContainers", "/spec/containers"}) {
+        for (const auto& container : base::arrayAt(pod, list)) {
+            for (const auto& variable : base::arrayAt(container, "/env")) {
+                if (base::at(variable, "/valueFrom/secretKeyRef") != nullptr) {
+                    out.names.push_back(base::lowerCase(base::textAt(variable, "/name")));
+                }
+            }
+            for (const auto& source : base::arrayAt(container, "/envFrom")) {
+                out.hasUnknownNames |= source.contains("secretRef");
             }
         }
     }
-    return cut == std::string::npos ? line : line.substr(0, cut) + kMask;
+    return out;
+}
+
+// Log levels, the parts of PostgreSQL's messages, and error codes, after which the cause follows.
+bool introducesMessage(std::string_view name) {
+    constexpr std::array kWords{"CONTEXT",  "CRITICAL",  "DEBUG",        "DETAIL",     "FATAL",
+                                "HINT",     "INFO",      "LOG",          "NOTICE",     "PANIC",
+                                "SQLSTATE", "STATEMENT", "WARN",         "WARNING",    "EACCES",
+                                "ENOENT",   "ENOTFOUND", "ECONNREFUSED", "ECONNRESET", "EADDRINUSE",
+                                "EPERM",    "EROFS",     "ENOSPC",       "ETIMEDOUT",  "FAILED"};
+    return std::ranges::count(kWords, name) > 0 || name.starts_with("ERR_") ||
+           name.ends_with("ERROR") || name.ends_with("NOT_FOUND");
+}
+
+bool looksLikeVariable(std::string_view name) {
+    return name.size() > 1 && !isDigit(name.front()) && !introducesMessage(name) &&
+           std::ranges::all_of(
+               name, [](char c) { return (c >= 'A' && c <= 'Z') || isDigit(c) || c == '_'; });
+}
+
+// `NAME=value`, `name: value`, `"name" => value`. Nothing says where the value ends.
+std::string withoutNamedValues(const std::string& line, const SecretVariables& secrets) {
+    const auto isOfName = [](char c) { return isAlphanumeric(c) || c == '_' || c == '-'; };
+    const auto lower = base::lowerCase(line);
+    for (size_t at = line.find_first_of("=:"); at != std::string::npos;
+         at = line.find_first_of("=:", at + 1)) {
+        const size_t end = at == 0 ? 0 : line.find_last_not_of("\"' ]", at - 1) + 1;
+        size_t begin = end;
+        while (begin > 0 && isOfName(line[begin - 1])) {
+            --begin;
+        }
+        const auto name = std::string_view(line).substr(begin, end - begin);
+        // A declared name may have dots, so it can begin before `name`.
+        const auto isDeclared = [&](const std::string& declared) {
+            const size_t from = begin - std::min(begin, declared.size() - 1);
+            return std::string_view(lower).substr(from, end - from).find(declared) !=
+                   std::string_view::npos;
+        };
+        if (!name.empty() &&
+            (base::suggestsSecretInText(name) || std::ranges::any_of(secrets.names, isDeclared) ||
+             (secrets.hasUnknownNames && looksLikeVariable(name)))) {
+            return line.substr(0, at + 1) + kMask;
+        }
+    }
+    return line;
 }
 
 std::string withoutRandomWords(const std::string& line) {
@@ -86,10 +153,7 @@ std::string truncated(const std::string& line) {
     return base::cutUtf8(line, kMaxLineBytes - 3) + "...";
 }
 
-}  // namespace
-
-std::vector<std::string> logExcerpt(const api::ScalableApp& app, const std::string& log) {
-    const auto names = secretNames(app);
+std::vector<std::string> excerptWithout(const SecretVariables& secrets, const std::string& log) {
     std::istringstream lines(log);
     std::string line;
     if (log.size() >= kTruncatedBytes) {
@@ -100,7 +164,7 @@ std::vector<std::string> logExcerpt(const api::ScalableApp& app, const std::stri
         line.erase(line.find_last_not_of(" \t\r") + 1);
         std::replace(line.begin(), line.end(), '\t', ' ');
         if (!line.empty()) {
-            line = withoutRandomWords(withoutNamedValues(base::withoutPasswords(line), names));
+            line = withoutRandomWords(withoutNamedValues(base::withoutPasswords(line), secrets));
             out.push_back(truncated(base::oneLine(line)));
         }
     }
@@ -108,6 +172,16 @@ std::vector<std::string> logExcerpt(const api::ScalableApp& app, const std::stri
         out.erase(out.begin(), out.end() - kMaxLines);
     }
     return out;
+}
+
+}  // namespace
+
+std::vector<std::string> logExcerpt(const api::ScalableApp& app, const std::string& log) {
+    return excerptWithout(secretVariablesOf(app), log);
+}
+
+std::vector<std::string> logExcerptOfPod(const base::Json& pod, const std::string& log) {
+    return excerptWithout(secretVariablesOfPod(pod), log);
 }
 
 std::string mostTellingLine(const std::vector<std::string>& lines) {

@@ -5,7 +5,8 @@
 //
 // The operator cannot read Secrets, so it masks by form: passwords in URLs, the rest of a line after
 // a name that suggests a credential or that the spec fills from a Secret, and long random words such
-// as the generated passwords. Thread safety: pure functions.
+// as the generated passwords. With a Secret in `envFrom`, any upper-case name may be one of its keys.
+// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -17,6 +18,9 @@ namespace plan {
 
 // At most 20 lines of at most 300 bytes, without control characters.
 std::vector<std::string> logExcerpt(const api::ScalableApp& app, const std::string& log);
+
+// The same where only the pod is at hand.
+std::vector<std::string> logExcerptOfPod(const base::Json& pod, const std::string& log);
 
 // The last line that reports an error, or else the last line. Empty if there are no lines.
 std::string mostTellingLine(const std::vector<std::string>& lines);
