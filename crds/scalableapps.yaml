@@ -142,6 +142,67 @@ spec:
                 minimum: 30
                 maximum: 86400
                 default: 600
+              commonMetadata:
+                description: Labels and annotations for every object of the application, including pods, PVCs, Secrets and Jobs.
+                type: object
+                properties:
+                  labels:
+                    description: Labels of every object.
+                    type: array
+                    maxItems: 32
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - value
+                      properties:
+                        name:
+                          description: Name of the label.
+                          type: string
+                          minLength: 1
+                          maxLength: 317
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')"
+                            message: "`name` must be a Kubernetes key, such as `team` or `example.com/cost-center`"
+                          - rule: "!self.matches('^(scalableapp[.]dev/|(app|apps|batch|deployment|kubectl|statefulset|pv)[.]kubernetes[.]io/|(pod-template-hash|controller-revision-hash|controller-uid|job-name|status)$)')"
+                            message: "`name` is a key that Kubernetes, the operator or Patroni writes: choose another"
+                        value:
+                          description: Value of the label.
+                          type: string
+                          maxLength: 63
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$')"
+                            message: "`value` of a label must consist of letters, digits, '-', '_' and '.', and begin and end with a letter or a digit: use an annotation for other text"
+                    x-kubernetes-list-map-keys:
+                    - name
+                  annotations:
+                    description: Annotations of every object.
+                    type: array
+                    maxItems: 32
+                    x-kubernetes-list-type: map
+                    items:
+                      type: object
+                      required:
+                      - name
+                      - value
+                      properties:
+                        name:
+                          description: Name of the annotation.
+                          type: string
+                          minLength: 1
+                          maxLength: 317
+                          x-kubernetes-validations:
+                          - rule: "self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')"
+                            message: "`name` must be a Kubernetes key, such as `team` or `example.com/cost-center`"
+                          - rule: "!self.matches('^(scalableapp[.]dev/|(app|apps|batch|deployment|kubectl|statefulset|pv)[.]kubernetes[.]io/|(pod-template-hash|controller-revision-hash|controller-uid|job-name|status)$)')"
+                            message: "`name` is a key that Kubernetes, the operator or Patroni writes: choose another"
+                        value:
+                          description: Value of the annotation.
+                          type: string
+                          maxLength: 4096
+                    x-kubernetes-list-map-keys:
+                    - name
               env:
                 description: "Environment variables of every process: web, workers, migration and jobs."
                 type: array

@@ -33,6 +33,9 @@ void pauseKind(kube::Client& client, const kube::ResourceType& type, Paused& out
             out.done.push_back(type.plural + "/" + key.name +
                                " is paused; to continue: kubectl annotate -n " + key.namespace_ +
                                " " + type.plural + "/" + key.name + " " + kPauseAnnotation + "-");
+            if (const auto note = fluxNoteOn(object, kPauseAnnotation, "true"); !note.empty()) {
+                out.done.back() += "; " + note;
+            }
         } else if (!patched.error().is(kube::ErrorKind::NotFound)) {
             out.problems.push_back(type.plural + " " + key.str() + ": " + patched.error().str());
         }
@@ -40,6 +43,15 @@ void pauseKind(kube::Client& client, const kube::ResourceType& type, Paused& out
 }
 
 }  // namespace
+
+std::string fluxNoteOn(const base::Json& object, const std::string& annotation,
+                       const std::string& value) {
+    if (base::at(object, "/metadata/labels/kustomize.toolkit.fluxcd.io~1name") == nullptr) {
+        return "";
+    }
+    return "Flux deploys it, and undoes this at its next reconciliation: commit the annotation `" +
+           annotation + ": \"" + value + "\"`";
+}
 
 Paused pauseAll(kube::Client& client, const std::stop_token& stop) {
     Paused out;

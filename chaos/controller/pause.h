@@ -22,6 +22,10 @@ struct Paused {
     std::vector<std::string> problems;  // what may still start something, and why
 };
 
+// Empty unless Flux deploys the object, which removes an annotation that kubectl or the plugin has added.
+std::string fluxNoteOn(const base::Json& object, const std::string& annotation,
+                       const std::string& value);
+
 // Every schedule, and every experiment with runs that are not started yet.
 Paused pauseAll(kube::Client& client, const std::stop_token& stop);
 

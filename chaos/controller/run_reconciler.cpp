@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 
+#include "api/common_metadata.h"
 #include "api/labels.h"
 #include "base/json.h"
 #include "base/log.h"
@@ -84,6 +85,16 @@ base::Json eviction(const run::EvictPod& pod) {
             {"kind", "Eviction"},
             {"metadata", {{"name", pod.name}, {"namespace", pod.namespace_}}},
             {"deleteOptions", options}};
+}
+
+// An admission policy may require the application's `commonMetadata` of every object.
+kube::ApiResult<kube::ObjectPtr> createForApp(kube::Client& client, const run::Run& run,
+                                              const kube::ResourceType& type, base::Json object,
+                                              const std::stop_token& stop) {
+    if (const auto app = client.get(kScalableApps, {run.namespace_, run.spec.app}, stop)) {
+        api::addCommonMetadata(api::commonMetadataOf((*app)->json()), object["metadata"]);
+    }
+    return client.create(type, object, stop);
 }
 
 }  // namespace
@@ -276,7 +287,7 @@ std::optional<ApiError> RunReconciler::carryOut(const run::Run& run, const run::
     if (const auto* create = std::get_if<run::CreateProbe>(&action)) {
         auto pod = create->pod;
         pod.image = options_.probeImage;
-        return errorOf(client_.create(kPods, probes::probePod(pod), stop));
+        return errorOf(createForApp(client_, run, kPods, probes::probePod(pod), stop));
     }
     if (const auto* probe = std::get_if<run::RemoveProbe>(&action)) {
         return errorOf(client_.remove(kPods, {run.namespace_, probe->name}, probe->uid, stop,
@@ -294,7 +305,7 @@ std::optional<ApiError> RunReconciler::carryOut(const run::Run& run, const run::
                                      patch->patch, stop));
     }
     if (const auto* create = std::get_if<run::CreatePolicy>(&action)) {
-        return errorOf(client_.create(kNetworkPolicies, create->policy, stop));
+        return errorOf(createForApp(client_, run, kNetworkPolicies, create->policy, stop));
     }
     if (const auto* remove = std::get_if<run::RemovePolicy>(&action)) {
         return errorOf(

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/common_metadata.h"
 #include "api/fields.h"
 #include "api/worker_http.h"
 
@@ -205,6 +206,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     spec.integer("progressDeadlineSeconds", out.progressDeadlineSeconds, 30, 86400,
                  "How long a step towards the desired state may take before the application is "
                  "reported as stalled, in seconds.");
+    readCommonMetadata(spec, out.commonMetadata);
     readEnv(spec, out.env,
             "Environment variables of every process: web, workers, migration and jobs. A variable "
             "of the same name in a process's own `env` takes precedence.");

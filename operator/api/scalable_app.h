@@ -84,6 +84,12 @@ struct Web {
     }
 };
 
+// The user's labels and annotations for every object of the application.
+struct CommonMetadata {
+    std::vector<NameValue> labels;
+    std::vector<NameValue> annotations;
+};
+
 enum class Management { Manage, Observe };
 enum class DeletionPolicy { Retain, Delete };
 
@@ -105,6 +111,7 @@ struct ScalableApp {
     Management management = Management::Manage;
     DeletionPolicy deletionPolicy = DeletionPolicy::Retain;  // of data volumes
     int64_t progressDeadlineSeconds = 600;
+    CommonMetadata commonMetadata;
     std::vector<Zone> zones;  // empty: pods spread softly over what there is
     // For every process of the application: web, workers, migration and jobs.
     std::vector<EnvVar> env;

@@ -301,6 +301,9 @@ sections:
     reasons:
       NoResourceRequests: "Web pods or workers request neither CPU nor memory, so they start slowly on a busy node and are evicted first."
       InvalidWiring: "A variable, a command, a key of a Secret or `redis.lists` [cannot work as written](../operator/plan/README.md#wiring-warnings)."
+      ClaimTemplateOutdated: "A policy refuses the PVC of a new member, because its StatefulSet is older than [`commonMetadata`](platforms.md#admission-policies)."
+      ConfigMapMissing: "The release that serves needs a ConfigMap that does not exist, as after [pruning](gitops.md#pruning). It cannot start a new pod, and `check` fails."
+      HostShared: "Another application of the namespace has the same host, as after a [swap that was undone](gitops.md#restore). Requests reach either, and `check` fails."
       GeneratedSecretMissing: "A Secret that the operator has generated, and that pods use, has been [deleted](security.md#passwords)."
       RestartOverdue: "A [restart](upgrading.md#what-an-upgrade-restarts) has been pending for 30 days."
       CertificateExpiring: "The certificate of `database.tls.secretName` expires within 14 days."

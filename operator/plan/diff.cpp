@@ -296,6 +296,12 @@ Json withPathsOfOthers(Json intent, const Json& observed) {
 }
 
 bool differs(const Json& intent, const Json& observed) {
+    // The hash does not cover `commonMetadata`, so only this shows that its last entry was removed.
+    constexpr const char* kCommonKeys = "/metadata/annotations/scalableapp.dev~1common-metadata";
+    if (base::at(observed, kCommonKeys) != nullptr && base::at(intent, kCommonKeys) == nullptr &&
+        base::at(intent, "/metadata/annotations/scalableapp.dev~1intent-hash") != nullptr) {
+        return true;
+    }
     return mayHavePathsOfOthers(intent, observed)
                ? differsAt(withPathsOfOthers(intent, observed), observed, "", false)
                : differsAt(intent, observed, "", false);

@@ -36,9 +36,11 @@ std::vector<Failure> refused() {
          "bring that webhook back, or remove it", ""},
         // A policy's own message can have any of the words below.
         {Creation, "", "denied the request", "AdmissionDenied", "",
-         "comply with that policy, or ask its owner", "", true},
+         "comply with that policy, or ask its owner. `commonMetadata` sets labels and annotations",
+         "", true},
         {Creation, "", "validatingadmissionpolicy", "AdmissionDenied", "",
-         "comply with that policy, or ask its owner", "", true},
+         "comply with that policy, or ask its owner. `commonMetadata` sets labels and annotations",
+         "", true},
         {Creation, "", "any security context constraint", "SecurityContextConstraintViolation", "",
          "remove a user ID or `fsGroup` that the spec sets, or else follow "
          "docs/platforms.md#openshift",

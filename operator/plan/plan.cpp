@@ -13,8 +13,10 @@
 #include "plan/common/polls.h"
 #include "plan/common/region.h"
 #include "plan/common/requeue.h"
+#include "plan/common_metadata.h"
 #include "plan/default_images.h"
 #include "plan/diff.h"
+#include "plan/missing_config.h"
 #include "plan/progress.h"
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
@@ -168,6 +170,7 @@ class Planner {
         stay(releases_.droppedWorkers());
         const bool keepsServers = keepServersInUse(reports);
         findRemovals();
+        patchCommonMetadata();
         std::ranges::move(scratchVolumeAnnotations(observed_),
                           std::back_inserter(plan_.annotations));
         const auto readiness = readinessPatches(app_, observed_);
@@ -210,6 +213,9 @@ class Planner {
         warnOfStuckResizes(tier.name, observed_, report.state);
         std::ranges::move(keptPartWarnings(releases_, tier.name, observed_),
                           std::back_inserter(report.state.warnings));
+        std::ranges::move(missingConfigWarnings(tier.name, observed_),
+                          std::back_inserter(report.state.warnings));
+        replaceOutdatedClaimTemplates(report);
         if (const auto kept = keptImages_.warnings.find(tier.name);
             kept != keptImages_.warnings.end()) {
             report.state.warnings.push_back(kept->second);
@@ -226,7 +232,10 @@ class Planner {
             leaveWorkloadsUnchanged(tier, observed_, wanted);
         }
         // Pods of other tiers mount the Secrets, so a tier that is refused makes them too.
-        plan_.secrets.insert(plan_.secrets.end(), wanted.secrets.begin(), wanted.secrets.end());
+        for (auto& secret : wanted.secrets) {
+            addCommonMetadataTo(secret.object, app_, nullptr);
+            plan_.secrets.push_back(std::move(secret));
+        }
         if (wanted.problem) {
             refuse(*wanted.problem, report);
             return report;
@@ -234,7 +243,7 @@ class Planner {
         report.restartPending =
             std::any_of(wanted.objects.begin(), wanted.objects.end(), restartPending);
         for (auto& object : wanted.objects) {
-            object = hashed(std::move(object));
+            object = completed(std::move(object));
         }
         auto undone = notApplied(wanted, observed_);
         report.podsAreApplied = undone.empty() || notApplied(wanted, observed_, hasPods).empty();
@@ -272,6 +281,36 @@ class Planner {
         return report;
     }
 
+    Json completed(Json object) const {
+        object = hashed(std::move(object));
+        addCommonMetadataTo(object, app_, find(observed_, object));
+        return object;
+    }
+
+    void replaceOutdatedClaimTemplates(TierReport& report) {
+        for (const auto& child : observed_.children) {
+            if (!refusesOutdatedClaims(app_, child) || tierOf(child) != report.tier->name) {
+                continue;
+            }
+            if (hasNeitherPodsNorClaims(child, observed_)) {
+                plan_.removals.push_back(removalOf(child));
+                report.state.cause.reset();
+            } else {
+                report.state.warnings.push_back(outdatedClaimsWarning(child));
+            }
+        }
+    }
+
+    void patchCommonMetadata() {
+        std::vector<const Json*> others;
+        for (const auto& child : observed_.children) {
+            if (base::viewAt(child, "/kind") == "Pod" || !named(child)) {
+                others.push_back(&child);
+            }
+        }
+        plan_.metadata = commonMetadataPatches(app_, others);
+    }
+
     // A hold ends with what the last status recorded, so the tier that holds the release is done one
     // plan before the other tiers get that release. They look settled meanwhile.
     void awaitHeldRelease(std::vector<TierReport>& reports) const {
@@ -304,6 +343,11 @@ class Planner {
     }
 
     void refuse(const Cause& problem, TierReport& report) {
+        keep_.emplace_back(report.tier->name);
+        // The problem is in the outgoing release, and the spec has already removed that tier.
+        if (!report.tier->wanted(releases_.candidate())) {
+            return;
+        }
         plan_.refusals.push_back(problem.text(report.tier->name));
         if (observes()) {
             leaveUndone(plan_.refusals.back());
@@ -313,7 +357,6 @@ class Planner {
         report.causeIsOutdated = false;
         report.state.cause = problem;
         report.state.settled = false;
-        keep_.emplace_back(report.tier->name);
     }
 
     bool observes() const { return app_.management == api::Management::Observe; }
@@ -364,7 +407,7 @@ class Planner {
         }
         keep_.emplace_back(kReleaseStoreTier);
         if (auto store = releases_.store()) {
-            plan_.intents.push_back({hashed(std::move(*store))});
+            plan_.intents.push_back({completed(std::move(*store))});
         }
     }
 
@@ -439,6 +482,7 @@ Objects objectsOf(const ScalableApp& whole) {
                     object["spec"]["replicas"] = scale.replicas;
                 }
             }
+            addCommonMetadataTo(object, app, nullptr);
             out.intents.push_back({std::move(object)});
         }
     }

@@ -322,7 +322,11 @@ std::optional<Cause> rootCause(const Workload& workload) {
         return std::nullopt;
     }
     for (const auto* object : {workload.current, workload.deployment}) {
-        if (auto cause = creationFailure(*object)) {
+        auto cause = creationFailure(*object);
+        // A Deployment repeats the refusal of an old ReplicaSet until the new pods are available.
+        const bool isOfOldTemplate = cause && cause->reason == "AdmissionDenied" &&
+                                     object != workload.current && !workload.pods.empty();
+        if (cause && !isOfOldTemplate) {
             return cause;
         }
     }

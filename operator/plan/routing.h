@@ -23,6 +23,9 @@
 
 namespace plan {
 
+// "true" on a ScalableApp that serves a host together with another one on purpose.
+inline constexpr const char* kSharedHostAnnotation = "scalableapp.dev/shared-host";
+
 inline constexpr int64_t kPublicPort = 80;
 
 // The tier whose pods the Service leads to now; empty: there is no Service yet.

@@ -46,6 +46,10 @@ struct Environment {
     // The resourceVersions of Secrets and ConfigMaps that its pods use, as far as they are known, by
     // kind and name: "ConfigMap/shop".
     std::map<std::string, std::string> configVersions = {};
+    // Those of them that are known not to exist.
+    std::set<std::string> missingConfig = {};
+    // Other applications of the namespace that serve one of its addresses, by that address.
+    std::map<std::string, std::set<std::string>> sharedAddresses = {};
     bool resizeInPlace = false;     // pods may get other resources while they run
     std::string patroniImage = {};  // databases get Patroni from it; empty: the usual one
     std::string bucketImage = {};   // with versitygw and the tool that backs it up; likewise
@@ -222,6 +226,15 @@ struct AnnotationPatch {
     bool operator==(const AnnotationPatch&) const = default;
 };
 
+// A merge patch of the labels and annotations of a child that the operator does not apply.
+struct MetadataPatch {
+    std::string apiVersion;
+    std::string kind;
+    std::string namespace_;
+    std::string name;
+    base::Json metadata;  // with the UID as the precondition
+};
+
 // A JSON patch of a child that the operator does not apply, such as a pod's resources or readiness.
 // The server may refuse it: see Observed::refusedPatches.
 struct Patch {
@@ -258,6 +271,7 @@ struct Plan {
     std::vector<AnnotationPatch> annotations;  // those that are missing
     std::vector<Patch> patches;                // to be sent once their tier's objects are applied
     std::vector<PodRequest> commands;          // likewise
+    std::vector<MetadataPatch> metadata;       // last, because nothing depends on them
     base::Json status;                         // the whole `status`, ready to write
     std::vector<EventIntent> events;
     std::vector<std::string> refusals;  // what of the spec cannot be built, and why

@@ -79,6 +79,12 @@ Applied Applier::apply(const kube::Meta& app, const plan::Plan& plan,
             return applied;
         }
     }
+    // What refuses one of them would refuse the others too.
+    for (const auto& patch : plan.metadata) {
+        if (!applied.problems.empty() || !patchMetadata(app, patch, context, applied)) {
+            break;
+        }
+    }
     return applied;
 }
 

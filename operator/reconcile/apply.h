@@ -109,6 +109,8 @@ class Applier {
                    const runtime::ReconcileContext& context, Applied& applied) const;
     bool annotate(const kube::Meta& app, const plan::AnnotationPatch& note,
                   const runtime::ReconcileContext& context, Applied& applied) const;
+    bool patchMetadata(const kube::Meta& app, const plan::MetadataPatch& patch,
+                       const runtime::ReconcileContext& context, Applied& applied) const;
     bool patchOne(const kube::Meta& app, const plan::Patch& patch,
                   const runtime::ReconcileContext& context, Applied& applied) const;
     bool scaleOne(const kube::Meta& app, const plan::Scale& scale,

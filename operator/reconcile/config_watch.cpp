@@ -1,5 +1,8 @@
 #include "reconcile/config_watch.h"
 
+#include <algorithm>
+#include <utility>
+
 #include "kube/client.h"
 #include "plan/pod/config.h"
 
@@ -39,6 +42,37 @@ std::map<std::string, std::string> ConfigWatch::versionsFor(const api::ScalableA
     return out;
 }
 
+std::set<std::string> ConfigWatch::missing(const kube::ObjectKey& app,
+                                           std::set<std::string> needed) {
+    std::set<std::string> out;
+    const std::lock_guard lock(mutex_);
+    if (needed.empty()) {
+        needs_.erase(app);
+        return out;
+    }
+    const auto& stores = storesOf("ConfigMap");
+    for (const auto& object : needed) {
+        const kube::ObjectKey key{app.namespace_, object.substr(object.find('/') + 1)};
+        if (std::ranges::all_of(stores, [&](const runtime::Store* store) {
+                return store->synced() && store->get(key) == nullptr;
+            })) {
+            out.insert(object);
+        }
+    }
+    needs_[app] = std::move(needed);
+    return out;
+}
+
+std::vector<kube::ObjectKey> ConfigWatch::appsThatNeedConfig() {
+    const std::lock_guard lock(mutex_);
+    std::vector<kube::ObjectKey> out;
+    out.reserve(needs_.size());
+    for (const auto& entry : needs_) {
+        out.push_back(entry.first);
+    }
+    return out;
+}
+
 const std::vector<const runtime::Store*>& ConfigWatch::storesOf(const std::string& kind) {
     auto found = stores_.find(kind);
     if (found == stores_.end()) {
@@ -54,10 +88,13 @@ std::vector<kube::ObjectKey> ConfigWatch::usersOf(const std::string& kind,
                                                   const kube::ObjectKey& object) {
     std::vector<kube::ObjectKey> out;
     const std::lock_guard lock(mutex_);
-    for (auto at = uses_.lower_bound({object.namespace_, ""});
-         at != uses_.end() && at->first.namespace_ == object.namespace_; ++at) {
-        if (at->second.contains(kind + "/" + object.name)) {
-            out.push_back(at->first);
+    for (const auto* byApp : {&uses_, &needs_}) {
+        for (auto at = byApp->lower_bound({object.namespace_, ""});
+             at != byApp->end() && at->first.namespace_ == object.namespace_; ++at) {
+            if (at->second.contains(kind + "/" + object.name) &&
+                std::ranges::count(out, at->first) == 0) {
+                out.push_back(at->first);
+            }
         }
     }
     return out;

@@ -35,6 +35,11 @@ class ConfigWatch {
     // Those that are there and that are known.
     std::map<std::string, std::string> versionsFor(const api::ScalableApp& app);
 
+    // Those of the ConfigMaps in `needed` that are known not to exist. A change of one concerns `app`.
+    std::set<std::string> missing(const kube::ObjectKey& app, std::set<std::string> needed);
+    // To reconcile once the first list is complete, which names no ConfigMap that is missing.
+    std::vector<kube::ObjectKey> appsThatNeedConfig();
+
   private:
     const std::vector<const runtime::Store*>& storesOf(const std::string& kind);
     std::vector<kube::ObjectKey> usersOf(const std::string& kind, const kube::ObjectKey& object);
@@ -44,6 +49,7 @@ class ConfigWatch {
     std::mutex mutex_;
     std::map<std::string, std::vector<const runtime::Store*>> stores_;  // by kind
     std::map<kube::ObjectKey, std::set<std::string>> uses_;             // by app
+    std::map<kube::ObjectKey, std::set<std::string>> needs_;            // likewise
 };
 
 }  // namespace reconcile

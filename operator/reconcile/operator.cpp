@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "api/labels.h"
+#include "plan/routing.h"
 #include "reconcile/heartbeats.h"
 #include "reconcile/password_salt.h"
 #include "reconcile/resources.h"
@@ -26,6 +27,17 @@ constexpr std::chrono::milliseconds kBurst = 100ms;
 
 // Until what is watched from now on has been listed.
 constexpr std::chrono::milliseconds kUnseen = 100ms;
+
+// Most changes are of the status, and not worth parsing.
+bool mayChangeHosts(const runtime::Store::Change& change) {
+    const auto sharesHost = [](const kube::ObjectPtr& app) {
+        return app->text().find(plan::kSharedHostAnnotation) != std::string::npos;
+    };
+    return !change.before || !change.after ||
+           change.before->meta().uid != change.after->meta().uid ||
+           change.before->meta().generation != change.after->meta().generation ||
+           sharesHost(change.before) || sharesHost(change.after);
+}
 
 runtime::Controller& makeController(runtime::Manager& manager, int workers, Reconciler& reconciler,
                                     const Observer& observer, Poller& poller) {
@@ -83,6 +95,10 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
           &passwords_, &poller_,
           {.registry = options.exposure.imageRegistry, .byTier = options.exposure.defaultImages}),
       controller_(makeController(manager, options.workers, reconciler_, observer_, poller_)) {
+    reconciler_.findMissingConfigWith(
+        [this](const kube::ObjectKey& app, std::set<std::string> needed) {
+            return config_.missing(app, std::move(needed));
+        });
     if (namespaces_.empty()) {
         namespaces_.emplace_back();
     }
@@ -125,6 +141,17 @@ void Operator::watchApps(runtime::Manager& manager, const std::string& namespace
                                        .labelSelector = "",
                                        .fieldSelector = ""});
     observer_.watch(scalableApps(), namespace_, informer.store());
+    informer.onChange([this](const runtime::Store::Change& change, bool /*initial*/) {
+        if (!mayChangeHosts(change)) {
+            return;
+        }
+        const auto& key = (change.after ? change.after : change.before)->meta().key;
+        for (const auto& app : hosts_.update(key, change.after ? claimedHosts(change.after->json())
+                                                               : std::set<std::string>())) {
+            reconciler_.wake(app);
+            controller_.enqueue(app);
+        }
+    });
     runtime::relate(informer, controller_, runtime::itself());
 }
 
@@ -204,6 +231,7 @@ Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,
         return runtime::Outcome::after(kUnseen);
     }
     environment->configVersions = config_.versionsFor(app);
+    environment->sharedAddresses = hosts_.sharedBy({app.namespace_, app.name});
     return std::move(environment).value();
 }
 
@@ -228,6 +256,12 @@ std::vector<const runtime::Store*> Operator::watchConfig(runtime::Manager& manag
                             return apps;
                         },
                         {.firstList = true, .burst = kBurst});
+        informer.onSynced([this] {
+            for (const auto& app : config_.appsThatNeedConfig()) {
+                reconciler_.wake(app);
+                controller_.enqueue(app);
+            }
+        });
         manager.start(informer);
     }
     return out;

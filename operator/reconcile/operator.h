@@ -14,6 +14,7 @@
 
 #include "reconcile/config_watch.h"
 #include "reconcile/environment.h"
+#include "reconcile/host_claims.h"
 #include "reconcile/observe.h"
 #include "reconcile/poller.h"
 #include "reconcile/reconciler.h"
@@ -60,6 +61,7 @@ class Operator {
     Standby standby_;
     EnvironmentReader environment_;
     ConfigWatch config_;
+    HostClaims hosts_;
     Passwords passwords_;
     Poller poller_;
     Reconciler reconciler_;

@@ -2,9 +2,11 @@
 
 #include <string>
 
+#include "api/common_metadata.h"
 #include "api/labels.h"
 #include "base/json.h"
 #include "plan/stateful/secrets.h"
+#include "reconcile/resources.h"
 
 namespace reconcile {
 namespace {
@@ -16,13 +18,15 @@ kube::ResourceType coreType(const char* plural, const char* kind) {
     return {"", "v1", plural, kind, true};
 }
 
-Json objectNamed(const char* kind, const kube::ObjectKey& key) {
-    return {{"apiVersion", "v1"},
-            {"kind", kind},
-            {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}}};
+// An admission policy that requires a label also refuses a dry run without it.
+Json objectNamed(const char* kind, const kube::ObjectKey& key, const api::CommonMetadata& common) {
+    Json metadata{{"name", key.name}, {"namespace", key.namespace_}};
+    api::addCommonMetadata(common, metadata);
+    return {{"apiVersion", "v1"}, {"kind", kind}, {"metadata", std::move(metadata)}};
 }
 
 ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey& app,
+                                    const api::CommonMetadata& common,
                                     const std::stop_token& stop) {
     kube::ListOptions ofApp;
     ofApp.namespace_ = app.namespace_;
@@ -40,9 +44,9 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
     // A Secret of each tier of the first release, but not `-database` or `-queue`, which users also
     // create. The operator may not read them, but a dry run tells whether a name is taken.
     for (const char* suffix : {"-pg", "-cache", "-sessions", "-rabbitmq", "-edge-key"}) {
-        auto tried =
-            client.tryCreate(coreType("secrets", "Secret"),
-                             objectNamed("Secret", {app.namespace_, app.name + suffix}), stop);
+        auto tried = client.tryCreate(
+            coreType("secrets", "Secret"),
+            objectNamed("Secret", {app.namespace_, app.name + suffix}, common), stop);
         if (!tried) {
             if (tried.error().is(kube::ErrorKind::AlreadyExists)) {
                 return true;
@@ -64,7 +68,13 @@ ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app
     if (!there.error().is(kube::ErrorKind::NotFound)) {
         return base::failWith(there.error());
     }
-    auto unsalted = hasPasswordsAlready(client, app, stop);
+    const auto resource = client.get(scalableApps(), app, stop);
+    if (!resource && !resource.error().is(kube::ErrorKind::NotFound)) {
+        return base::failWith(resource.error());
+    }
+    const auto common =
+        resource ? api::commonMetadataOf((*resource)->json()) : api::CommonMetadata();
+    auto unsalted = hasPasswordsAlready(client, app, common, stop);
     if (!unsalted) {
         return base::failWith(unsalted.error());
     }
@@ -75,9 +85,9 @@ ApiResult<std::string> loadSalt(kube::Client& client, const kube::ObjectKey& app
     if (!salt) {
         return salt;
     }
-    Json configMap = objectNamed("ConfigMap", key);
+    Json configMap = objectNamed("ConfigMap", key, common);
     configMap["metadata"]["labels"][api::kAppLabel] = app.name;
-    configMap["metadata"]["annotations"] = plan::pruneProtection();
+    configMap["metadata"]["annotations"].update(plan::pruneProtection());
     configMap["immutable"] = true;
     configMap["data"]["salt"] = *salt;
     auto made = client.create(configMaps, configMap, stop);

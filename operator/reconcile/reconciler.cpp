@@ -9,6 +9,7 @@
 #include "base/log.h"
 #include "plan/common/requeue.h"
 #include "plan/default_images.h"
+#include "plan/missing_config.h"
 #include "plan/outage.h"
 #include "plan/plan.h"
 #include "plan/tier.h"
@@ -275,6 +276,10 @@ plan::Observed Reconciler::observe(const kube::Object& object, const api::Scalab
     out.chaos = chaosOn(runs, out.now);  // before the polls, which depend on it
     out.children = treesOf(std::move(family));
     rewrites_.showAsAsked(object.meta().key, out.children);
+    if (findMissingConfig_) {
+        out.environment.missingConfig =
+            findMissingConfig_(object.meta().key, plan::configMapsInUse(out.children));
+    }
     out.overdueNodes = nodeLeases_.overdueFor(object.meta().key, out.children);
     for (const auto& name : plan::timeZonesOf(app)) {
         out.timeZones[name] = runtime::findTimeZone(name);
@@ -420,6 +425,9 @@ void Reconciler::measure(const kube::ObjectKey& key, const base::Json& status) {
 void Reconciler::forget(const kube::ObjectKey& key) {
     if (passwords_ != nullptr) {
         passwords_->track(key, "");
+    }
+    if (findMissingConfig_) {
+        findMissingConfig_(key, {});
     }
     stopPolling(key);
     counts_.forget(key);

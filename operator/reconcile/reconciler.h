@@ -59,6 +59,10 @@ class Reconciler {
     // True: the application needs a reconcile.
     bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
+    // Which of the ConfigMaps that an application needs do not exist. Call it before the first reconcile.
+    using FindMissingConfig =
+        std::function<std::set<std::string>(const kube::ObjectKey& app, std::set<std::string>)>;
+    void findMissingConfigWith(FindMissingConfig find) { findMissingConfig_ = std::move(find); }
     NodeLeases& nodeLeases() { return nodeLeases_; }
     MissingSecrets& missingSecrets() { return missingSecrets_; }
 
@@ -102,6 +106,7 @@ class Reconciler {
     ChangedBackBook changedBack_;
     UnchangedCache unchanged_;
     ReadEnvironment readEnvironment_;
+    FindMissingConfig findMissingConfig_;
     Pods* pods_;  // null: no pod is polled
     plan::DefaultImages images_;
     Passwords* passwords_;

@@ -219,6 +219,14 @@ TEST(PauseAll, BetweenTwoRunsOfASeriesHoldsTheNextOneBack) {
     EXPECT_EQ(cluster.runs().size(), 2U);
 }
 
+TEST(PauseAll, SaysThatFluxUndoesIt) {
+    base::Json schedule{{"metadata", {{"labels", {{"team", "blue"}}}}}};
+    EXPECT_EQ(chaos::fluxNoteOn(schedule, chaos::kPauseAnnotation, "true"), "");
+    schedule["metadata"]["labels"]["kustomize.toolkit.fluxcd.io/name"] = "apps";
+    EXPECT_TRUE(chaos::fluxNoteOn(schedule, chaos::kPauseAnnotation, "true")
+                    .ends_with("commit the annotation `scalableapp.dev/pause: \"true\"`"));
+}
+
 TEST(PauseAll, AnExperimentThatHasNotBegunWaitsAndOneThatIsOverIsLeftAlone) {
     Cluster cluster;
     prepare(cluster, faultCase("PodKill"));

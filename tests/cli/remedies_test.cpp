@@ -169,6 +169,9 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
     }
     // Of `status.warnings`, whose messages have the remedy.
     for (const char* warning : {"AtMaxReplicas",
+                                "ClaimTemplateOutdated",
+                                "ConfigMapMissing",
+                                "HostShared",
                                 "LoadNotMeasured",
                                 "NoRoomForMaxReplicas",
                                 "DatabaseExposed",

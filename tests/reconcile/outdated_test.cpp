@@ -76,6 +76,31 @@ TEST(Outdated, ASuccessorOfAChildIsLeftAloneWithoutAWord) {
     EXPECT_NE(base::stringAt(world.condition("Stalled"), "/status"), "True");
 }
 
+TEST(Outdated, AStatefulSetThatWasDeletedAfterThePlanGetsThePresentLabelsOnItsClaims) {
+    World world;
+    auto app = test::app();
+    app["spec"]["bucket"] = Json::object();
+    world.put(app);
+    world.settle();
+    world.editApp([](Json& edited) {
+        edited["spec"]["commonMetadata"]["labels"].push_back({{"name", "team"}, {"value", "blue"}});
+    });
+    world.settle();
+    const auto object = world.observer.app({"ns", "shop"});
+    const auto seen = reconcile::treesOf(world.observer.family(object->meta()));
+    const auto spec = api::parseScalableApp(object->json(), api::UnknownFields::Ignore).value();
+    const auto planned = plan::planApp(spec, {.children = seen, .now = world.clock.wall()});
+    world.server->drop(typeOf("StatefulSet"), {"ns", "shop-bucket"});
+    world.sync();
+    reconcile::Applier(world.client, world.observer, nullptr)
+        .apply(object->meta(), planned, seen,
+               {.stop = {}, .wrote = [](const auto&, const auto&) {}});
+    world.settle();
+    EXPECT_EQ(base::textAt(world.find("StatefulSet", "shop-bucket").value(),
+                           "/spec/volumeClaimTemplates/0/metadata/labels/team"),
+              "blue");
+}
+
 TEST(Outdated, TheServerIsAskedOncePerPassAndNotAtRest) {
     World world;
     world.put(test::app());

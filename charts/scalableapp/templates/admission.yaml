@@ -37,6 +37,7 @@ spec:
         || variables.before.?loadBalancer.?tlsSecretName != object.spec.?loadBalancer.?tlsSecretName
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
         || variables.before.?loadBalancer.?service != object.spec.?loadBalancer.?service
+        || variables.before.?commonMetadata != object.spec.?commonMetadata
     - name: overrides
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,
@@ -108,6 +109,10 @@ spec:
         object.spec.?geo.?service.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
         note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
       message: "`geo.service.annotations` may only have {{ join ", " . }} (chart value admission.annotations)"
+    - expression: >-
+        object.spec.?commonMetadata.?annotations.orValue([]).all(note, {{ toJson . | replace "\"" "'" }}.exists(allowed,
+        note.name == allowed || allowed.endsWith('/') && note.name.startsWith(allowed)))
+      message: "`commonMetadata.annotations` also reach Ingresses and Services, so they may only have {{ join ", " . }} (chart value admission.annotations)"
     {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

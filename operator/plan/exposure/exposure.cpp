@@ -408,6 +408,20 @@ std::optional<std::chrono::milliseconds> requeueAfter(const ScalableApp& app,
     return certificate ? std::optional<std::chrono::milliseconds>(kAskRarely) : std::nullopt;
 }
 
+void warnOfSharedAddresses(const Environment& environment, TierState& out) {
+    for (const auto& [address, apps] : environment.sharedAddresses) {
+        const auto others =
+            apps.size() == 1 ? *apps.begin()
+                             : *apps.begin() + " and " + std::to_string(apps.size() - 1) + " more";
+        out.warnings.push_back(
+            {.reason = "HostShared",
+             .message = "requests for " + address + " can also reach " + others +
+                        " in this namespace: remove the host from one manifest, in Git if a GitOps "
+                        "tool deploys it. If both are meant to serve it, annotate one with " +
+                        kSharedHostAnnotation + "=true"});
+    }
+}
+
 TierState state(const ScalableApp& app, const Observed& observed) {
     const auto& environment = observed.environment;
     auto address = addressOf(app, observed);
@@ -436,6 +450,7 @@ TierState state(const ScalableApp& app, const Observed& observed) {
         out.effective["gatewayClassName"] = environment.gatewayClass;
     }
     tellOfClauses(app, environment, out);
+    warnOfSharedAddresses(environment, out);
     out.requeueAfter = requeueAfter(app, observed);
     return out;
 }

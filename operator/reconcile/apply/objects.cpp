@@ -1,9 +1,11 @@
 // The part of Applier that creates, updates, adopts and deletes whole objects.
 #include <algorithm>
 
+#include "api/common_metadata.h"
 #include "base/json.h"
 #include "base/log.h"
 #include "plan/adoption.h"
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/diff.h"
 #include "plan/restored.h"
@@ -66,9 +68,13 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
                                  [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
     const auto* notes = base::at(intent, "/metadata/annotations");
     if (base::textAt(intent, "/kind") == "Deployment" && notes != nullptr && !rewritten) {
+        // The annotation does not cover `commonMetadata`, whose change is no revert.
+        const std::string hash = notes->value(plan::kHashAnnotation, "");
         applied.upheld.push_back({.object = nameOf(intent),
                                   .uid = uid,
-                                  .hash = notes->value(plan::kHashAnnotation, ""),
+                                  .hash = notes->contains(api::kCommonKeysAnnotation)
+                                              ? plan::intentHash(intent.at("metadata")) + hash
+                                              : hash,
                                   .written = written});
     }
 }
@@ -76,6 +82,11 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
 // For an object that the API server does not take: its schema knows better than ours. A tier has
 // the name of its clause in the spec.
 std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
+    if (error.message.find("denied") != std::string::npos) {
+        return "; an admission policy refuses it: if it requires labels or annotations, set them "
+               "in "
+               "`commonMetadata`, and otherwise see docs/platforms.md#admission-policies";
+    }
     auto tier = plan::tierOf(intent);
     bool mistaken = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest);
     return !mistaken || tier.empty() ? ""
@@ -88,6 +99,18 @@ bool waitFor(const base::Json& intent, Applied& applied) {
     applied.waiting = true;
     applied.blockedTiers.insert(plan::tierOf(intent));
     return true;
+}
+
+// The plan was made while the StatefulSet still existed, so it has that one's claim templates. Users
+// delete the set to get those of the present `commonMetadata`.
+bool hasClaimsOfDeletedSet(const base::Json& intent, const std::vector<base::Json>& seen) {
+    return base::at(intent, "/spec/volumeClaimTemplates") != nullptr &&
+           !plan::annotationOf(intent, api::kCommonKeysAnnotation).empty() &&
+           std::ranges::any_of(seen, [&](const base::Json& child) {
+               return base::viewAt(child, "/kind") == "StatefulSet" &&
+                      base::viewAt(child, "/metadata/name") ==
+                          base::viewAt(intent, "/metadata/name");
+           });
 }
 
 // Without `replicas`, the API server would start one pod before the count is patched. Later applies
@@ -122,6 +145,9 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
             return fail(nameOf(intent), got.error(), applied);
         }
         current = got ? *got : nullptr;
+    }
+    if (current == nullptr && hasClaimsOfDeletedSet(intent, seen)) {
+        return waitFor(intent, applied);
     }
     if (current == nullptr) {
         return write(app, *type, withZeroReplicasIfPlanned(intent, plan), nullptr, context,
@@ -218,6 +244,7 @@ bool Applier::write(const kube::Meta& app, const kube::ResourceType& type, base:
     const auto& meta = (*written)->meta();
     applied.written.push_back(*written);
     intent["metadata"].erase("resourceVersion");
+    intent["metadata"].erase("uid");
     if (current != nullptr) {
         findRewrite(intent, current->json(), (*written)->json(), applied);
     }

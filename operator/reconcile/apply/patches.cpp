@@ -9,29 +9,42 @@ namespace reconcile {
 
 bool Applier::annotate(const kube::Meta& app, const plan::AnnotationPatch& note,
                        const runtime::ReconcileContext& context, Applied& applied) const {
-    const auto* type = childType(note.apiVersion, note.kind);
+    return patchMetadata(
+        app,
+        {.apiVersion = note.apiVersion,
+         .kind = note.kind,
+         .namespace_ = note.namespace_,
+         .name = note.name,
+         .metadata = {{"uid", note.uid}, {"annotations", {{note.annotation, note.value}}}}},
+        context, applied);
+}
+
+bool Applier::patchMetadata(const kube::Meta& app, const plan::MetadataPatch& patch,
+                            const runtime::ReconcileContext& context, Applied& applied) const {
+    const auto* type = childType(patch.apiVersion, patch.kind);
     if (type == nullptr) {
-        applied.retry = unknownKind(note.apiVersion, note.kind);
+        applied.retry = unknownKind(patch.apiVersion, patch.kind);
         return false;
     }
     if (!confirm(app, context, applied)) {
         return false;
     }
-    kube::ObjectKey key{note.namespace_, note.name};
-    base::Json patch = {
-        {"metadata", {{"uid", note.uid}, {"annotations", {{note.annotation, note.value}}}}}};
-    auto written = client_.patch(*type, key, kube::PatchType::MergePatch, patch, context.stop);
+    kube::ObjectKey key{patch.namespace_, patch.name};
+    auto written = client_.patch(*type, key, kube::PatchType::MergePatch,
+                                 {{"metadata", patch.metadata}}, context.stop);
     if (written) {
         context.wrote(Observer::scope(*type, key.namespace_), (*written)->meta().resourceVersion);
-        // Without the value, which can hold users' text such as environment variables.
-        base::logInfo("noted",
-                      {{"kind", type->kind}, {"object", key.str()}, {"note", note.annotation}});
+        // Without the values, which can hold users' text such as environment variables.
+        const auto notes = patch.metadata.value("annotations", base::Json::object());
+        base::logInfo("noted", {{"kind", type->kind},
+                                {"object", key.str()},
+                                {"note", notes.size() == 1 ? notes.begin().key() : "metadata"}});
         return true;
     }
     // Gone meanwhile, perhaps with a successor of the same name: the caches will tell.
     const auto& error = written.error();
     bool gone = error.is(kube::ErrorKind::NotFound) || error.is(kube::ErrorKind::Conflict);
-    return gone || fail(note.kind + " \"" + note.name + "\"", error, applied);
+    return gone || fail(patch.kind + " \"" + patch.name + "\"", error, applied);
 }
 
 bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,

@@ -3,6 +3,7 @@
 #include <array>
 #include <regex>
 
+#include "api/common_metadata.h"
 #include "api/object.h"
 #include "base/quantity.h"
 #include "plan/model/promises.h"
@@ -68,6 +69,16 @@ std::map<std::string, Json> objectsOfOperator(const ModelCluster& cluster) {
             object[variables].erase(object[variables].size() - 1);
             if (object[variables].empty()) {
                 object[variables.parent_pointer()].erase("env");
+            }
+        }
+        // A template gets `commonMetadata` with its next change.
+        if (base::at(object, "/spec/template/metadata") != nullptr) {
+            api::removeCommonMetadata(object["spec"]["template"]["metadata"]);
+            for (auto& volume : object["spec"]["template"]["spec"]["volumes"]) {
+                if (volume.contains("ephemeral")) {
+                    api::removeCommonMetadata(
+                        volume["ephemeral"]["volumeClaimTemplate"]["metadata"]);
+                }
             }
         }
         // The API server's default, which the model does not fill in.
@@ -140,6 +151,21 @@ std::optional<int64_t> numberAt(const Json& object, const std::string& pointer) 
     return quoted ? base::intAt(*quoted, "") : base::intAt(object, pointer);
 }
 
+// A PVC never shrinks, and the limits of WAL follow its real size.
+bool followsLargerVolume(const ModelCluster& walked, const ModelCluster& fresh,
+                         const std::string& difference) {
+    const auto sizeIn = [](const ModelCluster& cluster) {
+        const auto* claim = cluster.find("PersistentVolumeClaim", "data-shop-pg-0");
+        return base::Quantity::parse(
+            claim == nullptr ? "0"
+                             : base::viewAt(claim->object, "/spec/resources/requests/storage"));
+    };
+    return difference.starts_with("Settings/shop-pg/") &&
+           (difference.ends_with("/max_wal_size") ||
+            difference.ends_with("/max_slot_wal_keep_size")) &&
+           sizeIn(fresh).value() < sizeIn(walked).value();
+}
+
 std::string excerptAt(const Json& object, const std::string& pointer) {
     constexpr size_t kLongest = 200;
     const auto* value = base::at(object, pointer);
@@ -172,6 +198,7 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
                 !isCountOfScaledWorker(walked.app(), key + pointer) &&
                 !isLastGuardedRelease(walked.app(), key + pointer) &&
                 !isProtectionKeptOff(walked, key + pointer) &&
+                !followsLargerVolume(walked, fresh, key + pointer) &&
                 !(isHigher && isCountKeptInMaintenance(walked.app(), key + pointer))) {
                 out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
                               excerptAt(other->second, pointer));

@@ -401,7 +401,8 @@ bool ModelCluster::syncClaims(Stored& members) {
             auto* claim = lookUp("PersistentVolumeClaim", name);
             if (claim == nullptr) {
                 auto object = wanted;
-                object["metadata"]["labels"] = members.object["spec"]["selector"]["matchLabels"];
+                object["metadata"]["labels"].update(
+                    members.object["spec"]["selector"]["matchLabels"]);
                 object["status"]["phase"] = "Bound";
                 claim = &addChild(members, "PersistentVolumeClaim", name, std::move(object));
             }

@@ -282,6 +282,13 @@ bool ModelCluster::carryOut(const plan::Plan& planned) {
             secrets_.erase(removal.name);
         }
     };
+    const auto patchMetadata = [&](const plan::MetadataPatch& patch) {
+        auto* stored = lookUp(patch.kind, patch.name);
+        if (stored != nullptr && stored->object["metadata"]["uid"] == patch.metadata.at("uid")) {
+            stored->object["metadata"].merge_patch(patch.metadata);
+            touch(*stored);
+        }
+    };
     const auto scaleOne = [&](const plan::Scale& scale) {
         set(real_[scale.kind].at(scale.name), "/spec/replicas", scale.replicas);
     };
@@ -290,6 +297,7 @@ bool ModelCluster::carryOut(const plan::Plan& planned) {
            each(planned.annotations, annotate) && each(planned.removals, removeOne) &&
            each(planned.scales, scaleOne) &&
            each(planned.patches, [&](const plan::Patch& one) { patch(one); }) &&
+           each(planned.metadata, patchMetadata) &&
            each(planned.commands, [&](const plan::PodRequest& one) { obey(one); });
 }
 

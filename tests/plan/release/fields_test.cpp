@@ -23,7 +23,7 @@ bool isNamedIn(const std::regex& names, const std::string& path) {
 // They take effect at once, and a rollback leaves them.
 bool isOutsideRelease(const std::string& path) {
     static const std::regex kNames(
-        R"((management|deletionPolicy|progressDeadlineSeconds|maintenance|monitoring|copy|)"
+        R"((management|commonMetadata|deletionPolicy|progressDeadlineSeconds|maintenance|monitoring|copy|)"
         R"(zones|loadBalancer|resilience|cdn|geo|database|cache|queue|bucket|)"
         R"(web\.(replicas|autoscaling|canary|warmUpSeconds|restartOnConfigChange)|)"
         R"(workers\[\]\.(replicas|scaling)|(.*\.overrides\.)?imagePullSecrets|)"
