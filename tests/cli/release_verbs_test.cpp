@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "cli/common/deployers.h"
 #include "cli/stub_cluster.h"
 #include "plan/common/maintenance.h"
 #include "plan/release/release_record.h"
@@ -127,31 +128,42 @@ TEST_F(ReleaseVerbs, RollbackSaysFirstThatADataTierIsMissingAndNeedsForce) {
 }
 
 TEST_F(ReleaseVerbs, AnEditSaysWhatTheDeployingToolNeeds) {
-    auto edited = shop_;
-    edited["spec"]["web"]["image"] = "shop:1";
     const auto noteOf = [&](const std::vector<std::string>& verb, const char* manager,
                             const char* operation) {
         shop_["metadata"]["managedFields"] =
             Json::array({{{"manager", manager}, {"operation", operation}}});
-        cluster_.answer(kShopPath, {{200, shop_}, {200, edited}});
+        // The note comes before the change, so it is there although the patch fails.
+        cluster_.answer(kShopPath, {{200, shop_}, {409, Json::object()}});
         return cluster_.run(verb).err;
     };
     const std::vector<std::string> pause{"pause", "shop"};
-    for (const auto& verb :
-         {pause, {"release", "rollback", "shop"}, {"maintenance", "on", "shop"}}) {
+    for (const auto& [verb, field] : std::vector<std::pair<std::vector<std::string>, std::string>>{
+             {pause, "`management: \"Observe\"`"},
+             {{"release", "rollback", "shop"}, "`web.image: \"shop:1\"`"},
+             {{"maintenance", "on", "shop"}, "`maintenance.enabled: true`"}}) {
         EXPECT_THAT(noteOf(verb, "helm", "Apply"),
-                    AllOf(HasSubstr("for `web.image`, the"), HasSubstr("--force-conflicts")));
+                    AllOf(HasSubstr(field), HasSubstr("--force-conflicts")));
     }
     EXPECT_THAT(noteOf(pause, "helm", "Update"),
                 AllOf(HasSubstr("Helm"), Not(HasSubstr("--force"))));
-    EXPECT_THAT(noteOf(pause, "kustomize-controller", "Apply"), HasSubstr("suspend kustomization"));
+    EXPECT_THAT(
+        noteOf(pause, "kustomize-controller", "Apply"),
+        AllOf(HasSubstr("even if its manifest does not"), HasSubstr("suspend kustomization")));
     EXPECT_THAT(noteOf(pause, "helm-controller", "Update"), HasSubstr("suspend helmrelease"));
     EXPECT_THAT(noteOf(pause, "argocd-controller", "Update"), HasSubstr("Argo CD"));
-    EXPECT_THAT(noteOf(pause, "kubectl-client-side-apply", "Update"), IsEmpty());
-    edited["spec"]["workers"][0]["name"] = "old";
-    EXPECT_THAT(noteOf(pause, "helm", "Apply"), HasSubstr("can outlast a deployment"));
-    edited = shop_;
-    EXPECT_THAT(noteOf(pause, "helm", "Apply"), IsEmpty()) << "nothing has changed";
+    EXPECT_THAT(noteOf(pause, "kubectl-client-side-apply", "Update"), Not(HasSubstr("note:")));
+    EXPECT_THAT(noteOf({"resume", "shop"}, "helm", "Apply"), IsEmpty()) << "nothing changes";
+}
+
+TEST(NotesForDeployers, NameWhatASyncWouldLeaveAndNoValueOfAVariable) {
+    const auto managers = Json::array({{{"manager", "argocd-controller"}}});
+    const auto before =
+        base::parseJson(R"({"spec": {"web": {"image": "shop:2"}, "workers": [{"name": "new"}]}})");
+    const auto after = base::parseJson(R"({"spec": {"web": {"image": "shop:1"},
+        "workers": [{"name": "old"}], "env": [{"name": "A", "value": "hush"}]}})");
+    const auto notes = cli::notesForDeployers(managers, *before, *after);
+    EXPECT_THAT(notes.back(), HasSubstr("adds to `env`, `workers` can outlast a deployment"));
+    EXPECT_THAT(notes, testing::Each(Not(HasSubstr("hush"))));
 }
 
 TEST_F(ReleaseVerbs, MaintenanceOffWaitsForThePageToGoAndNotForReady) {

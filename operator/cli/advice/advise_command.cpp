@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "cli/advice/advice.h"
+#include "cli/common/deployers.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/lookup.h"
 #include "cli/load/load_reader.h"
@@ -51,6 +52,11 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
         return complain(advice.error().message, kFailed);
     }
     std::cout << (globals.output == "text" ? text(*advice) : render(json(*advice), globals.output));
+    if (const auto tool = gitOpsToolIn(readManagedFields(*session->client, key));
+        !tool.empty() && !(advice->due.empty() && advice->suggestions.empty())) {
+        std::cerr << "note: " << tool << " deploys " << flags.name
+                  << ", and undoes a `kubectl patch`: commit the lines for the manifest instead.\n";
+    }
     return kOk;
 }
 

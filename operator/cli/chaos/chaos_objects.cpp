@@ -40,6 +40,11 @@ int accept(const ChaosCluster& cluster, const kube::ResourceType& type, const st
         return complain(what + " has no judged run to accept", kFailed);
     }
     auto acceptance = acceptanceOf(**got);
+    if (const auto note =
+            chaos::fluxNoteOn((*got)->json(), chaos::kAcceptAnnotation, acceptance.value);
+        !note.empty()) {
+        std::cerr << "note: " << note << '\n';
+    }
     Json patch{{"metadata", {{"annotations", {{chaos::kAcceptAnnotation, acceptance.value}}}}}};
     auto patched = cluster.client.patch(type, key, kube::PatchType::MergePatch, patch, {});
     if (!patched) {

@@ -11,6 +11,7 @@
 #include "chaos/model/restore.h"
 #include "chaos/report/report.h"
 #include "chaos/report/series.h"
+#include "cli/common/deployers.h"
 #include "cli/common/token.h"
 
 namespace cli {
@@ -93,6 +94,15 @@ class RunsOf {
 
 int runExperiment(const ChaosCluster& cluster, Json experiment, const Globals& globals,
                   bool noWait) {
+    const auto name = base::textAt(experiment, "/metadata/name");
+    if (const auto tool = gitOpsToolIn(
+            readManagedFields(cluster.client, {cluster.namespace_, name}, kChaosExperiments));
+        !tool.empty()) {
+        std::cerr
+            << "note: " << tool << " deploys the experiment " << name
+            << ", and can undo this command's `runToken`, which starts it again: commit a new "
+               "`runToken` instead, or run a copy under another name.\n";
+    }
     auto applied = startExperiment(cluster, std::move(experiment));
     if (!applied) {
         return complain(applied.error().str(), kFailed);

@@ -176,9 +176,11 @@ Check appsCheck(const std::vector<Json>& apps) {
 }
 
 Verdict verdictOfWarning(const Json& warning, const Json& status) {
-    const bool undecided = textAt(warning, "/reason") == "EarlierRepository" &&
+    const auto reason = textAt(warning, "/reason");
+    const bool undecided = reason == "EarlierRepository" &&
                            base::boolAt(status, "/backup/decisionNeeded").value_or(false);
-    return undecided ? Verdict::Bad : Verdict::Warning;
+    return undecided || reason == "HostShared" || reason == "ConfigMapMissing" ? Verdict::Bad
+                                                                               : Verdict::Warning;
 }
 
 std::vector<Check> warningChecks(const std::vector<Json>& apps) {

@@ -1,6 +1,7 @@
 #include "cli/common/deployers.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
 namespace cli {
@@ -24,7 +25,33 @@ Json specFieldsByPath(const Json& app) {
     return out;
 }
 
-std::string editedSpecFields(const Json& before, const Json& after) {
+struct EditedFields {
+    std::string all;
+    std::string added;  // a tool removes only what it has applied itself
+    bool hasOthers = false;
+    std::string toCommit;  // with the values that may be printed
+};
+
+void appendQuoted(std::string& list, const std::string& item) {
+    list += (list.empty() ? "`" : ", `") + item + "`";
+}
+
+bool mayPrintValueOf(const std::string& path) {
+    return std::ranges::count(std::array{"management", "maintenance.enabled", "cdn.purgeToken",
+                                         "zones", "geo.primary", "web.image"},
+                              path) > 0;
+}
+
+// Server-side apply merges these lists by name.
+bool hasNewItem(const Json& was, const Json& is) {
+    return was.is_array() && is.is_array() && std::ranges::any_of(is, [&](const Json& item) {
+               return item.contains("name") && std::ranges::none_of(was, [&](const Json& old) {
+                          return base::viewAt(old, "/name") == base::viewAt(item, "/name");
+                      });
+           });
+}
+
+EditedFields editedSpecFields(const Json& before, const Json& after) {
     const auto was = specFieldsByPath(before);
     const auto is = specFieldsByPath(after);
     std::set<std::string> paths;
@@ -35,11 +62,22 @@ std::string editedSpecFields(const Json& before, const Json& after) {
             }
         }
     }
-    std::string out;
+    EditedFields out;
     for (const auto& path : paths) {
-        out += (out.empty() ? "`" : ", `") + path + "`";
+        appendQuoted(out.all, path);
+        if (!was.contains(path) || hasNewItem(was.at(path), is.value(path, Json()))) {
+            appendQuoted(out.added, path);
+        }
+        out.hasOthers |= was.contains(path);
+        if (is.contains(path) && mayPrintValueOf(path)) {
+            appendQuoted(out.toCommit, path + ": " + base::dumpJson(is.at(path)));
+        }
     }
     return out;
+}
+
+bool isArgoCd(std::string_view manager) {
+    return manager == "argocd-controller" || manager == "argocd-application-controller";
 }
 
 // The note is conditional because an earlier edit may have taken a field from the tool, after which
@@ -59,40 +97,74 @@ std::string noteForDeployer(const Json& entry, const std::string& fields) {
                   "changes.");
     }
     if (manager == "kustomize-controller") {
-        return note("Flux",
-                    "the next reconciliation undoes this change: commit it, or run `flux suspend "
-                    "kustomization NAME`.");
+        // It takes over the fields of every manager whose name begins with "kubectl".
+        return "Flux deploys this application, and its next reconciliation undoes this change of " +
+               fields +
+               ", even if its manifest does not set that: commit it, or run `flux suspend "
+               "kustomization NAME`.";
     }
     if (manager == "helm-controller") {
         return note("Flux",
                     "the next upgrade or drift correction can undo this change: commit it, or run "
                     "`flux suspend helmrelease NAME`.");
     }
-    if (manager == "argocd-controller" || manager == "argocd-application-controller") {
-        return note("Argo CD",
-                    "the next sync undoes this change: commit it, or turn automated sync off.");
+    if (isArgoCd(manager)) {
+        return note(
+            "Argo CD",
+            "the next sync undoes this change, and self-heal does so within seconds: commit "
+            "it, or turn automated sync off.");
     }
     return "";
 }
 
 }  // namespace
 
+Json readManagedFields(kube::Client& client, const kube::ObjectKey& key,
+                       const kube::ResourceType& type) {
+    // As text, because the client drops `managedFields` from the objects that it returns.
+    const auto text = client.getRaw(type.path(key), {});
+    const auto whole = base::parseJson(text.valueOr("")).valueOr(Json::object());
+    return base::arrayAt(whole, "/metadata/managedFields");
+}
+
+std::string gitOpsToolIn(const Json& managedFields) {
+    for (const auto& entry : managedFields) {
+        const auto manager = base::viewAt(entry, "/manager");
+        if (isArgoCd(manager)) {
+            return "Argo CD";
+        }
+        if (manager == "kustomize-controller" || manager == "helm-controller") {
+            return "Flux";
+        }
+    }
+    return "";
+}
+
 std::vector<std::string> notesForDeployers(const Json& managedFields, const Json& before,
                                            const Json& after) {
     const auto fields = editedSpecFields(before, after);
     std::vector<std::string> out;
     for (const auto& entry : managedFields) {
-        auto note = fields.empty() ? "" : noteForDeployer(entry, fields);
+        auto note = fields.all.empty() ? "" : noteForDeployer(entry, fields.all);
         if (!note.empty() && std::ranges::find(out, note) == out.end()) {
             out.push_back(std::move(note));
         }
     }
-    // Server-side apply removes only the list items that the tool itself has written.
-    if (!out.empty() && (fields.find("`workers`") != std::string::npos ||
-                         fields.find("`jobs`") != std::string::npos)) {
-        out.emplace_back(
-            "A worker or job that this change adds can outlast a deployment whose manifest lacks "
-            "it. Remove it with `kubectl edit` then.");
+    if (out.empty()) {
+        return out;
+    }
+    if (!fields.toCommit.empty()) {
+        out.push_back("For the manifest: " + fields.toCommit + ".");
+    }
+    const bool removesAdditions = std::ranges::any_of(managedFields, [](const Json& entry) {
+        return base::viewAt(entry, "/manager") == "kustomize-controller";
+    });
+    if (!fields.added.empty() && fields.hasOthers && !removesAdditions) {
+        out.push_back(
+            "What this change adds to " + fields.added +
+            " can outlast a deployment whose manifest lacks it, while the rest is undone. "
+            "Remove it with `kubectl edit` then, or revert the commit instead of this "
+            "command.");
     }
     return out;
 }

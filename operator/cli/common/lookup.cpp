@@ -1,5 +1,7 @@
 #include "cli/common/lookup.h"
 
+#include <algorithm>
+#include <array>
 #include <iostream>
 #include <memory>
 
@@ -13,15 +15,34 @@
 namespace cli {
 namespace {
 
-// Authorization comes before routing: of a kind that the cluster does not have, whoever may not
-// read it hears that it is forbidden.
-bool isHidden(const kube::ApiError& error) {
-    return error.is(kube::ErrorKind::NotFound) || error.is(kube::ErrorKind::Forbidden);
+// A JSON patch that does not fit is the API server's to refuse.
+base::Json afterPatch(base::Json app, kube::PatchType type, const base::Json& patch) {
+    if (type == kube::PatchType::MergePatch) {
+        app.merge_patch(patch);
+        return app;
+    }
+    for (const auto& operation : patch) {
+        const base::Json::json_pointer path(base::textAt(operation, "/path"));
+        if (base::viewAt(operation, "/op") == "remove" && app.contains(path)) {
+            app[path.parent_pointer()].erase(path.back());
+        } else if (base::viewAt(operation, "/op") != "test" && operation.contains("value")) {
+            app[path] = operation.at("value");
+        }
+    }
+    return app;
 }
 
 }  // namespace
 
-kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const kube::Meta& app) {
+bool isDispensableKind(const std::string& kind) {
+    return std::ranges::count(std::array{"Role", "RoleBinding", "ServiceAccount", "NetworkPolicy",
+                                         "PodDisruptionBudget", "Ingress", "Gateway", "HTTPRoute",
+                                         plan::kReleaseStoreKind},
+                              kind) > 0;
+}
+
+kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app) {
+    Children out;
     std::vector<std::unique_ptr<runtime::Store>> stores;
     reconcile::Observer observer;
     kube::ListOptions options;
@@ -32,9 +53,13 @@ kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const 
         for (const auto& type : *types) {
             options.labelSelector = reconcile::childSelector(type, ofApp);
             auto list = client.list(type, options, {});
-            // A role that was written for an earlier plugin does not include the release store.
-            if (!list && (optional || type.kind == plan::kReleaseStoreKind) &&
-                isHidden(list.error())) {
+            if (!list && list.error().is(kube::ErrorKind::Forbidden) &&
+                isDispensableKind(type.kind)) {
+                out.forbiddenKinds.insert(type.kind);
+                continue;
+            }
+            if (!list && list.error().is(kube::ErrorKind::NotFound) &&
+                (optional || type.kind == plan::kReleaseStoreKind)) {
                 continue;
             }
             if (!list) {
@@ -47,7 +72,31 @@ kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const 
             }
         }
     }
-    return reconcile::treesOf(observer.family(app));
+    out.objects = reconcile::treesOf(observer.family(app));
+    return out;
+}
+
+kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::ResourceType& type,
+                                           const kube::ObjectKey& key) {
+    auto one = client.get(type, key, {});
+    if (one || !one.error().is(kube::ErrorKind::Forbidden)) {
+        return one;
+    }
+    const auto list = client.list(
+        type, {.namespace_ = key.namespace_, .fieldSelector = "metadata.name=" + key.name}, {});
+    if (!list) {
+        return base::failWith(list.error());
+    }
+    if (list->items.empty()) {
+        return base::failWith(kube::ApiError{.kind = kube::ErrorKind::NotFound,
+                                             .message = type.kind + " " + key.name + " not found"});
+    }
+    return list->items.front();
+}
+
+std::string cannotFollow(const std::string& changed, const kube::ApiError& error) {
+    return changed + ", but a permission is missing to follow it (" + error.str() +
+           "). docs/plugin.md#permissions lists what this command needs";
 }
 
 int complainOfApp(const kube::ObjectKey& key, const kube::ApiError& error) {
@@ -61,13 +110,10 @@ int complainOfApp(const kube::ObjectKey& key, const kube::ApiError& error) {
 
 kube::ApiResult<kube::ObjectPtr> NamedApp::edit(kube::PatchType type,
                                                 const base::Json& patch) const {
-    auto out = client.patch(reconcile::scalableApps(), key, type, patch, {});
-    if (out) {
-        for (const auto& note : notesForDeployers(managedFields, json, (*out)->json())) {
-            std::cerr << "note: " << note << '\n';
-        }
+    for (const auto& note : notesForDeployers(managedFields, json, afterPatch(json, type, patch))) {
+        std::cerr << "note: " << note << '\n';
     }
-    return out;
+    return client.patch(reconcile::scalableApps(), key, type, patch, {});
 }
 
 kube::ApiResult<kube::ObjectPtr> NamedApp::merge(const base::Json& patch) const {

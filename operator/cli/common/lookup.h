@@ -9,6 +9,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,9 +19,25 @@
 
 namespace cli {
 
+struct Children {
+    std::vector<base::Json> objects;
+    std::set<std::string> forbiddenKinds;  // that the user may not list
+};
+
+// Whether the other objects can be planned without reading those of this kind. Kubernetes' roles
+// `edit` and `view` may not read Roles.
+bool isDispensableKind(const std::string& kind);
+
 // Everything in the cluster that carries the app's label and is its own or its children's, as the
-// operator would have it in its caches.
-kube::ApiResult<std::vector<base::Json>> childrenOf(kube::Client& client, const kube::Meta& app);
+// operator would have it in its caches. A 403 is an error unless the kind is dispensable.
+kube::ApiResult<Children> childrenOf(kube::Client& client, const kube::Meta& app);
+
+// Reads one object with the permission to either list or get its kind.
+kube::ApiResult<kube::ObjectPtr> listOrGet(kube::Client& client, const kube::ResourceType& type,
+                                           const kube::ObjectKey& key);
+
+// For a wait that a 403 ends. `changed`: what the command has done, such as "the spec is changed".
+std::string cannotFollow(const std::string& changed, const kube::ApiError& error);
 
 // One line on stderr for a ScalableApp that could not be read or changed; answers the exit code.
 int complainOfApp(const kube::ObjectKey& key, const kube::ApiError& error);
@@ -33,8 +50,8 @@ struct NamedApp {
     const Session& session;
     base::Json managedFields = base::Json::array();
 
-    // Every edit of the spec goes through these two. They print on stderr what the next deployment
-    // by Helm or a GitOps tool needs.
+    // Every edit of the spec goes through these two. They first print on stderr what the next
+    // deployment by Helm or a GitOps tool will do to it.
     kube::ApiResult<kube::ObjectPtr> edit(kube::PatchType type, const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> merge(const base::Json& patch) const;
     kube::ApiResult<kube::ObjectPtr> again() const;

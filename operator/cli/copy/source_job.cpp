@@ -1,5 +1,6 @@
 #include "cli/copy/source_job.h"
 
+#include "api/common_metadata.h"
 #include "api/labels.h"
 #include "api/pod.h"
 #include "base/text.h"
@@ -68,6 +69,7 @@ base::Result<Json> sourceJobOf(const api::ScalableApp& source, const Json& rehea
     metadata.erase("name");
     metadata["generateName"] = source.name + "-copy-";
     metadata["labels"][api::kRoleLabel] = kSourceRole;
+    api::addCommonMetadata(source.commonMetadata, metadata);
     // The operator would remove a Job that its application controls.
     if (metadata.contains("ownerReferences")) {
         metadata["ownerReferences"][0].erase("controller");

@@ -8,6 +8,7 @@
 
 #include "base/clock.h"
 #include "base/text.h"
+#include "cli/common/deployers.h"
 #include "cli/common/lookup.h"
 #include "cli/common/manifest.h"
 #include "cli/common/stored_release.h"
@@ -304,6 +305,17 @@ base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const
     return session ? checkSwap(*session, manifest, keepsName) : std::vector<std::string>();
 }
 
+// Empty if no such tool deploys the application.
+std::string noteOnGitOps(const NamedApp* named) {
+    const auto tool = named == nullptr ? "" : gitOpsToolIn(named->managedFields);
+    return tool.empty()
+               ? ""
+               : tool + " deploys " + named->key.name +
+                     ", and starts it again if you stop it with kubectl, so two databases "
+                     "would take writes. Stop it in one commit, and add the swap in a "
+                     "second, in which no overlay may change its image: docs/gitops.md#restore";
+}
+
 int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease release,
               const Json& restored) {
     const auto app = api::parseScalableApp(release.object, api::UnknownFields::Ignore);
@@ -317,6 +329,9 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
         return complain(checked.error().message, kFailed);
     }
     release.notes.insert(release.notes.end(), checked->begin(), checked->end());
+    if (auto note = noteOnGitOps(named); !note.empty()) {
+        release.notes.push_back(std::move(note));
+    }
     // The output usually goes into a file that nobody opens.
     for (const auto& note : release.notes) {
         std::cerr << base::oneLine(note) << '\n';
@@ -346,10 +361,14 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
         return complain(manifest.error().message, kFailed);
     }
     const bool isOwn = app.uid == present.uid;
-    const auto claims = named == nullptr
-                            ? std::vector<Json>()
-                            : copying::claimsOf(named->client, named->key, "").valueOr({});
-    const auto sizes = fitVolumes(app, claims, *manifest);
+    const auto claims = named == nullptr ? kube::ApiResult<std::vector<Json>>(std::vector<Json>())
+                                         : copying::claimsOf(named->client, named->key, "");
+    if (!claims) {
+        std::cerr << "warning: the volumes get the sizes of the spec, which are too small if the "
+                     "PVCs have grown: "
+                  << claims.error().str() << '\n';
+    }
+    const auto sizes = fitVolumes(app, claims.valueOr({}), *manifest);
     const auto release = releaseForRestore(isOwn ? named : nullptr, object, *manifest, flags.swap);
     if (flags.swap) {
         return printSwap(globals, named, release, *manifest);
@@ -362,6 +381,9 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     if (named != nullptr && !isOwn && flags.newName == app.name) {
         notes += "# A restore never overwrites data. First suspend GitOps, and delete " + app.name +
                  " and its PVCs,\n# as docs/disaster-recovery.md shows.\n";
+    }
+    if (const auto note = noteOnGitOps(named); !note.empty() && flags.newName != app.name) {
+        notes += asComments({note});
     }
     if (globals.output == "text") {
         std::cout << notesFor(app, asRfc3339(flags.time)) << notes

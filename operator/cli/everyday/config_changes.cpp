@@ -130,15 +130,15 @@ ConfigChanges::ConfigChanges(kube::Client& client, kube::ObjectKey app,
     }
 }
 
-base::Result<std::vector<Json>> programDeployments(kube::Client& client,
-                                                   const kube::ObjectKey& app) {
+kube::ApiResult<std::vector<Json>> programDeployments(kube::Client& client,
+                                                      const kube::ObjectKey& app) {
     const auto found = client.list(programDeploymentType(),
                                    {.namespace_ = app.namespace_,
                                     .labelSelector = std::string(api::kAppLabel) + "=" + app.name +
                                                      "," + selectorOfTiers(programTiers())},
                                    {});
     if (!found) {
-        return base::fail(found.error().str());
+        return base::failWith(found.error());
     }
     std::vector<Json> out;
     out.reserve(found->items.size());
@@ -222,7 +222,7 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
     const auto byHand = "kubectl scalableapp restart " + app_.name + " -n " + app_.namespace_;
     if (!all && hasDocuments() && warnedOf_.insert("").second) {
         std::cerr << "warning: pods may still have the earlier content of " << objectsIn(before_)
-                  << " (" << all.error().message << "); to restart them: " << byHand << '\n';
+                  << " (" << all.error().str() << "); to restart them: " << byHand << '\n';
     }
     std::vector<std::string> out;
     for (const auto& deployment : all.valueOr({})) {

@@ -28,8 +28,8 @@ using ConfigVersions = std::map<std::string, std::string>;
 const kube::ResourceType* configTypeOf(const std::string& kind);
 
 // Of the web pods, the canary and the workers.
-base::Result<std::vector<base::Json>> programDeployments(kube::Client& client,
-                                                         const kube::ObjectKey& app);
+kube::ApiResult<std::vector<base::Json>> programDeployments(kube::Client& client,
+                                                            const kube::ObjectKey& app);
 
 std::string selectorOfPods(const base::Json& deployment);
 

@@ -6,6 +6,7 @@
 
 #include "api/labels.h"
 #include "api/object.h"
+#include "cli/common/deployers.h"
 #include "cli/common/manifest.h"
 #include "cli/everyday/config_changes.h"
 #include "cli/everyday/documents.h"
@@ -68,13 +69,24 @@ std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& 
     // The Jobs of a release's shards end with the same hash.
     const auto name = plan::migrationName(*spec);
     const auto release = name.substr(name.rfind('-'));
+    const auto warn = [](const kube::ApiError& error) {
+        std::cerr << "warning: the failed migration is not run again: " << error.str() << '\n';
+    };
+    if (!jobs) {
+        warn(jobs.error());
+        return {};
+    }
     std::vector<std::string> deleted;
-    for (const auto& job : jobs ? jobs->items : std::vector<kube::ObjectPtr>()) {
+    for (const auto& job : jobs->items) {
         const auto& meta = job->meta();
-        if (plan::endedAs(job->json(), "Failed") != nullptr && meta.key.name.ends_with(release) &&
-            app.client.remove(type, meta.key, meta.uid, {})) {
+        if (plan::endedAs(job->json(), "Failed") == nullptr || !meta.key.name.ends_with(release)) {
+            continue;
+        }
+        if (const auto removed = app.client.remove(type, meta.key, meta.uid, {})) {
             std::cout << "Running the failed migration again (Job " << meta.key.name << ")\n";
             deleted.push_back(meta.uid);
+        } else if (!removed.error().is(kube::ErrorKind::NotFound)) {
+            warn(removed.error());
         }
     }
     return deleted;
@@ -112,7 +124,8 @@ int followDeployed(Globals globals, DeployedApp& deployed, const std::vector<Man
                                    .before = std::make_optional<Json>(deployed.before),
                                    .written = std::make_optional<Json>(app.json),
                                    .config = &deployed.config,
-                                   .deletedJobs = repeatFailedMigration(app, deployed.before)});
+                                   .deletedJobs = repeatFailedMigration(app, deployed.before),
+                                   .changed = "the file is applied"});
     });
     if (code == kFailed && keepsChangedConfig(deployed)) {
         std::cerr << kConfigStaysChanged;
@@ -137,6 +150,13 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
                             .before = live ? (*live)->json() : Json::object(),
                             .config = ConfigChanges(*session.client, key, manifests.others)});
         objects.push_back(manifest.object);
+        if (const auto tool = gitOpsToolIn(readManagedFields(*session.client, key));
+            !tool.empty()) {
+            std::cerr << "note: " << tool << " deploys " << key.name
+                      << ", and undoes what this file changes: commit the file instead, and follow "
+                         "it with `deploy "
+                      << key.name << " --image IMAGE`.\n";
+        }
     }
     // The release may need the file's ConfigMaps and Secrets, so it does not start without them.
     int applied = applyDocuments(*kubectl, manifests.others);
@@ -226,8 +246,10 @@ int deployFile(const Globals& globals, const DeployFlags& flags) {
 int followImage(const Globals& globals, const DeployFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         ConfigChanges config(app.client, app.key, {});
-        return followRollout(
-            app, {.image = flags.image, .timeoutSeconds = flags.timeoutSeconds, .config = &config});
+        return followRollout(app, {.image = flags.image,
+                                   .timeoutSeconds = flags.timeoutSeconds,
+                                   .config = &config,
+                                   .changed = "nothing was changed, and the rollout goes on"});
     });
 }
 

@@ -105,6 +105,8 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
                 }
             } else if (live.error().is(kube::ErrorKind::NotFound)) {
                 change.action = Action::Make;
+            } else {
+                change.effect = "not compared (" + live.error().str() + ")";
             }
         }
         out.push_back(std::move(change));

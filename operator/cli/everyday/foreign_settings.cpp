@@ -108,10 +108,10 @@ void warnOfForeignSettings(const NamedApp& app, const Manifest& inFile) {
         const auto text = app.client.getRaw(type.path({app.key.namespace_, name}), {});
         const auto names = foreignVariablesOf(base::parseJson(text.valueOr("")).valueOr(Json()));
         if (!names.empty()) {
-            std::cerr << "warning: " << name
-                      << " keeps variables that somebody has added: " << listOfNames(names, ", ")
-                      << ". To remove them: kubectl set env -n " << app.key.namespace_
-                      << " deployment/" << name << " " << listOfNames(names, "- ") << "-\n";
+            std::cerr << "warning: " << name << " keeps variables that were added to it directly: "
+                      << listOfNames(names, ", ") << ". To remove them: kubectl set env -n "
+                      << app.key.namespace_ << " deployment/" << name << " "
+                      << listOfNames(names, "- ") << "-\n";
         }
     }
 }

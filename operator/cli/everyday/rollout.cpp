@@ -8,7 +8,6 @@
 
 #include "api/object.h"
 #include "api/pod.h"
-#include "api/release_entry.h"
 #include "cli/common/interrupt.h"
 #include "cli/common/target.h"
 #include "cli/everyday/rollout_report.h"
@@ -16,9 +15,6 @@
 #include "cli/status/causes.h"
 #include "plan/common/children.h"
 #include "plan/common/rollout.h"
-#include "plan/failures.h"
-#include "plan/release/candidate.h"
-#include "plan/release/release_record.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -26,139 +22,6 @@ namespace {
 
 using base::Json;
 using base::textAt;
-
-bool isCrash(const plan::Told& cause) {
-    return cause.reason == "CrashLoopBackOff" || cause.reason == "OOMKilled" ||
-           cause.reason == "RunContainerError";
-}
-
-// Of the web pods, the workers or the migration.
-bool isInRelease(const plan::Told& cause) {
-    return cause.tier == "web" || cause.tier == "canary" || cause.tier == "workers" ||
-           cause.tier == "migration";
-}
-
-// The operator waits for its deadline, because the image may still be pushed.
-bool imageIsRefused(const plan::Told& cause) {
-    if (cause.permanent || cause.reason != "ImagePullBackOff") {
-        return cause.permanent.value_or(false);
-    }
-    // Operators before 0.8 publish only the message.
-    return std::ranges::any_of(plan::failures(), [&](const plan::Failure& failure) {
-        return failure.permanent && plan::contains(cause.cause, failure.detail);
-    });
-}
-
-const Json& lastReleaseOf(const Json& app) {
-    static const Json kNone = Json::object();
-    const auto& entries = base::arrayAt(app, "/status/web/releases");
-    return entries.empty() ? kNone : entries.back();
-}
-
-// While a release is held, the web pods and workers are those of an earlier one.
-bool blamesEarlierRelease(const Json& app) {
-    const auto tier = rootCauseOf(app).tier;
-    const auto& release = lastReleaseOf(app);
-    return release.contains("heldBy") && (tier == "web" || tier == "workers") &&
-           base::viewAt(release, "/cause/tier") != tier;
-}
-
-plan::Told causeOfAttempt(const Json& app) {
-    return blamesEarlierRelease(app)
-               ? plan::causeInStatus(lastReleaseOf(app).value("cause", Json::object()))
-               : rootCauseOf(app);
-}
-
-bool changesOnlyPrograms(const Json& before, const Json& now) {
-    const auto rest = [](const Json& app) {
-        auto spec = app.value("spec", Json::object());
-        for (const char* field : {"web", "workers", "jobs", "migration", "env", "envFrom"}) {
-            spec.erase(field);
-        }
-        return spec;
-    };
-    return before.contains("spec") && base::sameJson(rest(before), rest(now));
-}
-
-// The server still serves, and no change waits for it: neither this one, nor one that is repeated.
-bool isOfServerLeftAlone(const Json& before, const Json& now, const plan::Told& cause) {
-    const auto tier = std::ranges::find_if(
-        plan::tiers(), [&](const plan::Tier& one) { return cause.tier == one.name; });
-    const bool isNewRelease =
-        base::intAt(lastReleaseOf(now), "/number") > base::intAt(lastReleaseOf(before), "/number");
-    const bool awaitsMembers =
-        std::ranges::any_of(base::arrayAt(now, "/status/sets"), [&](const Json& set) {
-            return base::viewAt(set, "/tier") == cause.tier && set.contains("outdated");
-        });
-    return tier != plan::tiers().end() && tier->bindings != nullptr &&
-           api::hasCondition(now, tier->condition) && changesOnlyPrograms(before, now) &&
-           (isNewRelease || !awaitsMembers);
-}
-
-bool releaseServes(const Json& app) {
-    return !api::releaseServedAt(lastReleaseOf(app)).empty() &&
-           api::hasCondition(app, "WebReady") &&
-           (api::conditionOf(app, "WorkersReady") == nullptr ||
-            api::hasCondition(app, "WorkersReady"));
-}
-
-// Operators before 0.8 do not publish `heldBy`.
-bool releaseIsHeld(const Json& app) {
-    if (api::hasCondition(app, "Ready")) {
-        return false;
-    }
-    const auto step = base::viewAt(app, "/status/canary/step");
-    return lastReleaseOf(app).contains("heldBy") ||
-           (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
-           (base::at(app, "/spec/web/canary") != nullptr && !step.empty() &&
-            step != plan::canary_step::kIdle && !plan::canary_step::isAccepted(step));
-}
-
-// A cause without a pod has the time when it began in its text.
-bool isSameCause(const plan::Told& one, const plan::Told& other) {
-    return !one.reason.empty() && one.reason == other.reason && one.tier == other.tier &&
-           one.pod == other.pod && (!one.pod.empty() || one.cause == other.cause);
-}
-
-// A restart leaves the generation, so a deadline that has passed stays in the status until Ready.
-bool deadlinePassedBefore(const Json& before, const Json& now) {
-    const auto* then = api::conditionOf(before, "Stalled");
-    const auto* stalled = api::conditionOf(now, "Stalled");
-    return then != nullptr && stalled != nullptr &&
-           base::viewAt(*stalled, "/reason") == "ProgressDeadlineExceeded" &&
-           base::viewAt(*stalled, "/lastTransitionTime") ==
-               base::viewAt(*then, "/lastTransitionTime");
-}
-
-int64_t deadlineSecondsOf(const Json& app) {
-    return base::intAt(app, "/spec/progressDeadlineSeconds")
-        .value_or(api::ScalableApp().progressDeadlineSeconds);
-}
-
-std::string prefixForDeadline(const Json& app) {
-    const auto* stalled = api::conditionOf(app, "Stalled");
-    return stalled != nullptr && base::viewAt(*stalled, "/reason") == "ProgressDeadlineExceeded"
-               ? "no progress for " + std::to_string(deadlineSecondsOf(app)) +
-                     " s (`progressDeadlineSeconds`): "
-               : "";
-}
-
-// The names of the settings, and no values.
-std::string settingsChangedSince(const Json& written, const Json& now) {
-    if (base::intAt(written, "/metadata/generation") == base::intAt(now, "/metadata/generation")) {
-        return "";
-    }
-    const auto ours = api::parseScalableApp(written, api::UnknownFields::Ignore);
-    const auto theirs = api::parseScalableApp(now, api::UnknownFields::Ignore);
-    std::string out;
-    if (ours && theirs) {
-        for (const auto& name :
-             plan::changedSettings(plan::releaseSettings(*ours), plan::releaseSettings(*theirs))) {
-            out += (out.empty() ? "" : ", ") + name;
-        }
-    }
-    return out;
-}
 
 // The pods of a release that has failed stay until the Deployment's controller has made new ones.
 void keepNewestRevision(const Json& deployment, std::vector<Json>& pods) {
@@ -182,6 +45,9 @@ class RolloutFollower {
     int follow() {
         do {
             const auto now = app_.again();
+            if (!now && now.error().is(kube::ErrorKind::Forbidden)) {
+                return complain(cannotFollow(goal_.changed, now.error()), kFailed);
+            }
             if (!now && !now.error().transient()) {
                 return complainOfApp(app_.key, now.error());
             }
@@ -189,6 +55,9 @@ class RolloutFollower {
                 show(now.error().str() + ": retrying");
             } else if (const auto code = judge((*now)->json())) {
                 return *code;
+            }
+            if (forbidden_) {
+                return complain(cannotFollow(goal_.changed, *forbidden_), kFailed);
             }
             if (waited() >= std::chrono::seconds(goal_.timeoutSeconds)) {
                 last_.prefix =
@@ -250,6 +119,9 @@ class RolloutFollower {
             }
         }
         const auto unfinished = unfinishedDeployment();
+        if (forbidden_) {
+            return std::nullopt;
+        }
         if (!unfinished && !awaitsConfig_) {
             // Only the end of the rollout shows which of the earlier pods stay.
             if (goal_.config != nullptr && goal_.config->hasDocuments() && !checkedConfigAgain_) {
@@ -282,8 +154,19 @@ class RolloutFollower {
             outcome == "MigrationFailed" || outcome == "Withdrawn" || imageIsRefused(cause));
     }
 
+    // No retry gets past a 403, so it ends the wait after this poll.
+    void noteIfForbidden(const kube::ApiError& error) {
+        if (error.is(kube::ErrorKind::Forbidden)) {
+            forbidden_ = error;
+        }
+    }
+
     void watchEveryDeployment() {
-        for (const auto& one : programDeployments(app_.client, app_.key).valueOr({})) {
+        const auto found = programDeployments(app_.client, app_.key);
+        if (!found) {
+            noteIfForbidden(found.error());
+        }
+        for (const auto& one : found.valueOr({})) {
             if (auto name = textAt(one, "/metadata/name");
                 std::ranges::count(deployments_, name) == 0) {
                 deployments_.push_back(std::move(name));
@@ -317,7 +200,8 @@ class RolloutFollower {
         return {};
     }
 
-    // The status names one cause, which may be another one or older than the restart.
+    // The status names one cause, which may be another one or older than the restart. For a user who
+    // may not list pods it has to do.
     std::optional<int> judgePods(const Json& now, const Json& deployment) {
         const auto selector = selectorOfPods(deployment);
         auto pods = selector.empty() ? std::vector<Json>()
@@ -398,7 +282,7 @@ class RolloutFollower {
 
     // The kubelet doubles its pause, which therefore is about as long as the pod has failed.
     std::chrono::seconds backOffOf(const std::string& name) const {
-        const auto pod = app_.client.get(podType(), {app_.key.namespace_, name}, {});
+        const auto pod = listOrGet(app_.client, podType(), {app_.key.namespace_, name});
         base::WallTime created;
         if (!pod ||
             !base::parseTime(textAt((*pod)->json(), "/metadata/creationTimestamp"), created)) {
@@ -440,8 +324,8 @@ class RolloutFollower {
 
     // A return to an earlier release finds that release's completed Job.
     bool hasEndedSinceStart(const std::string& name) const {
-        const auto job = app_.client.get(*reconcile::childType("batch/v1", "Job"),
-                                         {app_.key.namespace_, name}, {});
+        const auto job = listOrGet(app_.client, *reconcile::childType("batch/v1", "Job"),
+                                   {app_.key.namespace_, name});
         base::WallTime ended;
         return job && base::parseTime(textAt((*job)->json(), "/status/completionTime"), ended) &&
                ended + waited() + std::chrono::seconds(2) >= base::systemClock().wall();
@@ -456,8 +340,12 @@ class RolloutFollower {
         if (cause.pod.empty()) {
             return false;
         }
-        const auto found = app_.client.get(podType(), {app_.key.namespace_, cause.pod}, {});
+        const auto found = listOrGet(app_.client, podType(), {app_.key.namespace_, cause.pod});
         if (!found) {
+            // For a pod that is only starting, the status is enough.
+            if (isCrash(cause)) {
+                noteIfForbidden(found.error());
+            }
             return false;
         }
         const auto pod = (*found)->json();
@@ -470,11 +358,13 @@ class RolloutFollower {
     }
 
     // One that cannot be read counts as unfinished, and has only its name.
-    std::optional<Json> unfinishedDeployment() const {
+    std::optional<Json> unfinishedDeployment() {
         for (const auto& name : deployments_) {
-            const auto found = app_.client.get(*reconcile::childType("apps/v1", "Deployment"),
-                                               {app_.key.namespace_, name}, {});
+            const auto found =
+                listOrGet(app_.client, *reconcile::childType("apps/v1", "Deployment"),
+                          {app_.key.namespace_, name});
             if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
+                noteIfForbidden(found.error());
                 return Json{{"metadata", {{"name", name + " (" + found.error().str() + ")"}}}};
             }
             if (auto one = found ? (*found)->json() : Json();
@@ -493,7 +383,8 @@ class RolloutFollower {
         last_.wasShown = last_.message == shown_;
         last_.migrationLogWasShown = std::ranges::any_of(
             printed_, [](const auto& container) { return container.second != base::WallTime(); });
-        return reportRolloutFailure(app_, last_);
+        const int code = reportRolloutFailure(app_, last_);
+        return goal_.adviceAfterFailure.empty() ? code : complain(goal_.adviceAfterFailure, code);
     }
 
     const NamedApp& app_;
@@ -507,6 +398,7 @@ class RolloutFollower {
     bool awaitsConfig_ = goal_.config != nullptr;
     bool checkedConfigAgain_ = false;
     int failedPolls_ = 0;
+    std::optional<kube::ApiError> forbidden_;
     RolloutFailure last_;
     std::string shown_;
     std::string job_;
@@ -516,32 +408,6 @@ class RolloutFollower {
 };
 
 }  // namespace
-
-RolloutState rolloutStateOf(const Json& app, const std::string& image) {
-    using Step = RolloutState::Step;
-    if (!image.empty() && base::viewAt(app, "/spec/web/image") != image) {
-        return {Step::AwaitsImage,
-                "without -f, nothing is applied: waiting until `web.image` is " + image};
-    }
-    const auto* ready = api::conditionOf(app, "Ready");
-    if (ready == nullptr ||
-        base::intAt(*ready, "/observedGeneration") != base::intAt(app, "/metadata/generation")) {
-        return {Step::AwaitsOperator, "waiting for the operator"};
-    }
-    auto message = textAt(*ready, "/message");
-    if (api::hasCondition(app, "Ready")) {
-        return {Step::Serves, message};
-    }
-    for (const char* type : {"Reconciling", "Stalled"}) {
-        if (const auto* own = api::conditionOf(app, type); own && blamesEarlierRelease(app)) {
-            message = textAt(*own, "/message");
-        }
-    }
-    const bool hasFailed = api::hasCondition(app, "Stalled") ||
-                           base::viewAt(*ready, "/reason") == "Paused" ||
-                           imageIsRefused(causeOfAttempt(app));
-    return {hasFailed ? Step::Failed : Step::Running, message};
-}
 
 int followRollout(const NamedApp& app, const RolloutGoal& goal) {
     catchInterrupts();

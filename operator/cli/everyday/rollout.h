@@ -8,6 +8,7 @@
 #include "base/json.h"
 #include "cli/common/lookup.h"
 #include "cli/everyday/config_changes.h"
+#include "cli/everyday/rollout_state.h"
 
 namespace cli {
 
@@ -26,17 +27,10 @@ struct RolloutGoal {
     std::optional<base::Json> written = {};
     // Brought into force once the operator has applied the release. It must outlive the call.
     ConfigChanges* config = nullptr;
-    std::vector<std::string> deletedJobs = {};  // UIDs of the failed migrations that it repeats
+    std::vector<std::string> deletedJobs = {};    // UIDs of the failed migrations that it repeats
+    std::string changed = "the spec is changed";  // for a wait that a missing permission ends
+    std::string adviceAfterFailure = {};
 };
-
-struct RolloutState {
-    enum class Step { AwaitsImage, AwaitsOperator, Running, Serves, Failed };
-    Step step = Step::Running;
-    std::string message;
-};
-
-// A pure function of the resource with its status.
-RolloutState rolloutStateOf(const base::Json& app, const std::string& image);
 
 // Prints the progress and the migration's log, and returns the exit code.
 int followRollout(const NamedApp& app, const RolloutGoal& goal);

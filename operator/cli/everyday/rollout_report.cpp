@@ -86,8 +86,11 @@ std::string addressOfSite(const Json& app) {
 
 void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     const kube::ObjectKey key{app.key.namespace_, cause.pod};
-    const auto found = app.client.get(podType(), key, {});
+    const auto found = listOrGet(app.client, podType(), key);
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
+    if (!found && found.error().is(kube::ErrorKind::Forbidden)) {
+        std::cout << "The pod " << cause.pod << " cannot be read: " << found.error().str() << '\n';
+    }
     if (!found || !spec) {
         return;
     }
@@ -103,7 +106,8 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
                               (status.exit ? "" : "&previous=true"),
                           {});
     if (!log || log->starts_with("unable to retrieve container logs")) {
-        std::cout << "The log of " << cause.pod << " cannot be read\n";
+        std::cout << "The log of " << cause.pod << " cannot be read"
+                  << (log ? "" : ": " + log.error().str()) << '\n';
         return;
     }
     const auto lines = plan::logExcerpt(*spec, *log);
@@ -147,8 +151,12 @@ void reportRollout(const NamedApp& app, const Json& before, const Json& now, boo
     }
     const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
     // Another tool may have written them.
-    for (const auto& secret : changedSecrets(app.client, app.key.namespace_, pods)) {
+    const auto secrets = checkSecrets(app.client, app.key.namespace_, pods);
+    for (const auto& secret : secrets.changed) {
         std::cerr << "warning: " << changedSecretWarning(secret, app.key) << '\n';
+    }
+    if (!secrets.forbidden.empty()) {
+        std::cerr << "note: not checked " << uncheckedSecretsText(secrets.forbidden) << '\n';
     }
     tellOfEarlierPods(app, pods);
     if (api::hasCondition(now, "Ready")) {

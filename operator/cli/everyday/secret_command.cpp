@@ -4,6 +4,7 @@
 #include <functional>
 #include <iostream>
 
+#include "api/common_metadata.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/target.h"
 #include "cli/everyday/config_changes.h"
@@ -130,13 +131,17 @@ base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTar
 }
 
 // Returns the Secret's new resourceVersion.
-base::Result<std::string> writeSecretData(kube::Client& client, const SecretTarget& target,
+base::Result<std::string> writeSecretData(const NamedApp& app, const SecretTarget& target,
                                           const Json& data) {
+    auto& client = app.client;
     const auto& key = target.key;
-    const Json secret{{"apiVersion", "v1"},
-                      {"kind", "Secret"},
-                      {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}},
-                      {"data", data}};
+    Json secret{{"apiVersion", "v1"},
+                {"kind", "Secret"},
+                {"metadata", {{"name", key.name}, {"namespace", key.namespace_}}},
+                {"data", data}};
+    if (!target.data) {
+        api::addCommonMetadata(api::commonMetadataOf(app.json), secret["metadata"]);
+    }
     const auto done = target.data
                           ? client.patch(secretType(), key, kube::PatchType::MergePatch, secret, {})
                           : client.create(secretType(), secret, {});
@@ -150,7 +155,8 @@ const kube::ResourceType& restartedDeployments() {
     return *reconcile::childType("apps/v1", "Deployment");
 }
 
-base::Result<std::vector<Json>> deploymentsReading(const NamedApp& app, const std::string& secret) {
+kube::ApiResult<std::vector<Json>> deploymentsReading(const NamedApp& app,
+                                                      const std::string& secret) {
     if (app.json.is_null()) {
         return std::vector<Json>();
     }
@@ -165,7 +171,13 @@ base::Result<std::vector<Json>> deploymentsReading(const NamedApp& app, const st
 
 int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,
                      const std::string& secret, const std::string& version, int timeoutSeconds) {
-    RolloutGoal goal{.timeoutSeconds = timeoutSeconds};
+    RolloutGoal goal{
+        .timeoutSeconds = timeoutSeconds,
+        .changed = "the Secret " + secret + " is changed and its readers are restarting",
+        .adviceAfterFailure =
+            "the Secret " + secret +
+            " stays changed, and any pod that restarts reads it. No rollback restores a Secret: if "
+            "the change is the cause, correct it with `secret set`"};
     for (const auto& deployment : deployments) {
         const kube::ObjectKey key{app.key.namespace_, base::textAt(deployment, "/metadata/name")};
         const auto done =
@@ -180,13 +192,7 @@ int restartAndFollow(const NamedApp& app, const std::vector<Json>& deployments,
         std::cout << "Restarting " << key.name << '\n';
         goal.deployments.push_back(key.name);
     }
-    const int code = followRollout(app, goal);
-    if (code == kFailed) {
-        complain("the Secret " + secret +
-                 " stays changed, and any pod that restarts reads it. No rollback restores a "
-                 "Secret: if the change is the cause, correct it with `secret set`");
-    }
-    return code;
+    return followRollout(app, goal);
 }
 
 void printSecretChange(const NamedApp& app, const SecretTarget& target,
@@ -258,9 +264,9 @@ int changeSecret(const NamedApp& app, const SecretFlags& flags, PlanSecretChange
     }
     const auto deployments = deploymentsReading(app, target->key.name);
     if (!deployments) {
-        return complain(deployments.error().message, kFailed);
+        return complain(deployments.error().str(), kFailed);
     }
-    const auto version = writeSecretData(app.client, *target, change->data);
+    const auto version = writeSecretData(app, *target, change->data);
     if (!version) {
         return complain(version.error().message, kFailed);
     }

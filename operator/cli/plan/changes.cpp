@@ -4,6 +4,7 @@
 #include <set>
 #include <sstream>
 
+#include "api/common_metadata.h"
 #include "base/text.h"
 #include "cli/common/shown_value.h"
 #include "plan/common/children.h"
@@ -137,7 +138,10 @@ void compareLists(const std::string& path, const base::Json& intent, const base:
 void compare(const std::string& path, const base::Json& intent, const base::Json* live,
              std::vector<FieldChange>& out) {
     if (live == nullptr) {
-        out.push_back(changedField(path, nullptr, &intent));
+        // The API server leaves out an empty text.
+        if (intent != "") {
+            out.push_back(changedField(path, nullptr, &intent));
+        }
     } else if (nlohmann::json(intent) == nlohmann::json(*live)) {
         return;
     } else if (intent.is_object() && live->is_object()) {
@@ -155,6 +159,7 @@ std::string pods(int64_t count) {
 
 constexpr const char* kReplicas = "spec.replicas";
 constexpr const char* kMarks[] = {plan::kHashAnnotation,
+                                  api::kCommonKeysAnnotation,
                                   plan::kDigestAnnotation,
                                   plan::kResizeAnnotation,
                                   "scalableapp.dev/template-hash",
@@ -230,6 +235,22 @@ std::string effectOf(const Change& change, const base::Json& live) {
     return "";
 }
 
+void addRemovedCommonMetadata(const base::Json& intent, const base::Json& live,
+                              std::vector<FieldChange>& out) {
+    const auto had = api::commonMetadataIn(live.value("metadata", base::Json::object()));
+    const auto wanted = intent.value("metadata", base::Json::object());
+    for (const auto& [field, entries] :
+         {std::pair{"labels", &had.labels}, std::pair{"annotations", &had.annotations}}) {
+        for (const auto& entry : *entries) {
+            if (!wanted.value(field, base::Json::object()).contains(entry.name)) {
+                const base::Json value = entry.value;
+                out.push_back(changedField(std::string("metadata.") + field + "." + entry.name,
+                                           &value, nullptr));
+            }
+        }
+    }
+}
+
 struct ActionWords {
     const char* sign;
     const char* word;
@@ -249,6 +270,8 @@ ActionWords wordsOf(Action action) {
             return {"!", "refuse"};
         case Action::Apply:
             return {"*", "apply"};
+        case Action::Unknown:
+            return {"?", "unknown"};
     }
     return {"?", ""};
 }
@@ -269,6 +292,7 @@ void addCount(Change& change, const base::Json& live, int64_t wanted) {
 std::vector<FieldChange> fieldChanges(const base::Json& intent, const base::Json& live) {
     std::vector<FieldChange> out;
     compareMaps("", intent, live, out);
+    addRemovedCommonMetadata(intent, live, out);
     // The operator's own marks say nothing to people.
     std::erase_if(out, [](const FieldChange& field) {
         return std::any_of(std::begin(kMarks), std::end(kMarks), [&](const char* mark) {

@@ -15,7 +15,8 @@
 
 namespace cli {
 
-enum class Action { Make, Change, Keep, Remove, Refuse, Apply };  // Apply: it was not compared
+// Apply: a document of the file that was not compared. Unknown: the user may not read the object.
+enum class Action { Make, Change, Keep, Remove, Refuse, Apply, Unknown };
 
 struct FieldChange {
     std::string path;  // "spec.template.spec.containers[web].image"

@@ -91,6 +91,29 @@ void addDeletedClaims(const std::vector<std::string>& claims, Change& change) {
     }
 }
 
+// A dropped set runs on until the release is rolled out. So it first gets a `deletionPolicy` of the
+// same edit, and with it the ownership of its members' PVCs.
+std::vector<std::string> claimsThatGoWith(const api::ScalableApp& app, const Json& set,
+                                          const plan::Plan& now, const plan::Observed& seen) {
+    auto out = plan::claimsDeletedWith(app, set, seen);
+    const auto* meanwhile = intentFor(now, identityOf(set));
+    if (meanwhile == nullptr ||
+        base::viewAt(*meanwhile, "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted") !=
+            "Delete") {
+        return out;
+    }
+    const auto prefix = base::textAt(set, "/spec/volumeClaimTemplates/0/metadata/name") + "-" +
+                        base::textAt(set, "/metadata/name") + "-";
+    for (int64_t i = 0; i < base::intAt(set, "/spec/replicas").value_or(0); ++i) {
+        auto name = prefix + std::to_string(i);
+        if (plan::findChild(seen, "PersistentVolumeClaim", name) != nullptr &&
+            std::ranges::count(out, name) == 0) {
+            out.push_back(std::move(name));
+        }
+    }
+    return out;
+}
+
 // A set shrinks one member at a time, so its intent does not have the final size.
 void addClaimsOfLeavingMembers(const Steps& steps, const plan::Observed& seen, const Json& live,
                                Change& change) {
@@ -165,7 +188,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
             auto removal = changeOf(child, &child, Action::Remove);
             removal.later =
                 !isRemoved(steps.now, uid) && plan::retentionPatches(app, child, seen).empty();
-            addDeletedClaims(plan::claimsDeletedWith(app, child, seen), removal);
+            addDeletedClaims(claimsThatGoWith(app, child, steps.now, seen), removal);
             out.push_back(std::move(removal));
         }
     }

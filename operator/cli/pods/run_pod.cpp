@@ -1,5 +1,6 @@
 #include "cli/pods/run_pod.h"
 
+#include "api/common_metadata.h"
 #include "plan/common/names.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/pod/program_pod.h"
@@ -45,6 +46,7 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
     metadata.update(pod->at("metadata"));
     metadata.erase("name");
     metadata["generateName"] = app.name + "-run-";
+    api::addCommonMetadata(app.commonMetadata, metadata);
     // It still goes with the application. Blocking that deletion would take more rights.
     if (metadata.contains("ownerReferences")) {
         metadata["ownerReferences"][0].erase("controller");

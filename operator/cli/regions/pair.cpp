@@ -54,6 +54,8 @@ base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_po
                 return {};
             }
             last = regionMessage(json);
+        } else if (now.error().is(kube::ErrorKind::Forbidden)) {
+            return base::fail(cannotFollow("`geo.primary` is changed", now.error()));
         }
     } while (std::chrono::steady_clock::now() < deadline &&
              sleepUnlessInterrupted(std::chrono::milliseconds(250)));

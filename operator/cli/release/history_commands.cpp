@@ -100,7 +100,11 @@ int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
         }
         const auto rollback = planRollback(app.json, *record, flags.to, &store);
         if (!rollback) {
-            return complain(rollback.error().message, kFailed);
+            const bool isHidden = !found && found.error().is(kube::ErrorKind::Forbidden);
+            return complain(isHidden
+                                ? "the record of releases cannot be read: " + found.error().str()
+                                : rollback.error().message,
+                            kFailed);
         }
         const bool text = globals.output == "text";
         if (text) {

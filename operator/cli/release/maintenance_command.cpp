@@ -44,14 +44,14 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
 }
 
 // Empty: no load balancer that gets new connections sends the page.
-std::string progressOfRemovingPage(const NamedApp& app) {
+kube::ApiResult<std::string> progressOfRemovingPage(const NamedApp& app) {
     kube::ListOptions options;
     options.namespace_ = app.key.namespace_;
     options.labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
                             api::kTierLabel + "=" + plan::kBalancerTier;
     const auto pods = app.client.list({"", "v1", "pods", "Pod", true}, options, {});
     if (!pods) {
-        return pods.error().str();
+        return base::failWith(pods.error());
     }
     const bool sent = std::ranges::any_of(pods->items, [](const kube::ObjectPtr& item) {
         const Json pod = item->json();
@@ -59,7 +59,7 @@ std::string progressOfRemovingPage(const NamedApp& app) {
                base::viewAt(pod, "/status/phase") == "Running" &&
                base::at(pod, "/metadata/deletionTimestamp") == nullptr;
     });
-    return sent ? "waiting for the load balancers to stop sending the page" : "";
+    return std::string(sent ? "waiting for the load balancers to stop sending the page" : "");
 }
 
 void warnIfNotReady(const std::string& name, const Json& app) {
@@ -72,22 +72,25 @@ void warnIfNotReady(const std::string& name, const Json& app) {
 }
 
 // Empty: the change is in force.
-std::string maintenanceProgress(const NamedApp& named, const Json& app, int64_t generation,
-                                bool enabled) {
+kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named, const Json& app,
+                                                 int64_t generation, bool enabled) {
     if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
-        return "waiting for the operator";
+        return std::string("waiting for the operator");
     }
     const auto conditions = api::parseConditions(base::arrayAt(app, "/status/conditions"));
     const auto* condition = api::findCondition(conditions, enabled ? "InMaintenance" : "Ready");
     if (condition == nullptr) {
-        return "the operator does not report it: is it older than this plugin?";
+        return std::string("the operator does not report it: is it older than this plugin?");
     }
     if (condition->status == api::kTrue) {
-        return "";
+        return std::string();
     }
     // A held release keeps `Ready` False although the previous one serves.
     const bool canServe = !enabled && base::intAt(app, "/status/web/ready").value_or(0) > 0;
-    return canServe ? progressOfRemovingPage(named) : condition->message;
+    if (canServe) {
+        return progressOfRemovingPage(named);
+    }
+    return condition->message;
 }
 
 int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, const NamedApp& app,
@@ -101,8 +104,13 @@ int awaitMaintenance(const Globals& globals, const MaintenanceFlags& flags, cons
         if (!now && !now.error().transient()) {
             return complainOfApp(app.key, now.error());
         }
-        const auto progress =
-            now ? maintenanceProgress(app, (*now)->json(), generation, enabled) : now.error().str();
+        const auto seen = now ? maintenanceProgress(app, (*now)->json(), generation, enabled)
+                              : base::failWith(now.error());
+        if (!seen && seen.error().is(kube::ErrorKind::Forbidden)) {
+            return complain(cannotFollow("`maintenance.enabled` is changed", seen.error()),
+                            kFailed);
+        }
+        const auto progress = seen ? *seen : seen.error().str();
         if (progress.empty()) {
             const Json done = (*now)->json();
             for (const auto& warning : base::arrayAt(done, "/status/warnings")) {

@@ -13,6 +13,7 @@
 #include "api/object.h"
 #include "base/clock.h"
 #include "base/json.h"
+#include "cli/common/lookup.h"
 #include "cli/common/tier_lists.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
@@ -24,8 +25,8 @@ namespace {
 
 using base::Json;
 
-base::Result<std::vector<Json>> workloadsToRestart(kube::Client& client,
-                                                   const kube::ObjectKey& app) {
+kube::ApiResult<std::vector<Json>> workloadsToRestart(kube::Client& client,
+                                                      const kube::ObjectKey& app) {
     kube::ListOptions options;
     options.namespace_ = app.namespace_;
     options.labelSelector = std::string(api::kAppLabel) + "=" + app.name;
@@ -34,7 +35,7 @@ base::Result<std::vector<Json>> workloadsToRestart(kube::Client& client,
                              kube::ResourceType{"apps", "v1", "deployments", "Deployment", true}}) {
         const auto found = client.list(type, options, {});
         if (!found) {
-            return base::fail(found.error().str());
+            return base::failWith(found.error());
         }
         for (const auto& item : found->items) {
             out.push_back(item->json());
@@ -131,7 +132,7 @@ class PendingRestarts {
         }
         const auto workloads = workloadsToRestart(client_, key);
         if (!workloads) {
-            return end("Failed", workloads.error().message);
+            return end("Failed", workloads.error().str());
         }
         auto tiers = pendingTiersOf(*workloads);
         out["tiers"] = tiers;
@@ -202,9 +203,15 @@ class PendingRestarts {
             // In this order: a Ready that is read first could be the one from before the restart.
             const auto workloads = workloadsToRestart(client_, key);
             const auto app = client_.get(reconcile::scalableApps(), key, {});
+            for (const auto* error :
+                 {workloads ? nullptr : &workloads.error(), app ? nullptr : &app.error()}) {
+                if (error != nullptr && error->is(kube::ErrorKind::Forbidden)) {
+                    return cannotFollow("the restart is requested", *error);
+                }
+            }
             auto why = app ? whyNotReadyNow((*app)->json()) : app.error().str();
             if (why.empty() && !workloads) {
-                why = workloads.error().message;
+                why = workloads.error().str();
             } else if (why.empty() && std::ranges::any_of(*workloads, [&](const Json& workload) {
                            return plan::tierOf(workload) == tier && !hasOnlyNewPods(workload);
                        })) {
@@ -245,7 +252,7 @@ base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session&
         if (!api::hasCondition(object, "Ready") && !isPausedNow(object)) {
             const auto workloads = workloadsToRestart(*session.client, key);
             if (!workloads) {
-                return base::fail(workloads.error().message);
+                return base::fail(workloads.error().str());
             }
             if (!unfinishedTierOf(object, *workloads).empty()) {
                 unfinished.push_back(key);

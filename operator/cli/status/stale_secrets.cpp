@@ -63,19 +63,29 @@ bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json
            });
 }
 
-std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
-                                        const std::vector<base::Json>& pods) {
-    std::vector<std::string> out;
+CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
+                            const std::vector<base::Json>& pods) {
+    CheckedSecrets out;
     const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
     for (const auto& name : secretsInEnvironment(pods)) {
         // As text, because the client drops `managedFields` from the objects that it returns.
         const auto text = client.getRaw(folder + name, {});
         const auto secret = base::parseJson(text ? *text : "");
         if (secret && hasChangedSinceStart(*secret, pods)) {
-            out.push_back(name);
+            out.changed.push_back(name);
+        } else if (!text && text.error().is(kube::ErrorKind::Forbidden)) {
+            out.forbidden.push_back(name);
         }
     }
     return out;
+}
+
+std::string uncheckedSecretsText(const std::vector<std::string>& forbidden) {
+    std::string names;
+    for (const auto& name : forbidden) {
+        names += (names.empty() ? "" : ", ") + name;
+    }
+    return "whether pods have older values of a Secret: you may not read " + names;
 }
 
 std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app) {

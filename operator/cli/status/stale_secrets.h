@@ -23,8 +23,15 @@ std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods);
 bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods);
 
 // Without those that the user may not read.
-std::vector<std::string> changedSecrets(kube::Client& client, const std::string& namespace_,
-                                        const std::vector<base::Json>& pods);
+struct CheckedSecrets {
+    std::vector<std::string> changed;
+    std::vector<std::string> forbidden;
+};
+CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
+                            const std::vector<base::Json>& pods);
+
+// What follows "not checked".
+std::string uncheckedSecretsText(const std::vector<std::string>& forbidden);
 
 std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app);
 

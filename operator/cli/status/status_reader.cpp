@@ -125,9 +125,9 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     // Seldom in a watch, because audit logs record each read of a Secret.
     if (const auto now = std::chrono::steady_clock::now(); now >= nextSecretCheck_) {
         nextSecretCheck_ = now + kSecretsEvery;
-        changedSecrets_ = changedSecrets(client_, key_.namespace_, evidence.pods);
+        secrets_ = checkSecrets(client_, key_.namespace_, evidence.pods);
     }
-    evidence.changedSecrets = changedSecrets_;
+    evidence.changedSecrets = secrets_.changed;
     auto view = viewOf(object, evidence);
     if (const auto now = std::chrono::steady_clock::now(); now >= nextOperatorCheck_) {
         nextOperatorCheck_ = now + kOperatorCheckEvery;
@@ -135,6 +135,9 @@ kube::ApiResult<AppStatus> StatusReader::read() {
         schedules_ = readSchedules(client_, key_.namespace_, key_.name, base::systemClock().wall());
     }
     view.operator_ = operator_;
+    if (!secrets_.forbidden.empty()) {
+        view.notChecked = uncheckedSecretsText(secrets_.forbidden);
+    }
     view.chaosSchedules = schedules_;
     for (const auto& schedule : schedules_) {
         if (!schedule.problem.empty()) {

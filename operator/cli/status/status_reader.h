@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/status/stale_secrets.h"
 #include "cli/status/status_view.h"
 #include "kube/client.h"
 
@@ -36,7 +37,7 @@ class StatusReader {
     std::set<std::string> seenNodes_;
     std::map<std::string, std::string> zoneOfNode_;
     std::optional<NameLookup> lookup_;
-    std::vector<std::string> changedSecrets_;
+    CheckedSecrets secrets_;
     std::chrono::steady_clock::time_point nextSecretCheck_;
     OperatorPresence operator_;
     std::vector<ScheduleSummary> schedules_;  // read together with that

@@ -6,7 +6,6 @@
 #include "api/labels.h"
 #include "api/pod.h"
 #include "base/json.h"
-#include "base/redact.h"
 #include "base/text.h"
 #include "chaos/report/findings.h"
 #include "cli/common/pod_state.h"
@@ -15,6 +14,7 @@
 #include "cli/status/out_of_date.h"
 #include "cli/status/remedies.h"
 #include "cli/status/stale_secrets.h"
+#include "plan/common/log_excerpt.h"
 #include "plan/root_cause.h"
 
 namespace cli {
@@ -125,16 +125,19 @@ const base::Json* podOf(const plan::Told& told, const std::vector<base::Json>& p
 }
 
 // The last line that says something, as a terminal can show it.
-std::string lastLine(const std::string& log) {
+std::string lastLine(const base::Json& app, const std::string& log) {
     constexpr size_t kMost = 200;
-    size_t end = log.find_last_not_of(" \t\r\n");
-    if (end == std::string::npos) {
+    if (log.empty()) {
         return "";
     }
-    size_t begin = log.rfind('\n', end);
-    begin = begin == std::string::npos ? 0 : begin + 1;
-    auto line = base::withoutPasswords(std::string_view(log).substr(begin, end + 1 - begin));
-    return base::oneLine(base::cutUtf8(line, kMost));
+    auto spec = api::parseScalableApp(app, api::UnknownFields::Ignore);
+    if (!spec) {
+        // Nothing says which variables are secret, so any may be.
+        spec = api::ScalableApp();
+        spec->envFrom.emplace_back().secret = "unknown";
+    }
+    const auto lines = plan::logExcerpt(*spec, log);
+    return lines.empty() ? "" : base::cutUtf8(lines.back(), kMost);
 }
 
 // `export dns` writes records for names that are shared with others; a plain one people make.
@@ -395,7 +398,7 @@ AppView viewOf(const base::Json& app, const Evidence& evidence,
         auto& line = isOnItsWay(view, told, remedy) ? view.progress : view.rootCause;
         // What mends it stands below.
         line = told.cause.empty() ? ready->reason : told.cause;
-        view.lastWords = lastLine(evidence.log);
+        view.lastWords = lastLine(app, evidence.log);
     }
     for (const auto& pod : evidence.pods) {
         view.pods.push_back(rowOf(pod, evidence.zoneOfNode));
@@ -509,6 +512,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
     if (!view.operator_.notChecked.empty()) {
         out += "\nNot checked whether an operator is running: " + view.operator_.notChecked + "\n";
     }
+    if (!view.notChecked.empty()) {
+        out += "Not checked " + view.notChecked + "\n";
+    }
     return out;
 }
 
@@ -530,6 +536,9 @@ base::Json json(const AppView& view) {
         out["operator"] = {{"running", false}, {"whatToDo", view.operator_.remedy}};
     } else if (!view.operator_.notChecked.empty()) {
         out["operator"]["notChecked"] = view.operator_.notChecked;
+    }
+    if (!view.notChecked.empty()) {
+        out["notChecked"] = view.notChecked;
     }
     if (!view.outOfDate.empty()) {
         out["outOfDate"] = {{"message", view.outOfDate}, {"whatToDo", kOutOfDateRemedy}};

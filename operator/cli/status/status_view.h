@@ -60,6 +60,7 @@ struct AppView {
     std::vector<PodRow> pods;
     api::Conditions conditions;
     std::vector<base::Json> operations;              // as in the status
+    std::string notChecked;                          // for lack of a permission
     std::vector<std::string> warnings;               // "web: pods request no CPU ..."
     std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
     OperatorPresence operator_ = {};

@@ -385,7 +385,7 @@ def additions_of_others_are_named(shop: Shop) -> None:
     shop.cluster.api.call("PATCH", "scalableapps", shop.namespace, "shop", {"spec": {"migration": {"env": [{"name": "A", "value": "1"}]}}})
     subprocess.run(["kubectl", "set", "env", "-n", shop.namespace, "deployment/shop-web", "DEBUG=1"], check=True, capture_output=True)
     said = shop.deploy("--image", "shop:2")
-    assert "does not have: migration.env." in said and "shop-web keeps variables that somebody has added: DEBUG." in said
+    assert "does not have: migration.env." in said and "shop-web keeps variables that were added to it directly: DEBUG." in said
     subprocess.run(said.split("To remove them: ")[1].splitlines()[0].split(), check=True, capture_output=True)
     assert "keeps variables" not in shop.deploy("--image", "shop:2")
 

@@ -1,0 +1,353 @@
+#include "cli/plan/comparison.h"
+
+#include <algorithm>
+#include <set>
+
+#include "api/common_metadata.h"
+#include "api/labels.h"
+#include "base/clock.h"
+#include "base/json.h"
+#include "cli/common/last_applied.h"
+#include "cli/common/lookup.h"
+#include "cli/database/shards_view.h"
+#include "cli/plan/as_applied.h"
+#include "cli/plan/not_compared.h"
+#include "cli/plan/steps.h"
+#include "plan/adoption.h"
+#include "plan/bucket/address.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/exporter.h"
+#include "plan/common/network_policy.h"
+#include "plan/database/names.h"
+#include "plan/default_images.h"
+#include "plan/plan.h"
+#include "plan/proxy_policies.h"
+#include "plan/routing.h"
+#include "reconcile/environment.h"
+#include "reconcile/host_claims.h"
+#include "reconcile/observe.h"
+#include "reconcile/resources.h"
+
+namespace cli {
+namespace {
+
+std::string patroniImageIn(const base::Json& statefulSet) {
+    for (const auto& [list, name] : {std::pair{"initContainers", plan::kInstallContainer},
+                                     std::pair{"containers", plan::kExporterContainer}}) {
+        for (const auto& container :
+             base::arrayAt(statefulSet, std::string("/spec/template/spec/") + list)) {
+            if (base::textAt(container, "/name") == name) {
+                return base::textAt(container, "/image");
+            }
+        }
+    }
+    return "";
+}
+
+// How the operator was started is not known here: what it made tells.
+reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children) {
+    reconcile::ExposureSettings out;
+    out.metricsReaders = plan::metricsReadersSeen(children);
+    out.scrapers = plan::scrapersSeen(children);
+    for (const auto& child : children) {
+        auto text = [&](const char* pointer) {
+            return base::stringAt(child, pointer).value_or("");
+        };
+        auto kind = text("/kind");
+        if (kind == "Ingress") {
+            out.ingressClass = text("/spec/ingressClassName");
+        } else if (kind == "Gateway") {
+            out.gatewayClass = text("/spec/gatewayClassName");
+            for (const auto& listener : base::arrayAt(child, "/spec/listeners")) {
+                (base::viewAt(listener, "/protocol") == "HTTPS" ? out.gateway.httpsPort
+                                                                : out.gateway.httpPort) =
+                    base::intAt(listener, "/port").value_or(0);
+            }
+        } else if (kind == "StatefulSet" && plan::tierOf(child) == plan::kBucketTier) {
+            out.bucketImage = text("/spec/template/spec/containers/0/image");
+        } else if (kind == "StatefulSet" && !patroniImageIn(child).empty()) {
+            out.patroniImage = patroniImageIn(child);
+        } else if (kind == "NetworkPolicy" && !plan::operatorNamespaceIn(child).empty()) {
+            out.operatorNamespace = plan::operatorNamespaceIn(child);
+        } else if (kind == "HTTPRoute" && !text("/spec/parentRefs/0/namespace").empty()) {
+            out.sharedGateway =
+                text("/spec/parentRefs/0/namespace") + "/" + text("/spec/parentRefs/0/name");
+        }
+        out.gateway.routeTimeouts |= base::at(child, "/spec/rules/0/timeouts") != nullptr;
+    }
+    return out;
+}
+
+// Those that have the name of one that is wanted, whoever's they are.
+kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& steps,
+                                         const kube::Meta& app,
+                                         std::set<std::string>& forbiddenKinds) {
+    LiveObjects out;
+    for (const auto* object : steps.objects()) {
+        const auto* type = reconcile::childType(base::stringAt(*object, "/apiVersion").value_or(""),
+                                                base::stringAt(*object, "/kind").value_or(""));
+        auto identity = identityOf(*object);
+        if (type == nullptr || out.contains(identity) || forbiddenKinds.contains(type->kind)) {
+            continue;
+        }
+        auto name = base::stringAt(*object, "/metadata/name").value_or("");
+        auto live = listOrGet(client, *type, {app.key.namespace_, name});
+        if (!live && live.error().is(kube::ErrorKind::Forbidden) && isDispensableKind(type->kind)) {
+            forbiddenKinds.insert(type->kind);
+            continue;
+        }
+        if (!live && !live.error().is(kube::ErrorKind::NotFound)) {
+            return base::failWith(live.error());
+        }
+        if (live) {
+            bool ours = reconcile::ownershipOf((*live)->meta(), app) == reconcile::Ownership::Ours;
+            out[identity] = {.object = (*live)->json(), .ours = ours};
+        }
+    }
+    return out;
+}
+
+// Those that their owners have given to the app are compared like its own. False: there is none.
+bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& seen) {
+    bool any = false;
+    for (auto& [identity, live] : objects) {
+        if (!live.ours && plan::isGivenTo(live.object, app)) {
+            live.ours = true;
+            seen.children.push_back(live.object);
+            any = true;
+        }
+    }
+    return any;
+}
+
+// Of the errors of a dry run only those count that tell of the object: rights on it, or a kind that
+// is not there, are the operator's to have.
+bool refuses(const kube::ApiError& error) {
+    bool ofObject = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest) ||
+                    error.message.find("not declared in schema") != std::string::npos;
+    // The operator makes such an object anew.
+    bool replaced = error.message.find("immutable") != std::string::npos ||
+                    error.message.find("updates to statefulset spec") != std::string::npos;
+    bool nowhere = error.is(kube::ErrorKind::NotFound) && error.message.starts_with("namespaces ");
+    return (ofObject && !replaced) || nowhere;
+}
+
+// As it would be applied: without what a server has added to it.
+base::Json bare(const base::Json& object, const std::string& namespace_) {
+    base::Json out{{"apiVersion", object.value("apiVersion", "")},
+                   {"kind", object.value("kind", "")},
+                   {"metadata", {{"namespace", namespace_}}}};
+    for (const char* field : {"name", "labels", "annotations"}) {
+        if (object.at("metadata").contains(field)) {
+            out["metadata"][field] = object.at("metadata").at(field);
+        }
+    }
+    for (const auto& [field, value] : object.items()) {
+        if (field != "metadata" && field != "status") {
+            out[field] = value;
+        }
+    }
+    return out;
+}
+
+// As the server would judge `kubectl apply`. Our own apply leaves fields of the former manifest
+// beside the new ones, which may exclude each other: then the whole object is tried. `live`: as it
+// is, or an empty object.
+kube::ApiResult<kube::ObjectPtr> tryApp(kube::Client& dryRun, const Manifest& manifest,
+                                        const base::Json& live) {
+    auto app =
+        dryRun.apply(reconcile::scalableApps(), bare(manifest.object, manifest.app.namespace_), {});
+    if (app || !app.error().is(kube::ErrorKind::Invalid) || live.empty()) {
+        return app;
+    }
+    auto whole = live;
+    whole["spec"] = manifest.object.at("spec");
+    return dryRun.update(reconcile::scalableApps(), whole, {});
+}
+
+// The API server's own words for a verb that RBAC does not grant. A quota or a policy says others.
+bool lacksPermission(const kube::ApiError& error) {
+    return error.is(kube::ErrorKind::Forbidden) &&
+           (error.message.find(" cannot patch resource ") != std::string::npos ||
+            error.message.find(" cannot create resource ") != std::string::npos ||
+            error.message.find(" cannot update resource ") != std::string::npos);
+}
+
+// The API server's schema and its admission know better than any plan what they take. Returns the
+// kinds that the user may not try.
+std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
+                                const base::Json& live, const Steps& steps,
+                                std::vector<Change>& changes) {
+    const auto& namespace_ = manifest.app.namespace_;
+    auto app = tryApp(dryRun, manifest, live);
+    if (!app && refuses(app.error())) {
+        changes.insert(changes.begin(), refusalOf(manifest.app.name, app.error().message));
+        return {};
+    }
+    std::set<std::string> untried;
+    if (!app && lacksPermission(app.error())) {
+        untried.insert(api::kKind);
+    }
+    for (auto& change : changes) {
+        if (change.action != Action::Make && change.action != Action::Change) {
+            continue;
+        }
+        for (const auto* object : steps.objects()) {
+            const auto* type = reconcile::childType(base::textAt(*object, "/apiVersion"),
+                                                    base::textAt(*object, "/kind"));
+            if (type == nullptr || identityOf(*object) != change.kind + "/" + change.name) {
+                continue;
+            }
+            auto answer = dryRun.apply(*type, bare(*object, namespace_), {});
+            if (!answer && refuses(answer.error())) {
+                change.action = Action::Refuse;
+                change.effect = answer.error().message;
+                break;
+            }
+            if (!answer && lacksPermission(answer.error())) {
+                untried.insert(change.kind);
+            }
+        }
+    }
+    return untried;
+}
+
+// A team may not list GatewayClasses, which must not make the plan refuse its Gateway.
+void allowForHiddenGatewayClass(kube::Client& client, const base::Json& live,
+                                plan::Environment& environment,
+                                std::set<std::string>& forbiddenKinds) {
+    if (environment.gatewayClassProblem.empty()) {
+        return;
+    }
+    const auto classes =
+        client.list({plan::kGatewayGroup, "v1", "gatewayclasses", "GatewayClass", false}, {}, {});
+    if (classes || !classes.error().is(kube::ErrorKind::Forbidden)) {
+        return;
+    }
+    environment.gatewayClass =
+        base::textAt(live, "/status/effective/exposure/gatewayClassName", "unknown");
+    environment.gatewayClassProblem.clear();
+    forbiddenKinds.insert({"Gateway", "HTTPRoute"});
+}
+
+void noteSharedHosts(kube::Client& client, const Manifest& manifest, const base::Json& live,
+                     std::vector<std::string>& notes) {
+    const auto hosts = reconcile::claimedHosts(manifest.object);
+    if (hosts.empty() || plan::annotationOf(live, plan::kSharedHostAnnotation) == "true") {
+        return;
+    }
+    const auto others =
+        client.list(reconcile::scalableApps(), {.namespace_ = manifest.app.namespace_}, {});
+    for (const auto& other : others ? others->items : std::vector<kube::ObjectPtr>()) {
+        for (const auto& host : reconcile::claimedHosts(other->json())) {
+            if (hosts.contains(host) && other->meta().key.name != manifest.app.name) {
+                notes.push_back(other->meta().key.name + " has the host " + host +
+                                " too, so requests would reach either application");
+            }
+        }
+    }
+}
+
+// The operator may not change a Secret.
+std::string noteOnKeptSecrets(const api::ScalableApp& app, const base::Json& live) {
+    const auto before = api::commonMetadataOf(live);
+    if (!live.contains("spec") ||
+        !(app.database || app.cache || app.queue || app.bucket || app.cdn) ||
+        (before.labels == app.commonMetadata.labels &&
+         before.annotations == app.commonMetadata.annotations)) {
+        return "";
+    }
+    return "the generated Secrets that exist keep their labels and annotations. To change them: "
+           "kubectl label secrets,configmaps -n " +
+           app.namespace_ + " -l " + api::kAppLabel + "=" + app.name +
+           " --overwrite KEY=VALUE, or the same with `annotate`";
+}
+
+}  // namespace
+
+kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Client& dryRun,
+                                               Manifest manifest, bool byKubectl) {
+    kube::Meta meta;
+    meta.key = {manifest.app.namespace_, manifest.app.name};
+    auto live = client.get(reconcile::scalableApps(), meta.key, {});
+    if (!live && !live.error().is(kube::ErrorKind::NotFound)) {
+        return base::failWith(live.error());
+    }
+    plan::Observed seen;
+    std::set<std::string> forbiddenKinds;
+    base::Json before = live ? (*live)->json() : base::Json::object();
+    // The API server still judges the resource itself.
+    const auto withoutObjects = [&](const kube::ApiError& error) -> kube::ApiResult<Comparison> {
+        if (!error.is(kube::ErrorKind::Forbidden)) {
+            return base::failWith(error);
+        }
+        Comparison out{.changes = {changeOfSpecOnly(manifest.object, before, error.str())},
+                       .isComplete = false};
+        askServer(dryRun, manifest, before, {}, out.changes);
+        return out;
+    };
+    if (live) {
+        meta = (*live)->meta();
+        manifest.object["spec"] =
+            specAsApplied(withLastApplied(client, reconcile::scalableApps(), meta.key, before),
+                          manifest.object, byKubectl);
+        auto app = api::parseScalableApp(manifest.object, api::UnknownFields::Ignore);
+        if (!app) {
+            return Comparison{.changes = {refusalOf(manifest.app.name, app.error().message)}};
+        }
+        manifest.app = std::move(app).value();
+        manifest.app.namespace_ = meta.key.namespace_;
+        manifest.app.uid = meta.uid;
+        manifest.app.platform = api::platformOf(before);
+        if (const auto* shards = base::at(before, "/status/sharding")) {
+            manifest.app.remember({{"sharding", *shards}});
+        }
+        auto found = childrenOf(client, meta);
+        if (!found) {
+            return withoutObjects(found.error());
+        }
+        seen.children = std::move(found->objects);
+        forbiddenKinds = std::move(found->forbiddenKinds);
+    }
+    const auto images = plan::imagesSeen(before, seen.children);
+    plan::useDefaultImages(manifest.app, manifest.object, images);
+    plan::useFullImageNames(manifest.app, manifest.object, seen.children, images.registry);
+    reconcile::EnvironmentReader reader(client, settingsSeen(seen.children), base::systemClock());
+    seen.now = base::systemClock().wall();
+    auto environment = reader.look(manifest.app, before, {});
+    if (!environment) {
+        return base::failWith(environment.error());
+    }
+    seen.environment = std::move(environment).value();
+    allowForHiddenGatewayClass(client, before, seen.environment, forbiddenKinds);
+    auto steps = stepsOf(manifest.app, seen);
+    auto objects = liveObjects(client, steps, meta, forbiddenKinds);
+    if (!objects) {
+        return withoutObjects(objects.error());
+    }
+    if (takeGiven(manifest.app.name, *objects, seen)) {
+        steps = stepsOf(manifest.app, seen);
+    }
+    Comparison out{.changes = changesOf(manifest.app, steps, seen, *objects)};
+    markNotCompared(forbiddenKinds, before, out.changes);
+    std::string untried;
+    for (const auto& kind : askServer(dryRun, manifest, before, steps, out.changes)) {
+        untried += (untried.empty() ? "" : ", ") + kind;
+    }
+    if (!untried.empty()) {
+        out.notes.push_back(
+            "the API server has not validated these kinds, because you may not write them: " +
+            untried);
+    }
+    noteSharedHosts(client, manifest, before, out.notes);
+    if (auto note = noteOnKeptSecrets(manifest.app, before); !note.empty()) {
+        out.notes.push_back(std::move(note));
+    }
+    if (manifest.app.database && manifest.app.database->sharding) {
+        std::ranges::move(shardMoves(manifest.app), std::back_inserter(out.changes));
+    }
+    return out;
+}
+
+}  // namespace cli
