@@ -3,7 +3,7 @@ if(SCALABLEAPP_FUZZ)
   add_subdirectory(fuzz)
   return()  # the others run programs that clang 14 does not build: examples/shop
 endif()
-set(unit_folders support apiserver base kube runtime simulation api plan reconcile cli charts chaos examples docs lint servers sieve fuzz)
+set(unit_folders support apiserver base kube runtime simulation api plan reconcile cli charts gitops chaos examples docs lint servers sieve fuzz)
 foreach(folder ${unit_folders} cluster component bundle e2e soak)
   add_subdirectory(${folder})
 endforeach()

@@ -489,6 +489,7 @@ spec:
         app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
+        scalableapp.dev/probe-image: scalableapp-operator:0.8.0
         kubectl.kubernetes.io/default-container: chaos
     spec:
       serviceAccountName: scalableapp-chaos
@@ -507,11 +508,13 @@ spec:
           command: [/usr/bin/scalableapp-chaos]
           terminationMessagePolicy: FallbackToLogsOnError
           args:
-            - --probe-image=scalableapp-operator:0.8.0
+            - --probe-image=$(PROBE_IMAGE)
             - --log-format=json
             - --log-level=info
             - --listen=:8080
           env:
+            - name: PROBE_IMAGE
+              valueFrom: {fieldRef: {fieldPath: "metadata.annotations['scalableapp.dev/probe-image']"}}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: POD_NAMESPACE
@@ -586,6 +589,8 @@ spec:
         app.kubernetes.io/version: "0.8.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
+        scalableapp.dev/patroni-image: scalableapp-patroni:0.8.0
+        scalableapp.dev/bucket-image: scalableapp-bucket:0.8.0
         kubectl.kubernetes.io/default-container: operator
     spec:
       serviceAccountName: scalableapp-operator
@@ -608,14 +613,18 @@ spec:
             - --replicas=2
             - --gateway-http-port=80
             - --gateway-https-port=443
-            - --patroni-image=scalableapp-patroni:0.8.0
-            - --bucket-image=scalableapp-bucket:0.8.0
+            - --patroni-image=$(PATRONI_IMAGE)
+            - --bucket-image=$(BUCKET_IMAGE)
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json
             - --log-level=info
             - --listen=:8080
           env:
+            - name: PATRONI_IMAGE
+              valueFrom: {fieldRef: {fieldPath: "metadata.annotations['scalableapp.dev/patroni-image']"}}
+            - name: BUCKET_IMAGE
+              valueFrom: {fieldRef: {fieldPath: "metadata.annotations['scalableapp.dev/bucket-image']"}}
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: POD_NAMESPACE
@@ -700,6 +709,7 @@ spec:
         || variables.before.?loadBalancer.?tlsSecretName != object.spec.?loadBalancer.?tlsSecretName
         || variables.before.?loadBalancer.?annotations != object.spec.?loadBalancer.?annotations
         || variables.before.?loadBalancer.?service != object.spec.?loadBalancer.?service
+        || variables.before.?commonMetadata != object.spec.?commonMetadata
     - name: overrides
       expression: >-
         ([object.spec.?web.?overrides, object.spec.?loadBalancer.?overrides, object.spec.?cdn.?overrides,

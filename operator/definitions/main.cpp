@@ -1,6 +1,6 @@
-// Writes crds/*.yaml and the manual's pages of fields, status fields, reasons and commands, from
-// the code and the YAML files beside this one. Not installed; the build runs it as the target
-// `definitions`.
+// Writes the CRDs, the Kustomize component and the manual's pages of fields, status fields, reasons
+// and commands, from the code and the YAML files beside this one. Not installed; the build runs it as
+// the target `definitions`.
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <fstream>
@@ -9,6 +9,7 @@
 #include "cli/common/yaml.h"
 #include "definitions/commands_page.h"
 #include "definitions/kinds.h"
+#include "definitions/kustomize.h"
 #include "definitions/page.h"
 #include "definitions/reasons_page.h"
 
@@ -32,12 +33,20 @@ base::Result<std::vector<std::pair<fs::path, std::string>>> filesOf(const fs::pa
             statuses.emplace_back(kind.name, *status);
         }
         schemas.emplace_back(kind.name, kind.described);
-        out.emplace_back(fs::path("crds") / kind.file,
-                         "# Made from operator/api and operator/definitions/" + kind.file +
-                             ": cmake --build build/dev --target definitions\n" +
-                             cli::toYaml(kind.shipped));
+        const auto text = "# Made from operator/api and operator/definitions/" + kind.file +
+                          ": cmake --build build/dev --target definitions\n" +
+                          cli::toYaml(kind.shipped);
+        out.emplace_back(fs::path("crds") / kind.file, text);
+        // A copy, because Flux leaves symbolic links out of its archive of a repository.
+        out.emplace_back(fs::path("charts/scalableapp/files/crds") / kind.file, text);
     }
     schemas.pop_back();  // nobody writes a ChaosRun
+    const std::string origin =
+        "# Made from operator/api: cmake --build build/dev --target definitions\n";
+    out.emplace_back("charts/kustomize/fields.yaml",
+                     origin + cli::toYaml(definitions::kustomizeFields(schemas)));
+    out.emplace_back("charts/kustomize/openapi.yaml",
+                     origin + cli::toYaml(definitions::kustomizeSchema(schemas)));
     out.emplace_back("docs/fields.md", definitions::pageOf(schemas));
     out.emplace_back("docs/status-fields.md", definitions::statusPageOf(statuses));
     out.emplace_back("docs/commands.md", definitions::commandsPage());
