@@ -8,6 +8,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
@@ -45,6 +46,8 @@ CREATE_USER = {
     "django": ["python", "manage.py", "shell", "-c",
                "from django.contrib.auth.models import User; User.objects.create_user('tester', password='test')"],
     "rails": ["bin/rails", "runner", "User.create!(name: 'tester', password: 'test')"]}
+# The images share apt's folders in the cache.
+building = threading.Lock()
 
 
 def deploy(example: str, app: Application) -> dict[str, Any]:
@@ -52,7 +55,9 @@ def deploy(example: str, app: Application) -> dict[str, Any]:
     if example == "shop":
         app.deploy(SHOP)
         return {"path": "/products", "journeys": SHOP_JOURNEYS}
-    output(CLUSTER, "load-image", output(ROOT / "tests/e2e/examples/image", example, timeout=1200).strip())
+    with building:
+        image = output(ROOT / "tests/e2e/examples/image", example, timeout=1200).strip()
+    output(CLUSTER, "load-image", image)
     app.kubectl("create", "secret", "generic", "words-keys", "--from-literal=SECRET_KEY=test", "--from-literal=SECRET_KEY_BASE=test")
     app.deploy(yaml.safe_load((ROOT / "examples" / example / "app.yaml").read_text())["spec"])
     if example not in CREATE_USER:
