@@ -110,6 +110,16 @@ add_test(NAME e2e.RestorePage.ABadMigrationIsUndoneAsWritten
                  $<TARGET_FILE:migrate> ${migration_file})
 set_tests_properties(e2e.RestorePage.ABadMigrationIsUndoneAsWritten PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})
 
+set(terminal $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:shop> $<TARGET_FILE:migrate> ${migration_file})
+set(permissions python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/permissions_test.py ${terminal})
+add_test(NAME e2e.Permissions.ThePipelinesRoleIsComplete COMMAND env PERMISSIONS=pipeline ${permissions})
+add_test(NAME e2e.Permissions.EveryRowOfTheTableIsEnough COMMAND env PERMISSIONS=table ${permissions})
+add_test(NAME e2e.GitOps.ThePageWorksUnderArgoCD COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/gitops_test.py ${terminal})
+add_test(NAME e2e.LabelPolicy.IsMetByCommonMetadata COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/everyday/policy_test.py ${terminal})
+set_tests_properties(e2e.Permissions.ThePipelinesRoleIsComplete PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 600)
+set_tests_properties(e2e.Permissions.EveryRowOfTheTableIsEnough e2e.GitOps.ThePageWorksUnderArgoCD e2e.LabelPolicy.IsMetByCommonMetadata
+                     PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 ${one_at_a_time})
+
 # Debian's PyYAML belongs to Debian's Python.
 add_test(NAME e2e.OnCall.OnlyOutagesPage COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/support/on_call.py $<TARGET_FILE:kubectl-scalableapp>)
 set_tests_properties(e2e.OnCall.OnlyOutagesPage PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 1200 RUN_SERIAL TRUE)

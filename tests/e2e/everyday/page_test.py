@@ -1,9 +1,12 @@
-"""page_test.py PLUGIN SHOP MIGRATE MIGRATION_FILE: runs every command of docs/everyday.md, in order, on the local cluster."""
+"""page_test.py PLUGIN SHOP MIGRATE MIGRATION_FILE: runs every command of docs/everyday.md, in order, on the local cluster.
+
+They run with the role `edit`, and the commands that only read also with `view`.
+"""
 import base64
 import re
 from pathlib import Path
 
-from terminal import ROOT, run_in_namespace, shell
+from terminal import ROOT, add_account, run_in_namespace, shell
 
 NAMESPACE = "e2e-everyday"
 MIGRATIONS = {1: "CREATE TABLE IF NOT EXISTS notes (id int)",
@@ -18,7 +21,7 @@ def follow(title, code=0):
     """Returns the output of each command of the next section."""
     found, lines = SECTIONS.pop(0)
     assert found == title, found
-    return [shell(line, code) for line in lines]
+    return [shell(line, code, account="developer") for line in lines]
 
 
 def web_pods():
@@ -37,7 +40,27 @@ def secret_key():
     return base64.b64decode(shell("kubectl get secret shop-keys -o 'jsonpath={.data.SECRET_KEY}'")).decode()
 
 
+def read_with_both_roles() -> None:
+    shell("sed '/^  database:/,/^  [a-z]/{/^  database:/d;/^    /d}; /libpqTimeouts/d; /migration:/d; "
+          "s/^spec:/spec:\\n  deletionPolicy: Delete/' shop.yaml >smaller.yaml")
+    for account in ("developer", "viewer"):
+        def plugin(words: str) -> str:
+            return shell("kubectl scalableapp " + words, account=account)
+        removal = plugin("plan -f smaller.yaml --diff")
+        assert "deletes PVC data-shop-pg-0" in removal and "unknown Role shop-pg: it is removed if it exists" in removal
+        same = plugin("plan -f shop.yaml --diff")
+        assert "unknown Role shop-pg: not compared" in same and "make Role" not in same
+        assert ("has not validated" in same) == (account == "viewer")
+        tree = plugin("tree shop")
+        assert "shop-pg-0" in tree and "kind Role are not shown" in tree
+        assert ("you may not read shop-database, shop-keys" in plugin("status shop")) == (account == "viewer")
+        assert ("could not be read" in plugin("env shop")) == (account == "viewer")
+        assert "Released" in plugin("release list shop") and "shop-web" in plugin("logs shop") and plugin("check")
+
+
 def follow_the_page():
+    add_account("developer", "clusterrole=edit")
+    add_account("viewer", "clusterrole=view")
     Path(".env").write_bytes(b'# Secrets\r\nexport SECRET_KEY="first key"  # keep it\r\nOLD_KEY=unused\r\n')
     stored, _ = follow("Write the manifest")
     assert secret_key() == "first key" and "first key" not in stored
@@ -54,9 +77,11 @@ def follow_the_page():
     domain, = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)
     manifest = Path("shop.yaml").read_text().replace("  loadBalancer:\n", "  loadBalancer:\n" + domain)
     Path("shop.yaml").write_text(re.sub("autoscaling: .*", "replicas: 3", manifest))
-    assert shell("kubectl scalableapp deploy -f shop.yaml --image everyday/shop:2").endswith(" at https://www.example.com\n")
+    assert shell("kubectl scalableapp deploy -f shop.yaml --image everyday/shop:2", account="developer").endswith(
+        " at https://www.example.com\n")
     assert len(web_pods()) == 3
-    shell("kubectl scale scalableapp/shop --replicas=1")
+    shell("kubectl scale scalableapp/shop --replicas=1", account="developer")
+    read_with_both_roles()
 
     old_pods, old_key = web_pods(), secret_key()
     changed, _, variables = follow("Change a secret")
