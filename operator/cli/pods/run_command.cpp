@@ -203,10 +203,10 @@ Target withImagesOfServers(Target target) {
         }
         const auto pods = podsOf(target.client, {app.namespace_, app.name},
                                  std::string(api::kTierLabel) + "=" + tier);
-        if (!pods) {
+        if (!pods && pods.error().is(kube::ErrorKind::Forbidden)) {
             std::cerr << "warning: the pod gets the default image of the " << tier
                       << ", which may not be the one that runs: " << pods.error().str() << '\n';
-        } else if (!pods->empty()) {
+        } else if (pods && !pods->empty()) {
             server->image =
                 base::textAt(api::mainContainer(pods->front()), "/image", server->image);
         }
