@@ -61,10 +61,16 @@ auto extentOfParts(const ScalableApp& app) {
 
 bool droppedWorkerStays(const api::Worker& dropped, const ScalableApp& serving,
                         const Observed& observed) {
+    const auto* deployment = findChild(observed, "Deployment", workerName(serving, dropped.name));
+    if (deployment == nullptr) {
+        return false;
+    }
+    // A release that was never rolled out completely may have made it one.
+    const bool isSingleton =
+        dropped.singleton || base::viewAt(*deployment, "/spec/strategy/type") == "Recreate";
     // A worker that is yet to be created may be the same singleton under another name.
-    return findChild(observed, "Deployment", workerName(serving, dropped.name)) != nullptr &&
-           (dropped.http || !serving.maintenance.enabled) &&
-           (!dropped.singleton || allWorkersExist(serving, observed));
+    return (dropped.http || !serving.maintenance.enabled) &&
+           (!isSingleton || allWorkersExist(serving, observed));
 }
 
 bool hasSameRoute(const api::Worker& one, const api::Worker& other) {

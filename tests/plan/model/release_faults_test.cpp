@@ -186,6 +186,18 @@ TEST(FaultsOfWalks, TheMistakeOfADroppedTierStallsNothing) {
                             stepOf(R"({"web": {"image": "shop:3"}, "database": null})")});
 }
 
+TEST(FaultsOfWalks, AWorkerThatBecameASingletonMakesWayForItsSuccessor) {
+    for (const int rounds : {8, 10, 12, 14}) {
+        expectEveryPromiseKept(
+            {stepOf(R"({"web": {"canary": {}}, "bucket": {}, "workers": [{"name": "a"}]})"),
+             stepOf(R"({"bucket": {"external": {"secretName": "b"}},
+                        "envFrom": [{"secretRef": {"name": "b"}}],
+                        "workers": [{"name": "a", "singleton": true}]})",
+                    rounds),
+             stepOf(R"({"workers": [{"name": "b", "singleton": true}]})")});
+    }
+}
+
 TEST(FaultsOfWalks, APromotionEndsWithoutWebPods) {
     for (const int rounds : {3, 6, 9, 12}) {
         expectEveryPromiseKept({stepOf(kWithCanary), stepOf(kSecondImage, rounds),
