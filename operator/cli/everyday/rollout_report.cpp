@@ -1,11 +1,13 @@
 #include "cli/everyday/rollout_report.h"
 
 #include <algorithm>
+#include <chrono>
 #include <iostream>
 #include <vector>
 
 #include "api/object.h"
 #include "api/pod.h"
+#include "cli/common/interrupt.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
 #include "cli/status/causes.h"
@@ -84,6 +86,27 @@ std::string addressOfSite(const Json& app) {
     return out;
 }
 
+constexpr const char* kLogIsGone = "unable to retrieve container logs";
+
+// The kubelet may have restarted the container and removed the ended one, before the pod's status
+// shows that. The next one then has the same crash.
+kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kube::ObjectKey& pod,
+                                                 const std::string& container, bool isCurrent) {
+    constexpr int kMostAttempts = 10;
+    for (int attempt = 1;; ++attempt, isCurrent = !isCurrent) {
+        // One more than are shown, because the excerpt of a long log drops its first line.
+        auto log = client.getRaw(podType().path(pod) + "/log?tailLines=21&container=" + container +
+                                     (isCurrent ? "" : "&previous=true"),
+                                 {});
+        const bool mayAppear = log ? log->starts_with(kLogIsGone) || (attempt > 1 && log->empty())
+                                   : log.error().is(kube::ErrorKind::BadRequest);
+        if (!mayAppear || attempt == kMostAttempts ||
+            !sleepUnlessInterrupted(std::chrono::milliseconds(500))) {
+            return log;
+        }
+    }
+}
+
 void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     const kube::ObjectKey key{app.key.namespace_, cause.pod};
     const auto found = listOrGet(app.client, podType(), key);
@@ -100,12 +123,8 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     if (!status.exit && !status.lastExit) {
         return;
     }
-    // One more than are shown, because the excerpt of a long log drops its first line.
-    const auto log =
-        app.client.getRaw(podType().path(key) + "/log?tailLines=21&container=" + status.name +
-                              (status.exit ? "" : "&previous=true"),
-                          {});
-    if (!log || log->starts_with("unable to retrieve container logs")) {
+    const auto log = logOfEndedContainer(app.client, key, status.name, status.exit.has_value());
+    if (!log || log->starts_with(kLogIsGone)) {
         std::cout << "The log of " << cause.pod << " cannot be read"
                   << (log ? "" : ": " + log.error().str()) << '\n';
         return;

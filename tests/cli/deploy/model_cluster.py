@@ -228,6 +228,7 @@ class Controllers:
 
 def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServer:
     """Adds the pods' logs, for which the API server would ask a kubelet."""
+    asked: set[tuple[str, str]] = set()
 
     class Front(http.server.BaseHTTPRequestHandler):
         def answer(self) -> tuple[int, str, bytes]:
@@ -236,6 +237,9 @@ def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServe
             if words[-1] != "log":
                 headers = {name: self.headers[name] for name in ("Accept", "Content-Type") if name in self.headers}
                 return controllers.api.raw(self.command, self.path, body or None, headers)
+            if "previous=true" in self.path and (words[-4], words[-2]) not in asked:
+                asked.add((words[-4], words[-2]))  # as if the kubelet had just removed that container
+                return 200, "text/plain", b"unable to retrieve container logs for containerd://0123"
             lines = controllers.logs.get((words[-4], words[-2]), [])
             return 200, "text/plain", "".join(
                 (line if "timestamps" in self.path else line.split(" ", 1)[1]) + "\n" for line in lines).encode()

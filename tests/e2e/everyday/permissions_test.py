@@ -53,7 +53,8 @@ def a_pipeline_has_all_that_it_needs() -> None:
     write_manifest({**spec, "web": {**WEB, **CRASH}})
     crash = plugin("pipeline", "sa deploy -f shop.yaml --timeout 200", code=1)
     assert "change Deployment shop-web" in crash and "cannot log in with SMTP_LOGIN=***" in crash
-    assert "SMTP_LOGIN=***" in plugin("pipeline", "sa status shop || true")
+    # At the moment of a restart, the status has no line of the log.
+    plugin("pipeline", "for try in $(seq 30); do sa status shop >said; cat said; grep -qF 'LOGIN=***' said && exit; sleep 1; done; exit 1")
     said += crash + plugin("pipeline", "sa release rollback shop --timeout 120")
     said += plugin("pipeline", "echo other | sa secret set shop SMTP_LOGIN --timeout 120")
     assert "shop is Ready with shop:1" in said.splitlines()[-1] and not re.search("orbidden|not compared|not checked", said)
