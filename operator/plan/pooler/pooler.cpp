@@ -150,9 +150,14 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
 }
 
 // Without a timeline the database would count as new, and be bound to a pooler that is not ready.
+// A lost timeline returns only with the members' next answers, so a pooler can be added before it.
 void recoverPooler(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
-    if (poolerWanted(app) && hasLostStatus(app, observed)) {
-        out.poolerBound = boundDatabaseSecret(observed) == poolerName(app);
+    if (!poolerWanted(app)) {
+        return;
+    }
+    const auto bound = boundDatabaseSecret(observed);
+    if (hasLostStatus(app, observed) || (!out.poolerBound && !bound.empty())) {
+        out.poolerBound = bound == poolerName(app);
     }
 }
 

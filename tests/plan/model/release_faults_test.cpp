@@ -198,6 +198,21 @@ TEST(FaultsOfWalks, AWorkerThatBecameASingletonMakesWayForItsSuccessor) {
     }
 }
 
+TEST(FaultsOfWalks, ARefusedPoolerIsNotBoundBeforeTheTimelineIsKnownAgain) {
+    ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {}})");
+    cluster.settle();
+    cluster.silence("database");
+    cluster.loseStatus();
+    cluster.reconcileAfter(std::chrono::seconds(1));
+    cluster.edit(R"({"web": {"image": "shop:2"}, "database": {"pooler": {"replicas": 5}}})");
+    for (int i = 0; i < 3; ++i) {
+        cluster.reconcileAfter(std::chrono::seconds(1));
+    }
+    ASSERT_FALSE(cluster.lastPlan().refusals.empty());
+    EXPECT_EQ(base::dumpJson(cluster.find("Deployment", "shop-web")->object).find("shop-pooler"),
+              std::string::npos);
+}
+
 TEST(FaultsOfWalks, APromotionEndsWithoutWebPods) {
     for (const int rounds : {3, 6, 9, 12}) {
         expectEveryPromiseKept({stepOf(kWithCanary), stepOf(kSecondImage, rounds),

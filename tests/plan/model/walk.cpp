@@ -90,13 +90,16 @@ std::string reasonOfReady(const ModelCluster& cluster) {
 
 // A canary needs visitors.
 bool awaitsEndOfMaintenance(const ModelCluster& cluster) {
-    const auto reason = reasonOfReady(cluster);
-    return cluster.app().maintenance.enabled && reason.starts_with("TestingRelease") &&
-           reason.find("release promote") != std::string::npos;
+    return cluster.app().maintenance.enabled &&
+           textAt(cluster.status(), "/canary/step") == "Suspended";
 }
 
 std::string describeCluster(const ModelCluster& cluster) {
-    std::string out = "# In the end, Ready says " + reasonOfReady(cluster) + "\n# Pods:";
+    std::string out = "# In the end, Ready says " + reasonOfReady(cluster);
+    if (const auto step = textAt(cluster.status(), "/canary/step"); !step.empty()) {
+        out += "\n# The canary's step is " + step;
+    }
+    out += "\n# Pods:";
     for (const auto& [name, pod] : cluster.all("Pod")) {
         out += " " + name +
                (pod.terminating ? " (terminating)"
