@@ -176,6 +176,14 @@ class Jdbc(TwoPoolers):
             print(f"SCENE JDBC: {len(failed)} errors, the last: {failed[-1:]}", file=sys.stderr)
             for _ in range(10):
                 self.assertEqual(errors(range(10)), [])
+        self.assertTrue(get("pooler", "/findings")["disconnectedClients"])
+
+    def test_a_client_that_migrates_stays_connected(self) -> None:
+        done = self.primary.run("java", "-XX:TieredStopAtLevel=1", "-cp", "/usr/share/java/postgresql.jar",
+                                os.path.join(os.path.dirname(__file__), "JdbcMigration.java"),
+                                "jdbc:postgresql://pooler/app?user=app&password=of-clients")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertFalse(get("pooler", "/findings")["disconnectedClients"])
 
 
 class Pooler(Lab):

@@ -59,7 +59,7 @@ class Freshness:
             by_address[server["addr"]].add(server["database"])
         # The settings of all databases are in one catalog.
         settings = {address: pool.submit(self._settings_changed, min(names)) for address, names in by_address.items()}
-        of_jdbc = {client["database"] for client in jdbc.clients()}
+        of_jdbc = self._jdbc.databases_in_use()
         prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
         schemas = {pool.submit(self._schema_changed, name, name in of_jdbc): name for name in prepared}
         for future in concurrent.futures.as_completed(schemas):
@@ -79,6 +79,9 @@ class Freshness:
             self._repeat_at[database] = time.monotonic()
         elif database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
             self._repeat_at[database] = time.monotonic() + REPEAT_AFTER_SECONDS
+
+    def findings(self) -> dict[str, bool]:
+        return self._jdbc.findings()
 
     def follow(self) -> None:
         with concurrent.futures.ThreadPoolExecutor(8) as pool:

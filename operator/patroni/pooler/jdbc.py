@@ -1,6 +1,13 @@
 """The JDBC driver remembers the columns of a prepared statement until PostgreSQL reports that they have changed. A new server connection
 never reports that, so such a client would fail at its next use of the statement, however late, or misread a column. These clients are
-disconnected between two transactions. A pool checks an idle connection before it lends it, so only busy ones see an error."""
+disconnected between two transactions. A pool checks an idle connection before it lends it, so only busy ones see an error.
+
+A program that migrates as it starts does not survive that, and neither PostgreSQL nor PgBouncer tells who changed the schema. So nobody is
+disconnected unless a prepared statement reads the changed table, and a program that has just started only once the schema is quiet."""
+import dataclasses
+import logging
+import math
+import re
 import sys
 import time
 from collections.abc import Callable
@@ -10,55 +17,150 @@ from . import pgbouncer
 
 APPLICATION_NAME = "PostgreSQL JDBC Driver"
 ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # at each poll, to meet a busy client between two transactions
+STARTING_SECONDS = 600  # for which a new address counts as a program that starts
+FORGET_ADDRESS_SECONDS = 60
+SHORT_QUIET_SECONDS, LONG_QUIET_SECONDS = 2, 60
+REPORT_SECONDS = 600
 DROPPED = "0"
 TYPES = """SELECT json_object_agg(name, types) FROM (
     SELECT c.oid::regclass::text, string_agg(atttypid::text, ' ' ORDER BY attnum)
     FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't' AND NOT relispartition GROUP BY c.oid) AS tables (name, types)"""
 # It sees one server connection, which is the one that PgBouncer uses most.
-SELECTS_ALL = r"SELECT count(*) > 0 FROM pg_prepared_statements WHERE statement ~* '(select|distinct|returning|[,.])\s*\*'"
+NEW_STATEMENTS = """SELECT json_object_agg(hashtext(statement), statement) FROM pg_prepared_statements
+    WHERE hashtext(statement) <> ALL ('{%s}'::int[])"""
+MOST_KNOWN_STATEMENTS = 1000
+SELECTS_ALL = re.compile(r"(select|distinct|returning|[,.])\s*\*")
+READS_FUNCTION = re.compile(r'\b(from|join)\s+[\w."]+\s*\(')
+ANY_TABLE = "*"
+
+logger = logging.getLogger("pooler")
 
 
-def clients() -> list[dict[str, Any]]:
-    return [one for one in pgbouncer.show("CLIENTS") if one["application_name"] == APPLICATION_NAME and one["prepared_statements"]]
+def all_clients() -> list[dict[str, Any]]:
+    return [one for one in pgbouncer.show("CLIENTS") if one["application_name"] == APPLICATION_NAME]
 
 
 def is_retyped(before: str, now: str) -> bool:
     return any(new not in (old, DROPPED) for old, new in zip(before.split(), now.split()))
 
 
+@dataclasses.dataclass
+class Database:
+    types: dict[str, str] | None = None  # by table
+    statements: set[int] = dataclasses.field(default_factory=set)  # hashes of the prepared ones that were seen
+    # Each word of those that return rows, with the time when it was first seen. The second has only those that select `*`.
+    read_since: dict[str, float] = dataclasses.field(default_factory=dict)
+    read_whole_since: dict[str, float] = dataclasses.field(default_factory=dict)
+    migrating_since: float = 0
+    migrated_at: float = -math.inf  # the last sign of a migration
+
+    def note_statement(self, text: str, now: float) -> None:
+        words = set(re.findall(r"\w+", text))
+        if words.isdisjoint(("select", "returning", "table")):
+            return
+        for word in words | ({ANY_TABLE} if READS_FUNCTION.search(text) else set()):
+            self.read_since.setdefault(word, now)
+            if SELECTS_ALL.search(text):
+                self.read_whole_since.setdefault(word, now)
+
+    def affected_since(self, table: str, has_new_type: bool) -> list[float]:
+        """Since when statements have been prepared that this change affects. An added column affects none that names its columns."""
+        since = self.read_since if has_new_type else self.read_whole_since
+        name = re.findall(r"\w+", table.lower())[-1:]
+        return [since[word] for word in (*name, ANY_TABLE) if word in since]
+
+
+@dataclasses.dataclass
+class Address:
+    first_seen: float
+    last_seen: float
+
+
 class Clients:
-    def __init__(self, ask: Callable[[str, str], Any]) -> None:
+    def __init__(self, ask: Callable[[str, str], Any], clock: Callable[[], float] = time.monotonic) -> None:
         """ask: takes a database and a query, and returns the first row or None."""
         self._ask = ask
-        self._types: dict[str, dict[str, str]] = {}  # by database and table
-        self._select_all: set[str] = set()  # databases
-        self._outdated: set[int] = set()
+        self._clock = clock
+        self._databases: dict[str, Database] = {}
+        self._addresses: dict[str, Address] = {}
+        self._outdated: dict[int, float] = {}  # by client: for how long the schema has to be quiet
+        self._requests: dict[int, Any] = {}  # by outdated client: the request that it ran at the last poll
+        self._disconnected_at: float | None = None
 
-    def _read_types(self, database: str) -> dict[str, str]:
-        if found := self._ask(database, TYPES):
-            self._types[database] = {sys.intern(name): sys.intern(types) for name, types in (found[0] or {}).items()}
-        return self._types.get(database, {})
+    def databases_in_use(self) -> set[str]:
+        """Those in which such a client has prepared a statement. It begins a poll."""
+        now, clients = self._clock(), all_clients()
+        self._addresses = {name: one for name, one in self._addresses.items() if now - one.last_seen < FORGET_ADDRESS_SECONDS}
+        for client in clients:
+            self._addresses.setdefault(client["addr"], Address(now, now)).last_seen = now
+        return {client["database"] for client in clients if client["prepared_statements"]}
 
-    def observe(self, database: str) -> None:
+    def _read_types(self, name: str) -> dict[str, str]:
+        database = self._databases[name]
+        if found := self._ask(name, TYPES):
+            database.types = {sys.intern(table): sys.intern(types) for table, types in (found[0] or {}).items()}
+        return database.types or {}
+
+    def observe(self, name: str) -> None:
         """Of a database that has such clients, before its schema is polled."""
-        if database not in self._types:
-            self._read_types(database)
-        if database not in self._select_all and self._ask(database, SELECTS_ALL) == (True,):
-            self._select_all.add(database)
+        database = self._databases.setdefault(name, Database())
+        if database.types is None:
+            self._read_types(name)
+        if len(database.statements) > MOST_KNOWN_STATEMENTS:
+            database.statements.clear()
+        found = self._ask(name, NEW_STATEMENTS % ",".join(map(str, database.statements)))
+        for digest, text in (found[0] if found and found[0] else {}).items():
+            database.statements.add(int(digest))
+            database.note_statement(text.lower(), self._clock())
 
-    def note_change(self, database: str) -> None:
-        """After its server connections were replaced. An added column affects no statement that names its columns."""
-        if (before := self._types.get(database)) is None:
+    def _quiet_seconds(self, address: str, migrating_since: float, affected_since: float) -> float:
+        first_seen = self._addresses[address].first_seen if address in self._addresses else self._clock()
+        if migrating_since - first_seen > STARTING_SECONDS:
+            return 0
+        # In a rollout, the statements that came before it are the previous release's.
+        return LONG_QUIET_SECONDS if affected_since < first_seen else SHORT_QUIET_SECONDS
+
+    def note_change(self, name: str) -> None:
+        """After its server connections were replaced."""
+        database = self._databases.get(name)
+        if database is None or (before := database.types) is None:
             return
-        changed = [(before[name], types) for name, types in self._read_types(database).items() if before.get(name, types) != types]
-        if any(database in self._select_all or is_retyped(*pair) for pair in changed):
-            self._outdated |= {one["id"] for one in clients() if one["database"] == database}
+        if self._clock() - database.migrated_at > LONG_QUIET_SECONDS:
+            database.migrating_since = self._clock()
+        database.migrated_at = self._clock()
+        affected_since = [since for table, types in self._read_types(name).items() if before.get(table, types) != types
+                          for since in database.affected_since(table, is_retyped(before[table], types))]
+        if not affected_since:
+            return
+        for one in all_clients():
+            if one["database"] == name and one["prepared_statements"]:
+                seconds = self._quiet_seconds(one["addr"], database.migrating_since, max(affected_since))
+                self._outdated[one["id"]] = min(seconds, self._outdated.get(one["id"], seconds))
+
+    def _note_long_statements(self, clients: list[dict[str, Any]]) -> None:
+        """A step of a migration may run for long without changing a column."""
+        requests = {one["id"]: one["request_time"] for one in clients if one["link"] and self._outdated[one["id"]] > 0}
+        for one in clients:
+            if one["id"] in requests and self._requests.get(one["id"]) == requests[one["id"]]:
+                self._databases[one["database"]].migrated_at = self._clock()
+        self._requests = requests
 
     def disconnect_outdated(self) -> None:
-        for _ in range(ATTEMPTS):
-            if not self._outdated:
+        for attempt in range(ATTEMPTS if self._outdated else 0):
+            left = [one for one in all_clients() if one["id"] in self._outdated]
+            self._outdated = {one["id"]: self._outdated[one["id"]] for one in left}
+            if attempt == 0:
+                self._note_long_statements(left)
+            due = [one for one in left if self._clock() - self._databases[one["database"]].migrated_at >= self._outdated[one["id"]]]
+            for one in due:
+                if not one["link"] and pgbouncer.admin(f"KILL_CLIENT {one['id']}", 1):
+                    logger.warning("disconnected the JDBC client at %s from %s after a change of the schema", one["addr"], one["database"])
+                    self._disconnected_at = self._clock()
+                    del self._outdated[one["id"]]
+            if not any(one["id"] in self._outdated for one in due):
                 return
-            left = [one for one in clients() if one["id"] in self._outdated]
-            self._outdated = {one["id"] for one in left if one["link"] or not pgbouncer.admin(f"KILL_CLIENT {one['id']}", 1)}
             time.sleep(ATTEMPT_SECONDS)
+
+    def findings(self) -> dict[str, bool]:
+        return {"disconnectedClients": self._disconnected_at is not None and self._clock() - self._disconnected_at < REPORT_SECONDS}

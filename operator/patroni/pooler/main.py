@@ -81,7 +81,8 @@ def main() -> None:
     region = forced.ForcedFailover(shards, held)
     shards.after_refresh = region.follow
     threading.Thread(target=shards.follow, daemon=True).start()
-    threading.Thread(target=freshness.Freshness(held).follow, daemon=True).start()
+    fresh = freshness.Freshness(held)
+    threading.Thread(target=fresh.follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
     threading.Thread(target=failed.follow, daemon=True).start()
     if settings.peers_host:
@@ -94,7 +95,7 @@ def main() -> None:
     threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if state.is_ready() else 503, {}),
                     "GET /serves": lambda _: (200 if state.serves() else 503, {}),
-                    "GET /findings": lambda _: (200, {**state.findings(), **pooled.findings(), **free.findings()}),
+                    "GET /findings": lambda _: (200, {**state.findings(), **pooled.findings(), **free.findings(), **fresh.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
                     "GET /clients": lambda _: (200, clients.of_pooler(pgbouncer.show("CLIENTS"))),

@@ -56,6 +56,13 @@ void addPoolerClients(const Observed& observed, std::vector<Warning>& out) {
                                   " were in use in the last minute: raise "
                                   "`database.pooler.maxClientConnections`"});
     }
+    if (const auto pods = poolersReporting("/disconnectedClients", observed); !pods.empty()) {
+        out.push_back({.reason = "ClientsDisconnected",
+                       .message = pods +
+                                  " disconnected JDBC clients in the last ten minutes, because the "
+                                  "columns of their prepared statements may have changed: give a "
+                                  "program that does not reconnect DATABASE_DIRECT_URL"});
+    }
 }
 
 void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
