@@ -342,6 +342,22 @@ std::string tinyMemory(const Json& pod) {
     return "";
 }
 
+// The kubelet mounts all volumes before it creates the sandbox, and has no event for a mount that
+// only takes long. It may update the condition only after it has pulled the image.
+std::string awaitedMounts(const Json& pod) {
+    const auto* sandbox = api::conditionOf(pod, "PodReadyToStartContainers");
+    std::string claims;
+    for (const auto& volume : base::arrayAt(pod, "/spec/volumes")) {
+        if (const auto claim = base::stringAt(volume, "/persistentVolumeClaim/claimName")) {
+            claims += (claims.empty() ? "" : ", ") + *claim;
+        }
+    }
+    return claims.empty() || sandbox == nullptr || textAt(*sandbox, "/status") != "False" ||
+                   eventOf(pod, "Pulling") != nullptr
+               ? ""
+               : "waiting for the kubelet to mount PVC " + claims;
+}
+
 PodCause starting(const Json& pod) {
     std::string tiny = tinyMemory(pod);
     for (const auto& event : base::arrayAt(pod, "/events")) {
@@ -354,7 +370,11 @@ PodCause starting(const Json& pod) {
             return {Source::Event, causeOf(*failure, message)};
         }
     }
-    Cause out{.reason = "Starting", .subject = "", .detail = "", .since = "", .starting = true};
+    Cause out{.reason = "Starting",
+              .subject = "",
+              .detail = awaitedMounts(pod),
+              .since = "",
+              .starting = true};
     for (const auto& container : base::arrayAt(pod, "/status/initContainerStatuses")) {
         if (base::at(container, "/state/running") != nullptr &&
             base::boolAt(container, "/ready") != true) {

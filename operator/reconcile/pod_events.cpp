@@ -39,7 +39,7 @@ bool isOfContainer(const std::string& reason) {
     return reason == "Pulling" || reason == "Pulled" || reason == "Created" || reason == "Started";
 }
 
-// Of the warnings those that still stand, the newest first.
+// The warnings that still stand, the newest first, and the pulls, which show that volumes are mounted.
 Json standing(std::vector<Json> events) {
     std::stable_sort(events.begin(), events.end(), [](const Json& a, const Json& b) {
         auto key = [](const Json& event) {
@@ -52,7 +52,8 @@ Json standing(std::vector<Json> events) {
     for (const auto& event : events) {
         auto reason = textAt(event, "/reason");
         underway = underway || isOfContainer(reason);
-        if (textAt(event, "/type") == "Warning" && !(underway && isOfPod(reason))) {
+        if (reason == "Pulling" ||
+            (textAt(event, "/type") == "Warning" && !(underway && isOfPod(reason)))) {
             out.push_back({{"reason", reason}, {"message", textAt(event, "/message")}});
         }
     }

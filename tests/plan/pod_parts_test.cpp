@@ -3,12 +3,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 
 #include "cli/common/yaml.h"
 #include "plan/objects.h"
 #include "plan/pod/web_pods.h"
+#include "plan/root_cause.h"
 
 namespace {
 
@@ -33,6 +35,40 @@ std::string mistakeIn(const std::string& web) {
                 {"spec", {{"web", *base::parseJson(web)}}}};
     auto app = api::parseScalableApp(object);
     return app ? "" : app.error().message;
+}
+
+TEST(PodParts, OneClaimAtSeveralFoldersIsOneVolume) {
+    auto pod = webPodOf(R"({"image":"shop:1","volumes":[
+        {"name":"media","mountPath":"/media","subPath":"m","persistentVolumeClaim":{"claimName":"a"}},
+        {"name":"certs","mountPath":"/certs","subPath":"c","persistentVolumeClaim":{"claimName":"a"}},
+        {"name":"other","mountPath":"/other","persistentVolumeClaim":{"claimName":"b"}}],
+        "sidecars":[{"name":"side","image":"side:1","volumeMounts":[{"name":"certs","mountPath":"/c"}]}],
+        "overrides":{"podTemplatePatch":{"spec":{
+            "volumes":[{"name":"more","persistentVolumeClaim":{"claimName":"a","readOnly":true}}],
+            "containers":[{"name":"web","volumeMounts":[{"name":"more","mountPath":"/more"}]}]}}}})");
+    const auto& volumes = pod["spec"]["volumes"];
+    ASSERT_EQ(volumes.size(), 2U);
+    const auto shared =
+        std::ranges::find(volumes, jsonOf(R"({"claimName":"a"})"),
+                          [](const Json& one) { return one["persistentVolumeClaim"]; });
+    ASSERT_NE(shared, volumes.end());
+    for (const auto& mount : pod["spec"]["containers"][0]["volumeMounts"]) {
+        EXPECT_EQ(mount["name"],
+                  mount["mountPath"] == "/other" ? Json("other") : shared->at("name"));
+        EXPECT_EQ(mount.contains("readOnly"), mount["mountPath"] == "/more");
+    }
+    EXPECT_EQ(pod["spec"]["initContainers"][0]["volumeMounts"][0]["name"], shared->at("name"));
+}
+
+TEST(PodParts, APodThatWaitsForAMountSaysSo) {
+    auto pod = jsonOf(R"({"kind":"Pod","metadata":{"name":"a"},
+        "spec":{"nodeName":"n","containers":[{"name":"web"}],
+                "volumes":[{"name":"a","persistentVolumeClaim":{"claimName":"files"}}]},
+        "status":{"phase":"Pending",
+                  "conditions":[{"type":"PodReadyToStartContainers","status":"False"}]}})");
+    EXPECT_THAT(plan::causeOfPod(pod)->detail, HasSubstr("to mount PVC files"));
+    pod["events"] = jsonOf(R"([{"reason":"Pulling"}])");
+    EXPECT_EQ(plan::causeOfPod(pod)->detail, "");
 }
 
 TEST(PodParts, EnvironmentComesFromLists) {

@@ -4,6 +4,7 @@
 
 #include "base/quantity.h"
 #include "plan/pod/image_name.h"
+#include "plan/pod/shared_claims.h"
 #include "plan/pod/strategic_merge.h"
 #include "plan/pod/web_pods.h"
 
@@ -216,6 +217,7 @@ base::Result<Json> withOverrides(Json podTemplate, const api::Overrides& overrid
         }
     }
     podTemplate["metadata"]["labels"].update(labels);
+    joinVolumesOfOneClaim(podTemplate);
     dropIdleTags(podTemplate);
     nameAccountTwice(podTemplate);
     return podTemplate;
