@@ -371,6 +371,8 @@ spec:
                   message: "`name` of each of `volumeMounts` must be the name of one of `volumes`"
                 - rule: "!(has(self.replicas) && has(self.autoscaling))"
                   message: "`replicas` may not be set together with `autoscaling`: remove one of them"
+                - rule: "!has(self.canary) || self.rollout != 'Recreate'"
+                  message: "`canary` may not be set together with `rollout: Recreate`, because a canary runs beside the previous release: remove one of them"
                 properties:
                   image:
                     description: Container image.
@@ -1181,6 +1183,13 @@ spec:
                         - Automatic
                         - Manual
                         default: Automatic
+                  rollout:
+                    description: How a release replaces the previous one.
+                    type: string
+                    enum:
+                    - RollingUpdate
+                    - Recreate
+                    default: RollingUpdate
                   health:
                     description: Health check of the application.
                     type: object
@@ -1202,6 +1211,11 @@ spec:
                         x-kubernetes-validations:
                         - rule: "self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')"
                           message: "`livenessPath` must begin with '/' and consist of letters, digits and -._~!&()*+,=:@%/?"
+                      port:
+                        description: "Port of the checks, such as a management port. Defaults to `web.port`."
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
                       startupSeconds:
                         description: How long a pod may take to pass its first check, in seconds.
                         type: integer
@@ -1679,6 +1693,13 @@ spec:
                     type: integer
                     minimum: 0
                     maximum: 8
+                  forwardedFor:
+                    description: "What HAProxy pods and edges do with `X-Forwarded-For`."
+                    type: string
+                    enum:
+                    - Append
+                    - Replace
+                    default: Append
                   drainSeconds:
                     description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds.
                     type: integer
@@ -5981,6 +6002,9 @@ spec:
                     description: "If true, the copy waits for `kubectl scalableapp copy --load`."
                     type: boolean
                     default: false
+                  isolated:
+                    description: "If true, a NetworkPolicy lets the copy's programs reach only its own pods and DNS."
+                    type: boolean
               imagePullSecrets:
                 description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes."
                 type: array
@@ -6280,6 +6304,7 @@ spec:
                           - Migration
                           - RefusedTier
                           - Canary
+                          - Recreate
                         cause:
                           type: object
                           properties:
@@ -6381,6 +6406,28 @@ spec:
                 properties:
                   inForce:
                     type: boolean
+              recreate:
+                type: object
+                properties:
+                  step:
+                    type: string
+                    enum:
+                    - Pulling
+                    - FinishingJobs
+                    - StoppingWorkers
+                    - StoppingWeb
+                    - Migrating
+                    - Starting
+                  interrupted:
+                    type: boolean
+                  stoppedAt:
+                    type: string
+                    format: date-time
+                  rollback:
+                    type: string
+                    enum:
+                    - Safe
+                    - MayNeedRestore
               exposure:
                 type: object
                 properties:
@@ -7739,6 +7786,12 @@ spec:
                     maxLength: 63
                   masked:
                     type: boolean
+                  isolation:
+                    type: string
+                    enum:
+                    - Enforced
+                    - NotEnforced
+                    - Unknown
                   job:
                     type: string
                     maxLength: 63

@@ -39,6 +39,9 @@ void readCopy(Fields& spec, std::optional<Copy>& out) {
                        "succeed before the migration or any other pod gets the data.");
             from.boolean("streamed", copy.streamed,
                          "If true, the copy waits for `kubectl scalableapp copy --load`.");
+            from.flag("isolated", copy.isolated,
+                      "If true, a NetworkPolicy lets the copy's programs reach only its own pods "
+                      "and DNS.");
             from.serverRule(
                 "`mask` may not be removed, and `streamed` may not change: delete the copy and "
                 "make a new one",

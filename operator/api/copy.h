@@ -16,6 +16,7 @@ struct Copy {
     std::string expiresAt;          // RFC 3339; empty: never
     std::vector<std::string> mask;  // a command; empty: the data is not masked
     bool streamed = false;          // the plugin loads the data
+    bool isolated = false;
     bool operator==(const Copy&) const = default;
 };
 

@@ -21,4 +21,7 @@ inline constexpr const char* kChaosLabel = "scalableapp.dev/chaos-running";
 // or "any".
 inline constexpr const char* kSwitchoverAnnotation = "scalableapp.dev/switchover";
 
+// The tier of the pods of `kubectl scalableapp run`.
+inline constexpr const char* kRunTier = "run";
+
 }  // namespace api

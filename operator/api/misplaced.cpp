@@ -32,6 +32,7 @@ const std::map<std::string, std::string>& others() {
         {"spec.web.livenessProbe", "it is `web.health.livenessPath`"},
         {"spec.web.startupProbe", "it is `web.health.startupSeconds`"},
         {"spec.web.volumeMounts", "each of `web.volumes` has its `mountPath`"},
+        {"spec.web.strategy", "it is `web.rollout`"},
         {"spec.web.containers", "further ones are `web.sidecars`"},
         {"spec.web.runAsUser", "it is `spec.runAsUser`, for every process"},
         {"spec.web.fsGroup", "it is `spec.fsGroup`, for every process"},

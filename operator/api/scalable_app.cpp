@@ -87,6 +87,8 @@ void readHealth(Fields& web, Health& out) {
                       "`livenessPath` must begin with '/' and consist of letters, digits and "
                       "-._~!&()*+,=:@%/?",
                       {"self.matches('^/[A-Za-z0-9._~!&()*+,=:@%/?-]*$')", "livenessPath"});
+            from.integer("port", out.port, 1, 65535,
+                         "Port of the checks, such as a management port. Defaults to `web.port`.");
             from.integer("startupSeconds", out.startupSeconds, 1, 3600,
                          "How long a pod may take to pass its first check, in seconds.");
             readHealthHeaders(from, out.headers);
@@ -126,6 +128,13 @@ void readWeb(Fields& from, Web& out) {
               "`replicas` may not be set together with `autoscaling`: remove one of them",
               {"!(has(self.replicas) && has(self.autoscaling))"});
     readCanary(from, out.canary);
+    from.oneOf("rollout", out.recreates, {{"RollingUpdate", false}, {"Recreate", true}},
+               "How a release replaces the previous one. `Recreate` interrupts the application: it "
+               "stops all web pods, workers and jobs, migrates, and then starts the new ones.");
+    from.rule(!(out.recreates && out.canary),
+              "`canary` may not be set together with `rollout: Recreate`, because a canary runs "
+              "beside the previous release: remove one of them",
+              {"!has(self.canary) || self.rollout != 'Recreate'"});
     readHealth(from, out.health);
     from.integer("drainSeconds", out.drainSeconds, 0, 3600,
                  "How long a terminating pod keeps serving while traffic is drained from it, in "

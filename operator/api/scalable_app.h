@@ -50,7 +50,8 @@ inline constexpr int64_t kDefaultWebReplicas = 2;  // where there is no autoscal
 
 struct Health {
     std::string path = "/healthz";
-    std::string livenessPath;  // empty: `path`
+    std::string livenessPath;     // empty: `path`
+    std::optional<int64_t> port;  // empty: that of requests
     int64_t startupSeconds = 60;
     std::vector<NameValue> headers;
     bool operator==(const Health&) const = default;
@@ -68,6 +69,7 @@ struct Web {
     std::optional<int64_t> replicas;  // never together with autoscaling
     std::optional<Autoscaling> autoscaling;
     std::optional<Canary> canary;
+    bool recreates = false;  // `rollout`
     Health health;
     int64_t drainSeconds = 5;
     std::optional<int64_t> warmUpSeconds;
@@ -88,6 +90,17 @@ struct Web {
 struct CommonMetadata {
     std::vector<NameValue> labels;
     std::vector<NameValue> annotations;
+};
+
+// The steps of a release with `web.rollout: Recreate`, in their order (plan/recreate/README.md).
+enum class RecreateStep {
+    None,
+    Pulling,
+    FinishingJobs,
+    StoppingWorkers,
+    StoppingWeb,
+    Migrating,
+    Starting
 };
 
 enum class Management { Manage, Observe };
@@ -166,6 +179,8 @@ struct ScalableApp {
         const ScalableApp* bound = nullptr;
         bool unrecorded = false;   // pods exist, but their settings are unknown
         bool staysAtZero = false;  // no web pod may start before the migration has ended
+        RecreateStep recreateStep = RecreateStep::None;  // this one outlasts the hold
+        bool awaitsStop = false;  // nothing of the spec's release may run yet
     };
     Hold hold;
 

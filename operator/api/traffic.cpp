@@ -110,6 +110,10 @@ void readForCloudBalancers(Fields& from, LoadBalancer& out) {
                  "Number of addresses that proxies in front of the application append to "
                  "`X-Forwarded-For`. The first of them is the client's. Defaults to 1 behind an "
                  "Ingress or Gateway, and otherwise to 0, which uses the connection's address.");
+    from.oneOf("forwardedFor", out.replacesForwardedFor, {{"Append", false}, {"Replace", true}},
+               "What HAProxy pods and edges do with `X-Forwarded-For`. `Replace` passes on only "
+               "the client's address, and removes `Forwarded`, so that a visitor cannot choose "
+               "what the application reads.");
     from.integer("drainSeconds", out.drainSeconds, 1, 300,
                  "How long an HAProxy pod or an edge keeps serving after it was told to stop, in "
                  "seconds. A cloud load balancer has to drop the pod in that time.");

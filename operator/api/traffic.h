@@ -58,6 +58,7 @@ struct LoadBalancer {
     bool externalTLS = false;
     bool outlierDetection = true;
     std::optional<int64_t> trustedProxies;
+    bool replacesForwardedFor = false;
     bool operator==(const LoadBalancer&) const = default;
 
     bool behindController() const {

@@ -215,7 +215,7 @@ spec:
                           returnsTo: {<<: *count, description: "An earlier release with the same settings."}
                           migration: {description: "State of its migration.", type: string, enum: [Pending, Failed, Completed, BreaksPrevious]}
                           outcome: {description: "What became of it.", type: string, enum: [Migrating, RollingOut, Released, MigrationFailed, Withdrawn, RolledBack, Superseded]}
-                          heldBy: {description: "What keeps it from the web pods.", type: string, enum: [Migration, RefusedTier, Canary]}
+                          heldBy: {description: "What keeps it from the web pods.", type: string, enum: [Migration, RefusedTier, Canary, Recreate]}
                           cause: {<<: *cause, description: "The failure of its own migration, canary or pods. A replaced release keeps only `tier` and `reason`."}
                           startedAt: {<<: *time, description: "When the operator saw it."}
                           servedAt: {<<: *time, description: "When it was first rolled out completely. A rollback leaves it."}
@@ -255,6 +255,14 @@ spec:
                   type: object
                   properties:
                     inForce: {description: "Visitors get the page, and workers and jobs have stopped.", type: boolean}
+                recreate:
+                  description: "Present while a release with `web.rollout: Recreate` is under way."
+                  type: object
+                  properties:
+                    step: {description: "The present step.", type: string, enum: [Pulling, FinishingJobs, StoppingWorkers, StoppingWeb, Migrating, Starting]}
+                    interrupted: {description: "No web pod serves because of it.", type: boolean}
+                    stoppedAt: {<<: *time, description: "When the last pod of the previous release had ended."}
+                    rollback: {description: "`Safe` until a program of the new release has run.", type: string, enum: [Safe, MayNeedRestore]}
                 exposure:
                   description: "The external entry point."
                   type: object
@@ -759,6 +767,7 @@ spec:
                   properties:
                     step: {description: "How far the copy is.", type: string, maxLength: 63}
                     masked: {description: "Whether `copy.mask` has succeeded on its data.", type: boolean}
+                    isolation: {description: "What the check of `copy.isolated` found.", type: string, enum: [Enforced, NotEnforced, Unknown]}
                     job: {description: "The Job that runs `copy.mask`.", type: string, maxLength: 63}
                     expiresAt: {<<: *time, description: "When its pods and PVCs are removed."}
                 jobs:

@@ -329,7 +329,7 @@ std::vector<Failure> unanswered() {
          "in `web.health.headers`",
          kLogs},
         {Probe, "", "statuscode: 404", kReason, "there is no such path: 404",
-         "correct `web.health.path`", kLogs},
+         "correct `web.health.path`, or set `web.health.port` if another port serves it", kLogs},
         {Probe, "", "statuscode: 401", kReason, "it requires authentication: 401",
          "serve the path of `web.health` without authentication", kLogs},
         {Probe, "", "statuscode: 403", kReason, "it refuses: 403",

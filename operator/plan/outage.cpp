@@ -154,6 +154,14 @@ bool wasStoppedByHand(const Json& status) {
            });
 }
 
+// Once the release has failed, somebody has to act.
+bool isInterruptedAsExpected(const Json& status) {
+    const auto& releases = base::arrayAt(status, "/web/releases");
+    return reportsFlag(status, "/recreate/interrupted") &&
+           conditionInStatus(status, "Stalled").status != api::kTrue &&
+           (releases.empty() || !releases.back().contains("cause"));
+}
+
 // Empty: the tier has no workload.
 std::optional<int64_t> readyInWorkloadsOf(std::string_view tier,
                                           const std::vector<Json>& children) {
@@ -210,7 +218,8 @@ void recordStartingTiers(Json& status, const Json& app) {
 
 bool isInService(const Json& status) {
     return tierSummaryIn(status, "web") != nullptr && !isListedAsStarting(status, "web") &&
-           tierSummaryIn(status, "maintenance") == nullptr && !wasStoppedByHand(status);
+           tierSummaryIn(status, "maintenance") == nullptr && !wasStoppedByHand(status) &&
+           !isInterruptedAsExpected(status);
 }
 
 std::map<std::string, bool> tiersDown(const Json& status) {

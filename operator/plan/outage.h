@@ -19,8 +19,9 @@ namespace plan {
 // a restart of the operator does not turn an outage into a first start.
 void recordStartingTiers(base::Json& status, const base::Json& app);
 
-// False while nobody expects the application to serve: in its first start, in maintenance, without
-// web pods in the spec, and while it is paused and somebody has scaled a tier to zero.
+// False while nobody expects the application to serve: in its first start, in maintenance, while
+// `Recreate` interrupts it, without web pods in the spec, and while it is paused and somebody has
+// scaled a tier to zero.
 bool isInService(const base::Json& status);
 
 // An entry for each tier that visitors depend on. None is down unless the application is in service.

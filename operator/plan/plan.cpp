@@ -18,6 +18,8 @@
 #include "plan/diff.h"
 #include "plan/missing_config.h"
 #include "plan/progress.h"
+#include "plan/recreate/recreate.h"
+#include "plan/recreate/stop.h"
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
 #include "plan/release/kept_parts.h"
@@ -165,6 +167,7 @@ class Planner {
         }
         awaitHeldRelease(reports);
         excusePassingFailures(app_, observed_, reports);
+        concludeRecreate(app_, reports);
         dateProgress(app_, observed_, reports);
         reportHistory(releases_, observed_, reports);
         stay(releases_.droppedWorkers());
@@ -228,6 +231,7 @@ class Planner {
             plan_.pollEvery[tier.name] = *report.state.pollEvery;
         }
         auto wanted = tier.intents(app, observed_);
+        withholdStarts(tier, app, observed_, wanted);
         if (releases_.lacksServingRelease()) {
             leaveWorkloadsUnchanged(tier, observed_, wanted);
         }
@@ -314,12 +318,8 @@ class Planner {
     // A hold ends with what the last status recorded, so the tier that holds the release is done one
     // plan before the other tiers get that release. They look settled meanwhile.
     void awaitHeldRelease(std::vector<TierReport>& reports) const {
-        if (releases_.heldBy() == HeldBy::Nothing || releases_.heldBy() == HeldBy::RefusedTier) {
-            return;
-        }
-        const auto* holder = releases_.heldBy() == HeldBy::Migration ? kMigrationTier : kCanaryTier;
         for (auto& report : reports) {
-            if (report.tier->name == std::string_view(holder) && report.state.settled) {
+            if (report.tier->name == tierThatHolds(releases_.heldBy()) && report.state.settled) {
                 report.state.settled = false;
                 report.state.doing = "RollingOut";
             }

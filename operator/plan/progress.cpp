@@ -14,6 +14,7 @@
 #include "plan/common/rollout.h"
 #include "plan/common/worker_routes.h"
 #include "plan/pod/web_pods.h"
+#include "plan/recreate/record.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
 
@@ -67,7 +68,10 @@ Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
             out = std::max(out, momentAt(*complete, "/lastTransitionTime"));
         }
     }
-    return out;
+    base::WallTime stopped;
+    return base::parseTime(recreateRecordIn(observed).stoppedAt, stopped)
+               ? std::max(out, Moment(stopped))
+               : out;
 }
 
 // How much longer than the deadline a pod may take to start. A default says nothing about the program.

@@ -15,6 +15,7 @@
 #include "plan/migration/migration.h"
 #include "plan/pooler/pooler.h"
 #include "plan/queue/queue.h"
+#include "plan/recreate/recreate.h"
 #include "plan/tier.h"
 #include "plan/web/web.h"
 #include "plan/workers/workers.h"
@@ -25,16 +26,16 @@ namespace plan {
 // requests come by them.
 const std::vector<Tier>& tiers() {
     static const std::vector<Tier> kTiers{
-        databaseTier(),     externalDatabaseTier(),
-        regionsTier(),      poolerTier(),
-        shardingTier(),     cacheTier(),
-        queueTier(),        bucketTier(),
-        copyTier(),         migrationTier(),
-        canaryTier(),       webTier(),
-        workersTier(),      jobsTier(),
-        loadBalancerTier(), cdnTier(),
-        exposureTier(),     backupTier(),
-        maintenanceTier(),
+        databaseTier(),  externalDatabaseTier(),
+        regionsTier(),   poolerTier(),
+        shardingTier(),  cacheTier(),
+        queueTier(),     bucketTier(),
+        copyTier(),      recreateTier(),
+        migrationTier(), canaryTier(),
+        webTier(),       workersTier(),
+        jobsTier(),      loadBalancerTier(),
+        cdnTier(),       exposureTier(),
+        backupTier(),    maintenanceTier(),
     };
     return kTiers;
 }

@@ -103,7 +103,8 @@ constexpr auto kOutageGauges = std::to_array<plan::StatusMetric>(
      {"scalableapp_tier_starting", "1 for each tier in the ScalableApp's status.startingTiers",
       "tier", startingValues},
      {"scalableapp_in_service",
-      "0 in the ScalableApp's first start, in maintenance and while it is scaled to zero, else 1",
+      "0 in the ScalableApp's first start, in maintenance, while a release interrupts it as "
+      "expected, and while it is scaled to zero, else 1",
       "", inServiceValue}});
 
 constexpr auto kSpecGauges = std::to_array<SpecGauge>(

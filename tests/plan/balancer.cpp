@@ -49,7 +49,13 @@ std::string writeFolder(const std::string& config) {
             << std::regex_replace(text, std::regex("/etc/scalableapp"), folder);
     };
     put("haproxy.cfg", config);
-    put("web-pods.lua", plan::podsScript());
+    const bool canInterrupt = config.find("backend interruption") != std::string::npos;
+    put("web-pods.lua",
+        plan::podsScript() + plan::interruptionScript(
+                                 {.app = "",
+                                  .pools = {},
+                                  .interruptionRetryAfter =
+                                      canInterrupt ? std::optional<int64_t>(1) : std::nullopt}));
     put("web-pods", "");
     put(plan::kMaintenancePageFile, plan::maintenancePage({}));
     put("canary.lua", plan::canaryScript());

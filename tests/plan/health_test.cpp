@@ -43,6 +43,20 @@ TEST(HealthCheck, SendsTheHeadersOfTheSpecInEveryProbe) {
     }
 }
 
+TEST(HealthCheck, UsesTheManagementPortInProbesAndLoadBalancers) {
+    auto shop = app(R"({"image":"shop:1","health":{"port":9000},"canary":{}})");
+    auto seen = seenAfter(shop);
+    auto container =
+        (*find(seen, "Deployment", "shop-web"))["spec"]["template"]["spec"]["containers"][0];
+    for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"}) {
+        EXPECT_EQ(container[probe]["httpGet"]["port"], 9000) << probe;
+    }
+    const auto balancer = base::dumpJson(*find(seen, "Deployment", "shop-lb"));
+    EXPECT_THAT(balancer.substr(balancer.find("backend web")),
+                testing::ContainsRegex(" port 9000.* port 9000"));
+    EXPECT_EQ(plan::healthCheckOf(app(R"({"image":"shop:1","health":{"port":8080}})")).port, 0);
+}
+
 TEST(HealthCheck, FollowsTheReadinessProbe) {
     auto check = plan::healthCheckOf(probed(
         {{"httpGet",

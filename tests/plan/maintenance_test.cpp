@@ -44,6 +44,31 @@ TEST_F(Balancing, InMaintenanceABalancerNeedsNoWebPodAndTheFrontPageIsNoHealthCh
     EXPECT_EQ(balancer.get("/").status, 503);
 }
 
+TEST_F(Balancing, WithRecreateThePageIsSentOnlyDuringAnInterruption) {
+    auto recreating = model();
+    recreating.interruptionRetryAfter = 120;
+    const plan_test::Balancer balancer(recreating, {{"web", pods(1)}});
+    EXPECT_EQ(balancer.get("/").status, 200);
+    balancer.tell("interrupted stopped\n");
+    ASSERT_TRUE(plan_test::soon([&] { return balancer.get("/").status == 503; }));
+    EXPECT_EQ(balancer.get("/", "POST").header("retry-after"), "120");
+    EXPECT_EQ(balancer.get("/").body, plan::maintenancePage({}));
+    EXPECT_EQ(balancer.get("/healthz").status, 200);
+    // Without the operator's last word, a pod that passes its checks ends it.
+    balancer.tell("interrupted starting\n");
+    EXPECT_TRUE(plan_test::soon([&] { return balancer.get("/").status == 200; }));
+    EXPECT_THAT(balancer.log(), testing::Not(HasSubstr("ALERT")));
+}
+
+TEST_F(Balancing, ABalancerThatStartsInAnInterruptionBecomesReady) {
+    auto recreating = model();
+    recreating.interruptionRetryAfter = 1;
+    const plan_test::Balancer balancer(recreating, plan_test::PodsByPool{});
+    EXPECT_EQ(balancer.admin("/readyz").status, 503);
+    balancer.tell("interrupted starting\n");
+    EXPECT_TRUE(plan_test::soon([&] { return balancer.admin("/readyz").status == 200; }));
+}
+
 class Maintenance : public testing::Test {
   protected:
     static api::ScalableApp shop(bool enabled) {

@@ -21,12 +21,19 @@ constexpr int64_t kFailures = 3;
 
 constexpr const char* kProbes[] = {"startupProbe", "readinessProbe", "livenessProbe"};
 
-// What a probe asks for by plain HTTP where visitors are answered; empty: it asks otherwise.
-std::string pathAsked(const Json& container, const char* probe, const Draft& draft) {
+// Empty: the probe is no plain HTTP request.
+std::optional<int64_t> portAsked(const Json& container, const char* probe) {
     const auto* request = base::at(container, std::string("/") + probe + "/httpGet");
-    bool plain = request != nullptr && !request->contains("scheme") && !request->contains("host") &&
-                 request->value("port", Json()) == draft.app().web.port;
-    return plain ? request->value("path", "/") : "";
+    return request == nullptr || request->contains("scheme") || request->contains("host")
+               ? std::nullopt
+               : base::intAt(*request, "/port");
+}
+
+// Empty: the probe is no plain HTTP request to that port.
+std::string pathAsked(const Json& container, const char* probe, int64_t port) {
+    return portAsked(container, probe) == port
+               ? base::textAt(container, std::string("/") + probe + "/httpGet/path", "/")
+               : "";
 }
 
 // How long a pod may take until it is restarted for not answering.
@@ -100,8 +107,12 @@ void settleEnd(const Json& ours, const Draft& draft, Json& spec) {
 
 void putHealth(const Json& pod, Draft& draft) {
     const auto& main = pod.at("spec").at("containers").at(0);
-    auto ready = pathAsked(main, "readinessProbe", draft);
-    auto alive = pathAsked(main, "livenessProbe", draft);
+    const int64_t port = portAsked(main, "readinessProbe").value_or(draft.app().web.port);
+    if (port != draft.app().web.port) {
+        draft.put("/spec/web/health/port", port);
+    }
+    auto ready = pathAsked(main, "readinessProbe", port);
+    auto alive = pathAsked(main, "livenessProbe", port);
     if (!ready.empty() || !alive.empty()) {
         draft.put("/spec/web/health/path", ready.empty() ? alive : ready);
     }

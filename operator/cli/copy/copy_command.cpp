@@ -168,6 +168,7 @@ class Run {
         auto done = streamed ? follower.load(source, job) : base::Status();
         job.remove();
         done = done ? follower.finish() : done;
+        follower.reportIsolation();
         // The copy stays, and must go on as soon as its mask is corrected.
         if (const auto lifted = flags_.load ? follower.liftHold() : base::Status(); !lifted) {
             std::cerr << "warning: the copy may wait five minutes before it goes on: "

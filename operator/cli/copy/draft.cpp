@@ -200,6 +200,10 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
     if (!flags.mask) {
         out.note("its data is not masked: --mask");
     }
+    out.note(std::string(kAddressesInData) +
+             (flags.isolate ? "; a NetworkPolicy blocks them if the cluster enforces it, which the "
+                              "copy's status tells"
+                            : "; to block them: --isolate"));
     if (inBucket) {
         return restoreFromBucket(source, flags, restored->at("restore"), spec, out);
     }
@@ -210,6 +214,9 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
 base::Status addLife(const Flags& flags, base::WallTime now, Json& spec) {
     spec["deletionPolicy"] = "Delete";
     spec["copy"] = Json::object();
+    if (flags.isolate) {
+        spec["copy"]["isolated"] = true;
+    }
     if (flags.mask) {
         const auto command = maskCommand(*flags.mask);
         if (!command) {

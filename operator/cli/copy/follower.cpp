@@ -227,6 +227,17 @@ void Follower::reportMask() {
     report_["mask"] = std::move(mask);
 }
 
+void Follower::reportIsolation() {
+    if (const auto verdict = base::stringAt(seen_, "/status/copy/isolation")) {
+        report_["isolation"] = *verdict;
+    }
+    for (const auto& warning : base::arrayAt(seen_, "/status/warnings")) {
+        if (base::viewAt(warning, "/tier") == plan::kCopyTier) {
+            std::cerr << "warning: " << base::oneLine(textAt(warning, "/message")) << "\n";
+        }
+    }
+}
+
 base::Status Follower::migrate() {
     Json result{{"image", copy_.app.web.image}, {"succeeded", false}};
     std::optional<LockWatch> watch;

@@ -26,6 +26,8 @@ class Follower {
 
     base::Status load(const Target& source, SourceJob& job);
     base::Status finish();
+    // Warns if `copy.isolated` is not known to be enforced.
+    void reportIsolation();
     // Lets the operator release the data, which it would otherwise do only when the hold expires.
     base::Status liftHold();
 

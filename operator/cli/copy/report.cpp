@@ -111,6 +111,9 @@ std::string commentsOn(const Draft& draft, const api::ScalableApp& source, const
 std::string reportText(const Json& report) {
     std::string out = listUnder("Left out:", base::arrayAt(report, "/leftOut"), "") +
                       listUnder("Note:", base::arrayAt(report, "/notes"), "") + dataText(report);
+    if (base::viewAt(report, "/isolation") == "Enforced") {
+        out += "Its programs reach only its own pods and DNS: the cluster enforces that.\n";
+    }
     if (const auto* tables = base::at(report, "/mask/tables")) {
         out += maskText(*tables);
     }

@@ -28,6 +28,8 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
     return {
         command.add_flag("--empty", flags.empty, "an empty database, without the source's data")
             ->excludes("--time"),
+        command.add_flag("--isolate", flags.isolate,
+                         "its programs reach only its own pods and DNS"),
         add("--image", flags.image, "IMAGE", "of the application; default: the source's"),
         host,
         add("--tls-secret", flags.tlsSecret, "SECRET", "the certificate for --host")->needs(host),

@@ -329,6 +329,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
         return complain(checked.error().message, kFailed);
     }
     release.notes.insert(release.notes.end(), checked->begin(), checked->end());
+    release.notes.push_back(std::string("Note: ") + kAddressesInData + ".");
     if (auto note = noteOnGitOps(named); !note.empty()) {
         release.notes.push_back(std::move(note));
     }
@@ -382,6 +383,7 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
         notes += "# A restore never overwrites data. First suspend GitOps, and delete " + app.name +
                  " and its PVCs,\n# as docs/disaster-recovery.md shows.\n";
     }
+    notes += std::string("# Note: ") + kAddressesInData + ".\n";
     if (const auto note = noteOnGitOps(named); !note.empty() && flags.newName != app.name) {
         notes += asComments({note});
     }

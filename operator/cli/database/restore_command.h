@@ -14,6 +14,11 @@
 
 namespace cli {
 
+// Only the manifest is rewritten for the new application.
+inline constexpr const char* kAddressesInData =
+    "addresses in the data, such as webhooks, mail servers and the peers of a cluster, still lead "
+    "to those of the original";
+
 struct RestoreFlags {
     std::string name;
     std::string file;  // a manifest, for an application that no longer exists

@@ -44,7 +44,7 @@ bool isCrash(const plan::Told& cause) {
 
 bool isInRelease(const plan::Told& cause) {
     return cause.tier == "web" || cause.tier == "canary" || cause.tier == "workers" ||
-           cause.tier == "migration";
+           cause.tier == "migration" || cause.tier == "recreate";
 }
 
 bool imageIsRefused(const plan::Told& cause) {

@@ -9,6 +9,7 @@
 #include "base/json.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
+#include "cli/common/release_notes.h"
 #include "cli/database/shards_view.h"
 #include "cli/plan/as_applied.h"
 #include "cli/plan/not_compared.h"
@@ -23,6 +24,7 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
+#include "plan/recreate/programs.h"
 #include "plan/routing.h"
 #include "reconcile/environment.h"
 #include "reconcile/host_claims.h"
@@ -79,7 +81,7 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
     return out;
 }
 
-// Those that have the name of one that is wanted, whoever's they are.
+// The objects with a planned name, including those that belong to something else.
 kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& steps,
                                          const kube::Meta& app,
                                          std::set<std::string>& forbiddenKinds) {
@@ -126,7 +128,7 @@ bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& see
 bool refuses(const kube::ApiError& error) {
     bool ofObject = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest) ||
                     error.message.find("not declared in schema") != std::string::npos;
-    // The operator makes such an object anew.
+    // The operator recreates such an object.
     bool replaced = error.message.find("immutable") != std::string::npos ||
                     error.message.find("updates to statefulset spec") != std::string::npos;
     bool nowhere = error.is(kube::ErrorKind::NotFound) && error.message.starts_with("namespaces ");
@@ -341,6 +343,9 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
             untried);
     }
     noteSharedHosts(client, manifest, before, out.notes);
+    if (plan::interruptsServingRelease(manifest.app, seen)) {
+        out.notes.push_back(noteOnInterruption(manifest.app));
+    }
     if (auto note = noteOnKeptSecrets(manifest.app, before); !note.empty()) {
         out.notes.push_back(std::move(note));
     }

@@ -217,6 +217,12 @@ Target withImagesOfServers(Target target) {
     return target;
 }
 
+// After a failure, the previous release's tools may be needed.
+bool migratesAfterStop(const api::ScalableApp& app) {
+    return base::viewAt(app.lastStatus, "/recreate/step") == "Migrating" &&
+           api::findCondition(app.conditions, "Stalled") == nullptr;
+}
+
 int runInPod(const Target& target, const RunFlags& flags) {
     if (!flags.direct && plan::poolerIsBound(target.app)) {
         std::cerr << "DATABASE_URL leads through the pooler; for a migration tool, use --direct\n";
@@ -249,6 +255,12 @@ int runCommand(const Globals& globals, const RunFlags& flags) {
         return complain(variables.error().message);
     }
     return withTarget(globals, flags.name, [&](const Target& target) {
+        if (!flags.candidate && migratesAfterStop(target.app)) {
+            return complain(
+                "the previous release is stopped for the migration (`web.rollout: Recreate`): wait "
+                "for the new release, or run its image with --candidate",
+                kFailed);
+        }
         auto chosen = target;
         if (!flags.candidate) {
             chosen.app = releaseServingInstead(target.client, target.app).value_or(target.app);

@@ -1,6 +1,7 @@
 #include "cli/pods/run_pod.h"
 
 #include "api/common_metadata.h"
+#include "api/labels.h"
 #include "plan/common/names.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/pod/program_pod.h"
@@ -30,7 +31,7 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
         word = unexpanded(word);
     }
     plan::Task task;
-    task.tier = kRunTier;
+    task.tier = api::kRunTier;
     task.command = std::move(command);
     task.timeoutSeconds = timeoutSeconds;
     task.direct = direct;
@@ -41,7 +42,7 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
     if (!pod) {
         return pod;
     }
-    auto out = plan::childOf(app, "v1", "Pod", "", kRunTier);
+    auto out = plan::childOf(app, "v1", "Pod", "", api::kRunTier);
     auto& metadata = out["metadata"];
     metadata.update(pod->at("metadata"));
     metadata.erase("name");

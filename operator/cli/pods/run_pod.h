@@ -18,7 +18,6 @@
 
 namespace cli {
 
-inline constexpr const char* kRunTier = "run";
 inline constexpr const char* kIdleShell = "/bin/sh";
 
 // Of the values of --env.

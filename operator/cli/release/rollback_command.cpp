@@ -9,6 +9,7 @@
 #include "api/release_entry.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
+#include "cli/common/release_notes.h"
 #include "cli/common/stored_release.h"
 #include "cli/release/history_commands.h"
 #include "reconcile/resources.h"
@@ -176,6 +177,9 @@ int rollbackCommand(const Globals& globals, const RollbackFlags& flags) {
         }
         auto edited = app.json;
         edited.merge_patch(earlier->patch);
+        for (const auto& note : notesOnRollback(app.json, edited)) {
+            std::cerr << "note: " << note << '\n';
+        }
         for (const auto& step : patchOfLastApplied(
                  withLastApplied(app.client, reconcile::scalableApps(), app.key, app.json),
                  edited)) {

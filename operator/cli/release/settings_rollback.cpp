@@ -1,9 +1,11 @@
 #include "cli/release/settings_rollback.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "api/release_entry.h"
 #include "api/scalable_app.h"
+#include "cli/common/release_notes.h"
 #include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
@@ -256,6 +258,7 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
         }
     }
     noteWhatIsNotRestored(after, then, out);
+    std::ranges::move(notesOnRollback(app, restored), std::back_inserter(out.notes));
     return out;
 }
 
@@ -269,6 +272,7 @@ void addMigrationsSince(const Json& app, SettingsRollback& out) {
         }
     }
     if (migrated) {
+        std::erase_if(out.notes, [](const auto& note) { return note.starts_with(kSchemaStays); });
         out.notes.emplace_back("the database keeps what later migrations have changed");
     }
 }

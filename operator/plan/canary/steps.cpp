@@ -64,7 +64,8 @@ class CanarySteps {
 
   private:
     bool mayBegin() const {
-        return mayRollOut(app_, observed_) && !needsRefusedServer(app_, observed_);
+        return !app_.hold.awaitsStop && mayRollOut(app_, observed_) &&
+               !needsRefusedServer(app_, observed_);
     }
 
     bool isAborted() const {

@@ -66,7 +66,8 @@ NginxModel edgeModel(const ScalableApp& app) {
             .cdn = *app.cdn,
             .limits = edgeLimits(*app.cdn),
             .trustedProxies = app.loadBalancer.trustedProxies,
-            .keepsConnections = app.hasLoadBalancerTier()};
+            .keepsConnections = app.hasLoadBalancerTier(),
+            .replacesForwardedFor = app.loadBalancer.replacesForwardedFor};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {

@@ -58,6 +58,7 @@ std::string visitorMaps(const NginxModel& model) {
     const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
     return filled(withoutComments(kCdnVisitorConf),
                   {{"trustedHops", proxies == 0 ? "" : "$http_x_forwarded_for"},
+                   {"claimed", model.replacesForwardedFor ? "" : "$http_x_forwarded_for, "},
                    {"later", number(std::max<int64_t>(0, proxies - 1))},
                    {"trustedHost", model.behindController ? "$http_x_forwarded_host" : ""}});
 }
@@ -275,6 +276,9 @@ base::Json nginxInputs(const NginxModel& model) {
     }
     if (model.keepsConnections) {
         out["keepsConnections"] = true;
+    }
+    if (model.replacesForwardedFor) {
+        out["forwardedFor"] = "Replace";
     }
     for (const auto& origin : cdn.origins) {
         out["origins"].push_back(Json::array({origin.name, origin.host, origin.port}));

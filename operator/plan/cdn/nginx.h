@@ -67,6 +67,7 @@ struct NginxModel {
     ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
     std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
     bool keepsConnections = false;               // the web origin is a load balancer
+    bool replacesForwardedFor = false;
 };
 
 std::string nginxConfig(const NginxModel& model);

@@ -103,7 +103,8 @@ int64_t passedSeconds(const NginxModel& model) {
 std::string forwarded(const NginxModel& model) {
     const std::string requestId =
         model.requestLogs ? "            proxy_set_header X-Request-Id $edge_request_id;\n" : "";
-    return requestId + withoutComments(kCdnForwardedConf);
+    return requestId + withoutComments(kCdnForwardedConf) +
+           (model.replacesForwardedFor ? "            proxy_set_header Forwarded \"\";\n" : "");
 }
 
 std::string passRules(const NginxModel& model, bool interceptsErrors) {

@@ -6,6 +6,7 @@
 #include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/log_excerpt.h"
+#include "plan/common/rollout.h"
 #include "plan/root_cause.h"
 
 namespace plan {
@@ -78,6 +79,21 @@ bool mayRun(const Json& pod, base::WallTime now) {
     base::WallTime due;
     return isActivePod(pod) &&
            !(base::parseTime(base::viewAt(pod, "/metadata/deletionTimestamp"), due) && due <= now);
+}
+
+// The watch of the pods can lag behind those of their owners.
+bool runsOrMayStartPods(const Json& object) {
+    const auto kind = base::viewAt(object, "/kind");
+    if (kind == "Deployment" || kind == "ReplicaSet") {
+        return countAt(&object, "/spec/replicas") > 0 || countAt(&object, "/status/replicas") > 0 ||
+               (kind == "Deployment" && countAt(&object, "/status/observedGeneration") <
+                                            countAt(&object, "/metadata/generation"));
+    }
+    if (kind == "CronJob") {
+        return base::boolAt(object, "/spec/suspend") != true ||
+               !base::arrayAt(object, "/status/active").empty();
+    }
+    return kind == "Job" ? !isFinished(object) : kind == "Pod" && isActivePod(object);
 }
 
 std::optional<Cause> whyNotStarted(const Json& job, const Observed& observed) {

@@ -31,6 +31,8 @@ bool isFinished(const base::Json& job);
 bool isActivePod(const base::Json& pod);
 // It is active, and not past its grace period. A pod on a lost node stays listed after that.
 bool mayRun(const base::Json& pod, base::WallTime now);
+// An active pod, or a Deployment, ReplicaSet, Job or CronJob that has one or may start one.
+bool runsOrMayStartPods(const base::Json& object);
 
 // Why the program of an unfinished Job has not started. Empty once it has.
 std::optional<Cause> whyNotStarted(const base::Json& job, const Observed& observed);

@@ -58,6 +58,10 @@ bool servesMaintenancePage(const Json& pod) {
     return !annotationOf(pod, kMaintenancePageAnnotation).empty();
 }
 
+bool canServeMaintenancePage(const Json& pod) {
+    return servesMaintenancePage(pod) || !annotationOf(pod, kInterruptionPageAnnotation).empty();
+}
+
 std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& observed) {
     if (!app.maintenance.enabled || observed.assumeServing) {
         return "";

@@ -9,6 +9,7 @@
 #include "plan/common/names.h"
 #include "plan/common/requeue.h"
 #include "plan/common/servers_ready.h"
+#include "plan/copy/isolation.h"
 #include "plan/database/bundle.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_template.h"
@@ -93,7 +94,7 @@ CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
         } else {
             out.step = isFinished(*out.present) ? kMaskFailed : kMasking;
         }
-    } else if (serversAreReady(app, observed)) {
+    } else if (serversAreReady(app, observed) && !awaitsIsolation(app, observed)) {
         out.step = lacksData ? kWaitingForData : out.job.empty() ? kReleasing : kMasking;
         out.awaitsPrimary = out.step == kMasking && !primaryHasMasking(app, observed, "On");
     }
@@ -162,8 +163,10 @@ TierIntents copyIntents(const ScalableApp& app, const Observed& observed) {
         case CopyGate::Open:
             markClaims(app, observed, out);
             out.staying = jobsOf(observed, kCopyTier);
+            addIsolation(app, observed, out);
             break;
         case CopyGate::Closed:
+            addIsolation(app, observed, out);
             prepareData(app, observed, out);
             break;
         case CopyGate::Expired:
@@ -245,6 +248,9 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
         out.cause = finalCause(kVolumesExist, out.progress);
     }
     out.summary["step"] = out.doing.empty() ? kReleased : out.doing;
+    if (gate == CopyGate::Open || gate == CopyGate::Closed) {
+        reportIsolation(app, observed, out);
+    }
     return out;
 }
 

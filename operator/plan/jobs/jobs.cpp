@@ -14,6 +14,7 @@
 #include "plan/common/requeue.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
+#include "plan/recreate/stop.h"
 
 namespace plan {
 namespace {
@@ -102,15 +103,15 @@ Json suspended(const ScalableApp& app, const Json& cronJob) {
 void suspendForMaintenance(const ScalableApp& app, const Json& cronJob, TierIntents& out) {
     const bool ours = !annotationOf(cronJob, "scalableapp.dev/maintenance").empty();
     const bool isSuspended = base::boolAt(cronJob, "/spec/suspend") == true;
-    if (app.maintenance.enabled ? isSuspended : !ours) {
+    const bool suspends = app.maintenance.enabled || recreateStopsJobs(app);
+    if (suspends ? isSuspended : !ours) {
         return;
     }
     constexpr const char* kMark = "/metadata/annotations/scalableapp.dev~1maintenance";
-    out.patches.push_back(patchOf(
-        cronJob,
-        {Json{{"op", "add"}, {"path", "/spec/suspend"}, {"value", app.maintenance.enabled}},
-         app.maintenance.enabled ? Json{{"op", "add"}, {"path", kMark}, {"value", "suspended"}}
-                                 : Json{{"op", "remove"}, {"path", kMark}}}));
+    out.patches.push_back(
+        patchOf(cronJob, {Json{{"op", "add"}, {"path", "/spec/suspend"}, {"value", suspends}},
+                          suspends ? Json{{"op", "add"}, {"path", kMark}, {"value", "suspended"}}
+                                   : Json{{"op", "remove"}, {"path", kMark}}}));
 }
 
 // Runs that an older operator's CronJob made have no deadline, and one that cannot start would block
@@ -216,7 +217,9 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     out.serving = failing == 0;
     auto all = std::to_string(app.jobs.size());
     out.progress = all + (app.jobs.size() == 1 ? " job" : " jobs") +
-                   (app.maintenance.enabled ? " suspended for maintenance" : " on schedule");
+                   (app.maintenance.enabled  ? " suspended for maintenance"
+                    : recreateStopsJobs(app) ? " suspended for the release"
+                                             : " on schedule");
     out.summary = {{"scheduled", app.jobs.size()}, {"failing", failing}};
     if (auto removed = finishing(app, observed).size(); removed > 0) {
         out.summary["finishing"] = removed;

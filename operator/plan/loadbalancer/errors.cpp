@@ -14,6 +14,7 @@
 #include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
+#include "plan/recreate/stop.h"
 
 namespace plan {
 namespace {
@@ -233,7 +234,9 @@ bool hasHighErrorRate(const Counts& lately) {
 }
 
 void reportErrors(const api::ScalableApp& app, const Observed& observed, TierState& out) {
-    const auto errors = app.maintenance.enabled ? std::nullopt : errorsNow(app, observed);
+    const auto errors = app.maintenance.enabled || isInterrupted(app, observed)
+                            ? std::nullopt
+                            : errorsNow(app, observed);
     if (errors) {
         out.summary["errors"] = {{"percent", errors->percent},
                                  {"since", base::formatTime(errors->since)},

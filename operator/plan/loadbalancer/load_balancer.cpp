@@ -39,6 +39,7 @@
 #include "plan/pod/user_ids.h"
 #include "plan/pod/web_pods.h"
 #include "plan/proxy_policies.h"
+#include "plan/recreate/stop.h"
 #include "plan/release/candidate.h"
 #include "plan/routing.h"
 #include "plan/stateful/kept_template.h"
@@ -135,7 +136,7 @@ Json containerOf(const ScalableApp& app) {
     return out;
 }
 
-Json configVolume(const ScalableApp& app) {
+Json configVolume(const ScalableApp& app, const HaproxyModel& model) {
     std::vector<std::pair<const char*, const char*>> files{{kConfigFile, kBalancerConfigAnnotation},
                                                            {"web-pods.lua", kScriptAnnotation},
                                                            {"web-pods", kPodsAnnotation}};
@@ -144,6 +145,8 @@ Json configVolume(const ScalableApp& app) {
     }
     if (app.maintenance.enabled) {
         files.emplace_back(kMaintenancePageFile, kMaintenancePageAnnotation);
+    } else if (model.interruptionRetryAfter) {
+        files.emplace_back(kMaintenancePageFile, kInterruptionPageAnnotation);
     }
     if (app.web.canary) {
         files.emplace_back("canary.lua", kCanaryScriptAnnotation);
@@ -176,7 +179,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
                          .user = kUser,
                          .graceSeconds = proxyGraceSeconds(app, answerSeconds(app.resilience)),
                          .container = containerOf(app),
-                         .volumes = Json::array({configVolume(app)})});
+                         .volumes = Json::array({configVolume(app, model)})});
     if (!zones.empty()) {
         out["spec"]["affinity"] = zoneAffinity(zones);
     }
@@ -188,12 +191,16 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
         if (!routes.empty()) {
             (*done)["metadata"]["annotations"][kRoutesAnnotation] = routesText(routes);
         }
-        (*done)["metadata"]["annotations"][kScriptAnnotation] = podsScript();
+        (*done)["metadata"]["annotations"][kScriptAnnotation] =
+            podsScript() + interruptionScript(model);
         if (app.web.canary) {
             (*done)["metadata"]["annotations"][kCanaryScriptAnnotation] = canaryScript();
         }
         if (app.maintenance.enabled) {
             (*done)["metadata"]["annotations"][kMaintenancePageAnnotation] =
+                maintenancePage(app.maintenance);
+        } else if (model.interruptionRetryAfter) {
+            (*done)["metadata"]["annotations"][kInterruptionPageAnnotation] =
                 maintenancePage(app.maintenance);
         }
         if (waitsToRetry(app.resilience)) {
@@ -211,7 +218,8 @@ Json balancerInputs(const ScalableApp& app, const HaproxyModel& model,
     out["config"] = haproxyInputs(model);
     out["drainSeconds"] = spec.drainSeconds;
     out["zones"] = zones;
-    out["maintenancePage"] = app.maintenance.enabled ? app.maintenance.page : "";
+    out["maintenancePage"] =
+        app.maintenance.enabled || model.interruptionRetryAfter ? app.maintenance.page : "";
     return out;
 }
 
@@ -280,6 +288,13 @@ Json podsService(const ScalableApp& app, const std::string& name, const Json& se
     return out;
 }
 
+// For interruption.lua. It is in the file of the web pods, so that both change at once.
+const char* interruptionLine(const ScalableApp& app, const Observed& observed) {
+    return recreateStopsWeb(app)          ? "interrupted stopped\n"
+           : isInterrupted(app, observed) ? "interrupted starting\n"
+                                          : "";
+}
+
 TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     auto handover = handoverOf(app, observed);
@@ -305,7 +320,9 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
                           .name = balancerName(app),
                           .replicas = app.loadBalancer.replicas});
     annotatePods(observed, kBalancerTier, kPodsAnnotation,
-                 podsText(observed) + (holdsOutliers(app, observed) ? kHoldOutliers : ""), out);
+                 podsText(observed) + (holdsOutliers(app, observed) ? kHoldOutliers : "") +
+                     interruptionLine(app, observed),
+                 out);
     return out;
 }
 

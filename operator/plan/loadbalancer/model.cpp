@@ -83,7 +83,8 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .warmUp = warmUpOf(app),
                        .clusterDomain = app.platform.domain,
                        .trustedProxies = app.loadBalancer.trustedProxies,
-                       .slowMilliseconds = app.monitoring.slowMilliseconds};
+                       .slowMilliseconds = app.monitoring.slowMilliseconds,
+                       .replacesForwardedFor = app.loadBalancer.replacesForwardedFor};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{.path = app.bucket->path,
                                      .address = qualifiedHostOf(app, bucketServiceName(app)) + ":" +
@@ -98,6 +99,8 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
     }
     if (app.maintenance.enabled) {
         model.maintenanceRetryAfter = app.maintenance.retryAfterSeconds;
+    } else if (app.web.recreates || app.hold.recreateStep != api::RecreateStep::None) {
+        model.interruptionRetryAfter = app.maintenance.retryAfterSeconds;
     }
     if (app.web.canary) {
         model.canary = canaryPoolOf(app);

@@ -76,7 +76,8 @@ std::optional<base::WallTime> failureTime(const Json& job, const std::vector<con
 }  // namespace
 
 bool migrationMayStart(const ScalableApp& app, const Observed& observed) {
-    return maintenanceWaitsFor(app, observed).empty() && serversAreReady(app, observed);
+    return !app.hold.awaitsStop && maintenanceWaitsFor(app, observed).empty() &&
+           serversAreReady(app, observed);
 }
 
 std::optional<int64_t> retriesBefore(const Json& job) {

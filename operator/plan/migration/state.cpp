@@ -163,6 +163,9 @@ void tellOfRelease(const ScalableApp& app, const Observed& observed, TierState& 
         out.progress =
             "waits for the split of the database to end; to migrate first, set "
             "`database.sharding.paused`";
+    } else if (app.hold.awaitsStop) {
+        out.doing = "StoppingRelease";
+        out.progress = "waits until the previous release has stopped";
     } else if (!maintenanceWaitsFor(app, observed).empty()) {
         out.doing = "EnteringMaintenance";
         out.progress = "waits until the maintenance is in force";

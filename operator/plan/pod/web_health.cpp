@@ -42,6 +42,9 @@ bool isPlain(const Json& request) {
 
 HealthCheck healthCheckOf(const api::ScalableApp& app) {
     HealthCheck own{.path = app.web.health.path, .headers = app.web.health.headers};
+    if (const auto port = app.web.health.port.value_or(app.web.port); port != app.web.port) {
+        own.port = port;
+    }
     if (app.web.overrides.podTemplatePatch.empty()) {
         return own;
     }

@@ -20,6 +20,9 @@ constexpr int64_t kStartupPeriodSeconds = 2;
 Json probe(const api::Health& health, const std::string& path, int64_t period, int64_t timeout,
            int64_t failures) {
     Json request{{"path", path}, {"port", kWebPort}, {"scheme", "HTTP"}};
+    if (health.port) {
+        request["port"] = *health.port;
+    }
     for (const auto& header : health.headers) {
         request["httpHeaders"].push_back({{"name", header.name}, {"value", header.value}});
     }

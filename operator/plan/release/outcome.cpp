@@ -62,8 +62,7 @@ std::optional<Told> ownCause(HeldBy holder, const std::vector<TierReport>& repor
         const std::string_view tier = report.tier->name;
         const bool isOwn = holder == HeldBy::Nothing       ? runsRelease(*report.tier)
                            : holder == HeldBy::RefusedTier ? report.isRefused
-                           : holder == HeldBy::Migration   ? tier == kMigrationTier
-                                                           : tier == kCanaryTier;
+                                                           : tier == tierThatHolds(holder);
         if (const auto& cause = report.state.cause;
             isOwn && !report.state.settled && cause && !cause->starting) {
             return cause->told(report.tier->name);
@@ -82,7 +81,9 @@ ReleaseOutcome outcomeOf(const Releases& releases, const Observed& observed,
                        .migration = app.migration ? migrationOutcome(app, observed) : "",
                        .cause = ownCause(releases.heldBy(), reports)};
     if (out.migration == "Failed" || out.migration == "Pending") {
-        out.outcome = out.migration == "Failed" ? "MigrationFailed" : "Migrating";
+        out.outcome = out.migration == "Failed" ? "MigrationFailed"
+                      : app.hold.awaitsStop     ? "RollingOut"
+                                                : "Migrating";
     } else if (isHeld && isWithdrawn(app)) {
         out.outcome = "Withdrawn";
     } else if (!isHeld && isRolledOut(app, observed, reports)) {

@@ -62,7 +62,7 @@ auto extentOfParts(const ScalableApp& app) {
 bool droppedWorkerStays(const api::Worker& dropped, const ScalableApp& serving,
                         const Observed& observed) {
     const auto* deployment = findChild(observed, "Deployment", workerName(serving, dropped.name));
-    if (deployment == nullptr) {
+    if (deployment == nullptr || serving.hold.recreateStep >= api::RecreateStep::StoppingWeb) {
         return false;
     }
     // A release that was never rolled out completely may have made it one.

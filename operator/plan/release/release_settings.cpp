@@ -148,6 +148,7 @@ Json webAsInSpec(const api::Web& web) {
     out["health"] =
         withoutUnsetFields({{"path", web.health.path},
                             {"livenessPath", web.health.livenessPath},
+                            {"port", numberIfSet(web.health.port)},
                             {"startupSeconds", web.health.startupSeconds},
                             {"headers", listAsInSpec(web.health.headers, pairAsInSpec)}});
     return out;

@@ -9,6 +9,9 @@
 #include "plan/common/names.h"
 #include "plan/common/region.h"
 #include "plan/pod/web_pods.h"
+#include "plan/recreate/programs.h"
+#include "plan/recreate/steps.h"
+#include "plan/recreate/stop.h"
 #include "plan/release/candidate.h"
 #include "plan/release/history.h"
 #include "plan/release/migrated.h"
@@ -38,7 +41,18 @@ ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Obs
     return limited ? std::move(*limited) : std::move(out);
 }
 
+ScalableApp asCandidate(const ScalableApp& spec, const Observed& observed) {
+    auto out = asPlanned(spec, spec, observed);
+    if (gateOf(spec, observed) == CopyGate::Open) {
+        followRecreateRecord(spec, observed, out.hold);
+    }
+    return out;
+}
+
 HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) {
+    if (candidate.hold.awaitsStop) {
+        return needsRefusedServer(candidate, observed) ? HeldBy::RefusedTier : HeldBy::Recreate;
+    }
     if (!mayRollOut(candidate, observed)) {
         return HeldBy::Migration;
     }
@@ -109,12 +123,20 @@ const char* nameOf(HeldBy holder) {
     return holder == HeldBy::Migration     ? "Migration"
            : holder == HeldBy::Canary      ? "Canary"
            : holder == HeldBy::RefusedTier ? "RefusedTier"
+           : holder == HeldBy::Recreate    ? "Recreate"
                                            : "";
+}
+
+std::string_view tierThatHolds(HeldBy holder) {
+    return holder == HeldBy::Migration  ? kMigrationTier
+           : holder == HeldBy::Canary   ? kCanaryTier
+           : holder == HeldBy::Recreate ? kRecreateTier
+                                        : "";
 }
 
 Releases::Releases(const ScalableApp& spec, const Observed& observed)
     : observed_(observed),
-      candidate_(asPlanned(spec, spec, observed)),
+      candidate_(asCandidate(spec, observed)),
       heldBy_(whatHoldsRelease(candidate_, observed)) {
     if (heldBy_ != HeldBy::Nothing) {
         findServingRelease(spec);
@@ -213,17 +235,19 @@ void Releases::serve(const ScalableApp& spec, ScalableApp app) {
     // A changed ConfigMap or Secret may be meant for the candidate.
     app.web.restartOnConfigChange = false;
     app.hold.candidate = &candidate_;
+    app.hold.recreateStep = candidate_.hold.recreateStep;
     // The canary's step follows the end of the migration one plan later.
-    app.hold.staysAtZero = webTierIsAtZero(observed_) &&
-                           (heldBy_ == HeldBy::Migration ||
-                            base::viewAt(app.remembered.canary, "/step") == canary_step::kWaiting);
+    app.hold.staysAtZero =
+        webTierIsAtZero(observed_) &&
+        (heldBy_ == HeldBy::Migration || app.hold.recreateStep == api::RecreateStep::Pulling ||
+         base::viewAt(app.remembered.canary, "/step") == canary_step::kWaiting);
     serving_ = asPlanned(app, spec, observed_);
     candidate_.hold.serving = &serving_;
 }
 
 void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorded) {
     auto app = withServingRelease(spec, recorded);
-    if (heldBy_ == HeldBy::Migration) {
+    if (heldBy_ == HeldBy::Migration || heldBy_ == HeldBy::Recreate) {
         keepStoppedWorkersAtZero(recorded, app);
     }
     serve(spec, std::move(app));
@@ -233,8 +257,11 @@ void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorde
 }
 
 std::optional<Json> Releases::store() const {
-    if (lacksServingRelease() || observed_.assumeServing ||
-        (releaseStoreOf(observed_) == nullptr && liveWebDeployments(observed_).empty())) {
+    const bool exists = releaseStoreOf(observed_) != nullptr;
+    // Recreate keeps its record there.
+    const bool onlyForRecord = lacksServingRelease() && !exists && heldBy_ == HeldBy::Recreate;
+    if ((lacksServingRelease() && !onlyForRecord) || observed_.assumeServing ||
+        (!exists && liveWebDeployments(observed_).empty())) {
         return std::nullopt;
     }
     // A release whose pods cannot be built does not replace the one that serves.
@@ -248,8 +275,14 @@ std::optional<Json> Releases::store() const {
     auto& notes = out["metadata"]["annotations"];
     notes[kNamespaceAnnotation] = candidate_.namespace_;
     notes[kReleasesAnnotation] = releasesText(releasesUpTo(candidate_, observed_));
+    if (onlyForRecord) {
+        return out;
+    }
+    const auto& stored = recorded_ ? *recorded_ : candidate_;
     if (!servingText_.empty()) {
         notes[kServingAnnotation] = servingText_;
+    } else if (stored.web.recreates) {
+        notes[kProgramsAnnotation] = programsText(stored);
     }
     if (!outgoingText_.empty() &&
         servingText_.size() + outgoingText_.size() <= kLongestServingRelease) {

@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "api/scalable_app.h"
@@ -17,10 +18,13 @@
 
 namespace plan {
 
-enum class HeldBy { Nothing, Migration, RefusedTier, Canary };
+enum class HeldBy { Nothing, Migration, RefusedTier, Canary, Recreate };
 
 // As in `heldBy` of the status.
 const char* nameOf(HeldBy holder);
+
+// Empty for `Nothing` and `RefusedTier`.
+std::string_view tierThatHolds(HeldBy holder);
 
 class Releases {
   public:

@@ -37,6 +37,7 @@ void useServingPrograms(const ScalableApp& recorded, ScalableApp& out) {
     out.web.replicas = web.replicas;
     out.web.autoscaling = web.autoscaling;
     out.web.canary = web.canary;
+    out.web.recreates = web.recreates;
     const auto workers = std::exchange(out.workers, recorded.workers);
     for (auto& worker : out.workers) {
         const auto now = std::ranges::find(workers, worker.name, &api::Worker::name);

@@ -67,6 +67,7 @@ void useRunningProbe(const Json& deployment, api::Web& web) {
         return;
     }
     web.health.path = textAt(*request, "/path");
+    web.health.port = base::intAt(*request, "/port");
     web.health.headers.clear();
     for (const auto& header : base::arrayAt(*request, "/httpHeaders")) {
         web.health.headers.push_back({textAt(header, "/name"), textAt(header, "/value")});

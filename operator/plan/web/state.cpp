@@ -7,10 +7,12 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
 #include "plan/common/requests.h"
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
+#include "plan/recreate/stop.h"
 #include "plan/web/connections.h"
 #include "plan/web/floor.h"
 #include "plan/web/releases.h"
@@ -322,10 +324,10 @@ std::string imageOfDeployments(const Observed& observed) {
     return images.size() == 1 ? *images.begin() : "";
 }
 
-bool mayStillHavePods(const Json* child) {
-    return base::viewAt(*child, "/kind") == "Deployment" &&
-           (countAt(child, "/spec/replicas") > 0 || countAt(child, "/status/replicas") > 0 ||
-            countAt(child, "/status/observedGeneration") < countAt(child, "/metadata/generation"));
+// A Deployment does not count the pods that terminate, although they still serve.
+bool mayStillHavePods(const Observed& observed) {
+    return std::ranges::any_of(childrenOf(observed, kWebTier),
+                               [](const Json* child) { return runsOrMayStartPods(*child); });
 }
 
 // --- for people
@@ -362,7 +364,11 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     out.progress = countOf(ready, wanted) + resizeText(web);
     out.doing = doingOf(web);
     out.cause = worstCause(web.parts);
-    if (least == 0 && std::ranges::any_of(childrenOf(observed, kWebTier), mayStillHavePods)) {
+    if (least > 0 && recreateStopsWeb(app)) {
+        out.doing = "RollingOut";
+        out.progress = "stopped for the release";
+        out.cause.reset();
+    } else if (least == 0 && mayStillHavePods(observed)) {
         out.serving = web.sum(&Part::available) > 0;
         out.doing = "RollingOut";
         out.progress = "scaling to zero";
@@ -385,6 +391,12 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     reportFloor(app, observed, out);
     reportConnections(app, observed, out);
     warnOfScaling(app, observed, wanted, out);
+    if (app.web.recreates && api::peerOf(app.geo) != nullptr) {
+        out.warnings.push_back(
+            {.reason = "PartiallyEnforced",
+             .message = "`web.rollout: Recreate` stops only the pods of this region: scale the "
+                        "other region's web pods to 0 before a release"});
+    }
     out.singlePoints = singlePoints(app, web);
     warnOfMissingRequests(observed, kWebTier, "web.resources", out);
     out.endpoints = {{kWebTier, "http://" + app.name + "." + app.namespace_ + ".svc"}};

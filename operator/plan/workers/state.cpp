@@ -15,6 +15,7 @@
 #include "plan/diff.h"
 #include "plan/pod/config.h"
 #include "plan/queue/backlog.h"
+#include "plan/recreate/stop.h"
 #include "plan/root_cause.h"
 #include "plan/workers/backlog.h"
 #include "plan/workers/http.h"
@@ -166,7 +167,10 @@ WorkerPart partOf(const ScalableApp& app, const api::Worker& worker, const Obser
     auto workload = correctedWorkload(app, worker, observed, copies, out);
     int64_t least =
         worker.fixedReplicas().value_or(worker.scaling.external ? 0 : worker.scaling.minReplicas);
-    least = app.maintenance.enabled && !worker.http ? 0 : least;
+    if ((app.maintenance.enabled && !worker.http) ||
+        recreateStopsWorker(app, worker.http.has_value())) {
+        least = 0;
+    }
     out.wanted = countAt(workload.deployment, "/spec/replicas");
     out.replicas = countAt(workload.deployment, "/status/replicas");
     out.cause = rootCause(workload);
@@ -290,6 +294,8 @@ TierState workersState(const ScalableApp& app, const Observed& observed) {
     out.progress = progressOf(all.ready, all.wanted, follows(app) && brokersAreSilent(observed));
     if (app.maintenance.enabled && all.wanted == 0) {
         out.progress = "scaled to zero for maintenance";
+    } else if (recreateStopsWorker(app, false) && all.wanted == 0) {
+        out.progress = "stopped for the release";
     }
     out.doing = all.doing;
     out.cause = all.cause;

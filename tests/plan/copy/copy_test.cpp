@@ -122,6 +122,37 @@ class Copy : public testing::Test {
     plan::Observed seen_;
 };
 
+TEST_F(Copy, ThatIsIsolatedGetsNoDataBeforeItsPolicyAndWarnsUnlessThatIsEnforced) {
+    start(R"({"streamed": true, "isolated": true})");
+    std::erase_if(seen_.children, [](const Json& one) { return plan::tierOf(one) == "isolation"; });
+    EXPECT_EQ(step(), "WaitingForServers");
+    applyIntents();
+    EXPECT_EQ(step(), "WaitingForData");
+    const auto& policy = *database_test::find(seen_, "NetworkPolicy", "shop-isolation");
+    EXPECT_EQ(textAt(policy, "/spec/egress/2/to/0/podSelector/matchLabels/scalableapp.dev~1app"),
+              "shop");
+    applyIntents();
+    auto& job = *database_test::find(seen_, "Job", "shop-isolation-check");
+    job["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
+    Json pod = job["spec"]["template"];
+    pod["kind"] = "Pod";
+    pod["metadata"]["ownerReferences"] =
+        Json::array({{{"kind", "Job"}, {"uid", job["metadata"]["uid"]}, {"controller", true}}});
+    seen_.children.push_back(pod);
+    for (const auto& [message, warning] : {std::pair{"NotEnforced", "IsolationNotEnforced"},
+                                           {"", "IsolationUnknown"},
+                                           {"Enforced", ""}}) {
+        seen_.children.back()["status"]["containerStatuses"] =
+            Json::array({{{"name", "probe"}, {"state", {{"terminated", {{"message", message}}}}}}});
+        std::string reason;
+        const auto status = plan().status;
+        for (const auto& one : base::arrayAt(status, "/warnings")) {
+            reason += textAt(one, "/tier") == "copy" ? textAt(one, "/reason") : "";
+        }
+        EXPECT_EQ(reason, warning);
+    }
+}
+
 TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
     start(kMaskedStream);
     EXPECT_EQ(step(), "WaitingForData");

@@ -30,6 +30,17 @@ class Addresses(Scene):
                     self.assertEqual([seen.get_all(name) for name in claims], [[client], None, None])
                     self.assertEqual(seen.get_all("X-Forwarded-For")[-1].split(", ")[-1], client)
 
+    def test_replace_passes_on_only_the_address_that_was_decided(self) -> None:
+        retries = {"resilience": {"retry": {}}, "web": {"canary": {}}}
+        layouts = ((BALANCER, {}), (BALANCER, retries), ({}, EDGE), (BALANCER, EDGE))
+        for (balancer, more), (proxies, client) in itertools.product(layouts, ((0, "127.0.0.7"), (1, "198.51.100.7"))):
+            with self.subTest(balancer=balancer, more=more, proxies=proxies):
+                self.start({"loadBalancer": {**balancer, "trustedProxies": proxies, "forwardedFor": "Replace"}, **more})
+                for path in ("/", "/cached"):
+                    self.ask(path, {"X-Forwarded-For": "203.0.113.9, 198.51.100.7", "Forwarded": "for=203.0.113.9"}, source="127.0.0.7")
+                    seen = self.origin.requests.pop()
+                    self.assertEqual((seen.get_all("X-Forwarded-For"), seen.get_all("Forwarded")), ([client], None))
+
     def test_an_edge_takes_the_first_of_too_few_addresses(self):
         self.start({"loadBalancer": {**INGRESS, "trustedProxies": 3}, **EDGE})
         for listed, client in (("192.0.2.1", "192.0.2.1"), ("[2001:db8::7]:80, 10.0.0.1", "2001:db8::7"),

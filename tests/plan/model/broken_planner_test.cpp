@@ -53,6 +53,17 @@ void rollOutAtOnce(const ModelCluster& cluster, plan::Plan& planned) {
         cluster.app().web.image;
 }
 
+TEST(BrokenPlanner, ThatStartsAReleaseBesideTheOneThatItHasToStopIsFound) {
+    EXPECT_EQ(ruleBrokenBy({stepOf(R"({"web": {"rollout": "Recreate"}})"), stepOf(kSecondImage)},
+                           [](const ModelCluster& cluster, plan::Plan& planned) {
+                               rollOutAtOnce(cluster, planned);
+                               std::erase_if(planned.scales, [](const plan::Scale& scale) {
+                                   return scale.replicas == 0;
+                               });
+                           }),
+              rule::kRecreate);
+}
+
 TEST(BrokenPlanner, ThatSwitchesToPodsBeforeTheyAreReadyIsFound) {
     EXPECT_EQ(ruleBrokenBy({stepOf(kOneWebPod), stepOf(kAddEdges)}, leadingVisitorsTo("cdn")),
               rule::kServes);

@@ -9,6 +9,7 @@
 #include "plan/common/requeue.h"
 #include "plan/diff.h"
 #include "plan/model/model_cluster.h"
+#include "plan/recreate/pull.h"
 
 namespace model_test {
 namespace {
@@ -43,7 +44,9 @@ Json containerStateFor(PodState state, const std::string& since, const std::stri
         case PodState::Succeeded:
         case PodState::Failed:
             return {{"terminated",
-                     {{"exitCode", state == PodState::Failed ? 1 : 0}, {"finishedAt", since}}}};
+                     {{"exitCode", state == PodState::Failed ? 1 : 0},
+                      {"finishedAt", since},
+                      {"reason", message}}}};
         default:
             return {{"running", {{"startedAt", since}}}};
     }
@@ -233,6 +236,9 @@ bool ModelCluster::runPod(const std::string& name) {
     }
     if (endOfWait(*pod) > now_) {
         return false;
+    }
+    if (base::viewAt(api::mainContainer(pod->object), "/command/0") == plan::kPullCommand) {
+        return setState(*pod, PodState::Failed, "StartError");
     }
     if (base::viewAt(api::mainContainer(pod->object), "/image") == kCrashingImage) {
         const bool isOfJob = pod->workload.starts_with("Job/");

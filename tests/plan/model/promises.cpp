@@ -94,7 +94,9 @@ void Promises::noteEdit() {
         since_.mayDeleteVolumes || app.deletionPolicy == api::DeletionPolicy::Delete;
     since_.mayDeleteRedisVolumes =
         since_.mayDeleteRedisVolumes || (app.cache && !app.cache->highlyAvailable);
-    if (app.web.leastReplicas() == 0) {
+    since_.recreate = since_.recreate || app.web.recreates;
+    since_.rollingUpdate = since_.rollingUpdate || !app.web.recreates;
+    if (app.web.leastReplicas() == 0 || app.web.recreates) {
         since_.stoppable.insert("web");
     }
     for (const auto& worker : app.workers) {
@@ -130,6 +132,34 @@ void Promises::noteRest() {
     since_ = {};
     noteSingleMembers();
     noteEdit();
+    since_.rollingUpdate = false;
+}
+
+// Terminating pods count. A worker may have an image of its own.
+void Promises::checkOverlap() const {
+    if (since_.rollingUpdate || !since_.recreate) {
+        return;
+    }
+    std::set<std::string> images;
+    std::set<std::string> webProcesses;
+    for (const auto& [name, pod] : cluster_.all("Pod")) {
+        const auto image = textAt(api::mainContainer(pod.object), "/image");
+        if ((pod.state != PodState::Ready && pod.state != PodState::Unready) ||
+            !(runsUsersProgram(pod) || pod.tier() == "migration")) {
+            continue;
+        }
+        if (pod.tier() != "workers" || image.starts_with("shop:")) {
+            images.insert(image);
+        }
+        if (pod.tier() == "web") {
+            webProcesses.insert(processOf(pod.object));
+        }
+    }
+    for (const auto* running : {&images, &webProcesses}) {
+        if (running->size() > 1) {
+            throw Violation(rule::kRecreate, *running->begin() + " and " + *running->rbegin());
+        }
+    }
 }
 
 void Promises::checkPods() {
@@ -151,6 +181,7 @@ void Promises::checkPods() {
     checkServices();
     checkVisitors();
     checkData();
+    checkOverlap();
 }
 
 std::vector<const Stored*> Promises::podsBehind(const std::string& service) const {
@@ -185,7 +216,11 @@ void Promises::checkServices() {
         // The model's proxies are ready even before the first web pod is.
         const bool isIdleEntry = (name == "shop" || name == "shop-origin") &&
                                  (since_.stoppable.contains("web") || !visitorsWereServed_);
-        if (workloads.empty() && !since_.podsFailed && !isIdleEntry &&
+        const bool isInterrupted =
+            since_.recreate && std::ranges::all_of(before, [](const std::string& workload) {
+                return workload.starts_with("Deployment/shop-worker-");
+            });
+        if (workloads.empty() && !since_.podsFailed && !isIdleEntry && !isInterrupted &&
             !std::ranges::includes(since_.stoppable, before)) {
             throw Violation(rule::kServes,
                             "Service " + name + " has none, and had those of " + *before.begin());

@@ -24,6 +24,7 @@ inline constexpr const char* kServes = "a Service keeps ready pods";
 inline constexpr const char* kMaintenance = "maintenance lets no visitor in";
 inline constexpr const char* kData = "data and servers stay while they are needed";
 inline constexpr const char* kRelease = "a release waits for its migration and canary";
+inline constexpr const char* kRecreate = "with Recreate, no two releases run together";
 inline constexpr const char* kReady = "Ready means that the generation serves";
 inline constexpr const char* kRest = "at rest it is Ready or names a remedy, and writes nothing";
 inline constexpr const char* kServed = "at rest and Ready, the last release is recorded as served";
@@ -60,6 +61,8 @@ class Promises {
         bool podsFailed = false;
         bool webHadNoPod = false;
         bool maintenance = false;
+        bool recreate = false;
+        bool rollingUpdate = false;  // of an edit, and not of the spec at rest
         bool mayDeleteVolumes = false;
         bool mayDeleteRedisVolumes = false;
         std::set<std::string> stoppable;  // workloads that may be without a pod
@@ -79,6 +82,7 @@ class Promises {
     void checkServices();
     void checkVisitors();
     void checkData();
+    void checkOverlap() const;
     void checkReleases();
     void checkReady();
     void checkStalled();

@@ -305,8 +305,10 @@ std::vector<Step> drawWalk(const Edits& edits, uint32_t seed) {
             Step{.edit = std::move(edit), .rounds = 0, .seed = static_cast<uint32_t>(random())});
     };
     // Only with a canary is there a promise about every change of the processes.
-    if (random() % 2 == 0) {
+    if (const auto release = random() % 4; release < 2) {
         add(editByPatch(R"({"web": {"canary": {}}})"));
+    } else if (release == 2) {
+        add(editByPatch(R"({"web": {"rollout": "Recreate"}})"));
     }
     if (random() % 2 == 0) {
         add(editByPatch(R"({"migration": {"command": ["up"], "timeoutSeconds": 3600}})"));

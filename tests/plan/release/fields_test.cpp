@@ -25,7 +25,7 @@ bool isOutsideRelease(const std::string& path) {
     static const std::regex kNames(
         R"((management|commonMetadata|deletionPolicy|progressDeadlineSeconds|maintenance|monitoring|copy|)"
         R"(zones|loadBalancer|resilience|cdn|geo|database|cache|queue|bucket|)"
-        R"(web\.(replicas|autoscaling|canary|warmUpSeconds|restartOnConfigChange)|)"
+        R"(web\.(replicas|autoscaling|canary|rollout|warmUpSeconds|restartOnConfigChange)|)"
         R"(workers\[\]\.(replicas|scaling)|(.*\.overrides\.)?imagePullSecrets|)"
         R"(migration\.(timeoutSeconds|shards|guard|env|resources|overrides))\b)");
     return isNamedIn(kNames, path);

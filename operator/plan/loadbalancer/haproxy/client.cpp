@@ -65,7 +65,12 @@ std::string dotSegmentLimitRules(const std::vector<api::RateLimit>& limits) {
 }  // namespace
 
 std::string clientAddressRules(const HaproxyModel& model) {
-    return clientSourceRules(model) + withoutComments(kLoadbalancerHaproxyClientCfg);
+    // `option forwardfor` then adds the address that was decided on.
+    constexpr const char* kWithoutClaims =
+        "    http-request del-header x-forwarded-for\n"
+        "    http-request del-header forwarded\n";
+    return clientSourceRules(model) + withoutComments(kLoadbalancerHaproxyClientCfg) +
+           (model.replacesForwardedFor ? kWithoutClaims : "");
 }
 
 std::string rateLimitRules(const HaproxyModel& model) {

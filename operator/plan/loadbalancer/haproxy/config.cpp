@@ -224,7 +224,8 @@ std::string bindOf(int64_t port) {
 // the error or the static response.
 std::string readinessRules(const HaproxyModel& model, const std::string& path) {
     const std::string asked = " if { path " + path + " }";
-    std::string out = ".if feature(LUA)\n    http-request set-var(proc.seen) lua.passed_checks" +
+    std::string out = interruptionReadinessRule(model, path) +
+                      ".if feature(LUA)\n    http-request set-var(proc.seen) lua.passed_checks" +
                       asked + " { var(proc.seen) -m int eq 0 }\n.else\n";
     for (const auto& backend : webBackends(model)) {
         out += "    http-request set-var(proc.seen) int(1) if { nbsrv(" + backend + ") gt 0 }\n";
@@ -253,9 +254,7 @@ std::string entryRules(const HaproxyModel& model) {
         fair ? fairEdgeRules(model.addressFrom) : "",
         clientAddressRules(model),
         // The page covers every destination below.
-        model.maintenanceRetryAfter
-            ? maintenanceRules(*model.maintenanceRetryAfter, model.healthPath)
-            : "",
+        maintenanceRules(model),
         rateLimitRules(model),
         admissionRules(model),
         withoutComments(kLoadbalancerHaproxyOverloadCfg),
@@ -483,7 +482,7 @@ std::string haproxyConfig(const HaproxyModel& model) {
     if (model.bucket) {
         out += bucketBackend(*model.bucket, model.balancers);
     }
-    out += workerBackends(model.routes);
+    out += workerBackends(model.routes) + interruptionBackend(model);
     if (ordersFairly(model.resilience)) {
         out += fairClientTable();
     }

@@ -107,6 +107,9 @@ struct HaproxyModel {
     std::string clusterDomain = api::kDefaultClusterDomain;
     std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
     int64_t slowMilliseconds = api::Monitoring().slowMilliseconds;
+    // Set: they get that page while the operator reports an interruption.
+    std::optional<int64_t> interruptionRetryAfter = {};
+    bool replacesForwardedFor = false;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -81,6 +81,12 @@ Json haproxyInputs(const HaproxyModel& model) {
     if (model.maintenanceRetryAfter) {
         out["maintenance"] = *model.maintenanceRetryAfter;
     }
+    if (model.interruptionRetryAfter) {
+        out["interruption"] = *model.interruptionRetryAfter;
+    }
+    if (model.replacesForwardedFor) {
+        out["forwardedFor"] = "Replace";
+    }
     if (const auto& canary = model.canary) {
         out["canary"] = Json::array({canary->pool.slots, canary->healthPath,
                                      pairsAsInput(canary->healthHeaders), canary->healthPort});

@@ -3,10 +3,10 @@
 // Thread safety: pure functions.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "api/maintenance.h"
+#include "plan/loadbalancer/haproxy/config.h"
 
 namespace plan {
 
@@ -15,7 +15,12 @@ inline constexpr const char* kMaintenancePageFile = "maintenance.html";
 
 std::string maintenancePage(const api::Maintenance& maintenance);
 
-// The first rules of the public frontend. `healthPath`: of the web pods; may be empty.
-std::string maintenanceRules(int64_t retryAfterSeconds, const std::string& healthPath);
+// Of the public frontend, for maintenance or for the interruptions of `web.rollout: Recreate`.
+std::string maintenanceRules(const HaproxyModel& model);
+
+// Each is empty without `Recreate`. The rule makes a balancer ready that starts in an interruption.
+std::string interruptionReadinessRule(const HaproxyModel& model, const std::string& path);
+std::string interruptionBackend(const HaproxyModel& model);
+std::string interruptionScript(const HaproxyModel& model);
 
 }  // namespace plan

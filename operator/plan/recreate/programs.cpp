@@ -1,0 +1,101 @@
+#include "plan/recreate/programs.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "plan/common/annotations.h"
+#include "plan/diff.h"
+#include "plan/recreate/record.h"
+#include "plan/release/candidate.h"
+#include "plan/release/release_record.h"
+#include "plan/release/stored.h"
+
+namespace plan {
+namespace {
+
+using api::ScalableApp;
+using base::Json;
+
+// With other values of these, a pod still runs the same program.
+constexpr std::array<std::string_view, 7> kBesideTheProgram{
+    "resources", "health",           "drainSeconds",        "replicas",
+    "scaling",   "imagePullSecrets", "maxProcessingSeconds"};
+
+// Jobs run the image and the environment of the web pods, and a run never overlaps the next.
+Json programHashes(const ScalableApp& app) {
+    auto out = Json::object();
+    const auto settings = releaseSettings(app);
+    for (const auto& setting : settings.items()) {
+        const std::string& path = setting.key();
+        const auto dot = path.rfind('.');
+        const auto field = dot == std::string::npos ? path : path.substr(dot + 1);
+        if (!path.starts_with("jobs.") && path != release_fact::kTiers &&
+            std::ranges::count(kBesideTheProgram, field) == 0) {
+            out[dot == std::string::npos ? "web" : path.substr(0, dot)][path] = setting.value();
+        }
+    }
+    for (auto& program : out) {
+        program = intentHash(program);
+    }
+    return out;
+}
+
+// A worker that is only added or only dropped runs beside nothing else than before. One that takes
+// the place of another may be its next version.
+bool programsConflict(const Json& before, const Json& after) {
+    const auto lacksWorkerOf = [](const Json& one, const Json& other) {
+        return std::ranges::any_of(other.items(), [&](const auto& program) {
+            return program.key().starts_with("workers.") && !one.contains(program.key());
+        });
+    };
+    for (const auto& program : after.items()) {
+        if (before.contains(program.key()) ? before.at(program.key()) != program.value()
+                                           : program.key() == "migration") {
+            return true;
+        }
+    }
+    return lacksWorkerOf(before, after) && lacksWorkerOf(after, before);
+}
+
+bool webPodsHaveOtherImage(const ScalableApp& spec, const Observed& observed) {
+    return std::ranges::any_of(liveWebDeployments(observed), [&](const Json* deployment) {
+        return base::viewAt(*deployment, "/spec/template/spec/containers/0/image") !=
+               spec.web.image;
+    });
+}
+
+}  // namespace
+
+std::string programsText(const ScalableApp& app) {
+    return base::dumpJson(programHashes(app));
+}
+
+bool interruptsFor(const ScalableApp& before, const ScalableApp& after) {
+    return (before.web.recreates || after.web.recreates) &&
+           programsConflict(programHashes(before), programHashes(after));
+}
+
+bool interruptsServingRelease(const ScalableApp& spec, const Observed& observed) {
+    const auto* store = releaseStoreOf(observed);
+    const auto text = store == nullptr ? "" : annotationOf(*store, kServingAnnotation);
+    const auto hashes = store == nullptr ? "" : annotationOf(*store, kProgramsAnnotation);
+    // Parsing a spec takes long, and most applications never need it here.
+    if (!spec.web.recreates && hashes.empty() &&
+        text.find(R"("rollout":"Recreate")") == std::string::npos &&
+        recreateRecordIn(observed).step < api::RecreateStep::StoppingWeb) {
+        return false;
+    }
+    if (!text.empty() && text == servingReleaseText(spec)) {
+        return false;
+    }
+    if (const auto serving = servingReleaseIn(store)) {
+        return programsConflict(programHashes(*serving), programHashes(spec));
+    }
+    if (const auto stored = base::parseJson(hashes); stored && stored->is_object()) {
+        return programsConflict(*stored, programHashes(spec));
+    }
+    return webPodsHaveOtherImage(spec, observed);
+}
+
+}  // namespace plan

@@ -1,0 +1,33 @@
+// The progress of a release with `web.rollout: Recreate`. It is an annotation of the release store,
+// so that neither a restart of the operator nor a lost status starts the previous release again.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "api/scalable_app.h"
+#include "plan/types.h"
+
+namespace plan {
+
+struct RecreateRecord {
+    api::RecreateStep step = api::RecreateStep::None;
+    std::string programs = {};                    // the id of those whose images were pulled
+    std::string stoppedAt = {};                   // RFC 3339
+    bool hasRun = false;                          // a program has started since then
+    std::map<std::string, int64_t> webPods = {};  // by Deployment, before the stop
+    bool operator==(const RecreateRecord&) const = default;
+};
+
+const char* nameOf(api::RecreateStep step);
+
+RecreateRecord recreateRecordIn(const Observed& observed);
+
+// Empty: the store has this record already, or does not exist yet.
+std::optional<Patch> patchToRecord(const RecreateRecord& record, const Observed& observed);
+
+}  // namespace plan

@@ -1,0 +1,34 @@
+// What the steps of `web.rollout: Recreate` mean for web pods, workers, jobs and load balancers.
+//
+// Thread safety: pure functions; what is returned refers to what was given.
+#pragma once
+
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+inline constexpr const char* kRecreateTier = "recreate";
+
+bool recreateStopsJobs(const api::ScalableApp& app);
+bool recreateStopsWorker(const api::ScalableApp& app, bool servesHttp);
+bool recreateStopsWeb(const api::ScalableApp& app);
+
+// From the stop of the web pods until a new one is ready.
+bool isInterrupted(const api::ScalableApp& app, const Observed& observed);
+
+// Pods, and objects that may still start one, of the programs that are to be stopped at `step`.
+// A pod on a lost node counts until it is deleted, because its process may still run.
+std::vector<const base::Json*> stillRunning(api::RecreateStep step, const Observed& observed);
+
+// Scales every such Deployment to zero, also one that no tier plans any more, and deletes the runs of
+// jobs that cannot start.
+void stopPrograms(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
+
+// Takes out of another tier's intents whatever would start a pod too early.
+void withholdStarts(const Tier& tier, const api::ScalableApp& app, const Observed& observed,
+                    TierIntents& intents);
+
+}  // namespace plan
