@@ -326,7 +326,7 @@ sections:
       EdgeNearlyFull: "An edge uses 80 % of a [limit](cdn.md#connection-limits), or refuses requests."
       OutlierPod: "A web pod or a load balancer [serves far worse than its peers](load-balancer.md#outlier-detection)."
       OutlierReplaced: "Such a pod was replaced in the last ten minutes."
-      PartiallyEnforced: "`web.canary` does not test `web.ports`, `web.rollout: Recreate` does not stop another region, or `migration.guard` [checked less than it should](migrations.md#what-the-guard-cannot-see)."
+      PartiallyEnforced: "`web.canary` does not test `web.ports`, `web.rollout: Recreate` does not stop another region, `loadBalancer.forwardedFor` has no proxy, or `migration.guard` [checked less than it should](migrations.md#what-the-guard-cannot-see)."
       IsolationNotEnforced: "The programs of an [isolated copy](copies.md#addresses-in-the-data) can still reach other addresses. Use a network plugin that enforces NetworkPolicies, and remove policies that allow all egress."
       IsolationUnknown: "The operator could not check `copy.isolated`. Try a connection with `run`."
       ClientsDisconnected: "The pooler [disconnected JDBC clients](pooler.md#changes-in-the-database) after a change of the schema. Give a program that does not reconnect `DATABASE_DIRECT_URL`."

@@ -33,6 +33,13 @@ bool isKept(const kube::Meta& object, const kube::Meta& app) {
     return data && controllerOf(object) == nullptr && appOf(object) == app.key;
 }
 
+// `kubectl scalableapp run` names the application as the owner, but not as the controller.
+bool isPodOfRun(const kube::Meta& object, const kube::Meta& app) {
+    return object.kind == "Pod" && controllerOf(object) == nullptr &&
+           std::ranges::any_of(object.owners,
+                               [&](const auto& owner) { return owner.uid == app.uid; });
+}
+
 bool isAdoptedByKubernetes(const std::string& kind) {
     return kind == "Pod" || kind == "ReplicaSet";
 }
@@ -117,7 +124,7 @@ std::vector<kube::ObjectPtr> Observer::family(const kube::Meta& app) const {
         for (const auto& type : *types) {
             for (const auto& object : labelled(type, app.key)) {
                 const auto* controller = controllerOf(object->meta());
-                if (isKept(object->meta(), app) ||
+                if (isKept(object->meta(), app) || isPodOfRun(object->meta(), app) ||
                     (controller != nullptr && uids.contains(controller->uid))) {
                     uids.insert(object->meta().uid);
                     out.push_back(object);

@@ -112,6 +112,19 @@ TEST(Adopt, WhatIsAsTheOperatorHasItNeedsNoPatch) {
                 ElementsAre(HasSubstr("Service \"api-internal\" leads to port \"web\"")));
 }
 
+TEST(Adopt, ProbesOfAManagementPortNeedNoPatch) {
+    auto from = running("restricted");
+    auto& container = from.deployment["spec"]["template"]["spec"]["containers"][0];
+    for (const char* probe : {"startupProbe", "readinessProbe", "livenessProbe"}) {
+        if (container.contains(probe)) {
+            container[probe]["httpGet"]["port"] = "metrics";
+        }
+    }
+    const auto web = adopted(from).manifest["spec"]["web"];
+    EXPECT_EQ(web["health"]["port"], 9090);
+    EXPECT_FALSE(web["overrides"].contains("podTemplatePatch")) << web["overrides"];
+}
+
 TEST(Adopt, WhoStartsAfterWhatIsPreparedStillDoes) {
     auto adoption = adopted(running("sidecar"));
     const auto& web = adoption.manifest["spec"]["web"];

@@ -114,6 +114,13 @@ TEST(CopyDraft, HasTheImageThatTheSourceKeepsForItsData) {
     EXPECT_EQ(textAt(copy->manifest, "/spec/database/image"), "postgres:16.9");
 }
 
+TEST(CopyDraft, SaysWhereAddressesInTheDataLeadAndIsolatesOnRequest) {
+    const std::string spec = "  web: {image: 'shop:1'}\n  database: {backup: {}}\n";
+    EXPECT_THAT(draft(spec, {}).notes,
+                testing::Contains(testing::HasSubstr("to block them: --isolate")));
+    EXPECT_EQ(draft(spec, {.isolate = true}).manifest["spec"]["copy"]["isolated"], true);
+}
+
 TEST(CopyDraft, HasOneMemberOfEachTier) {
     const auto app =
         api::parseScalableApp(

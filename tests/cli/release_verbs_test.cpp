@@ -96,6 +96,23 @@ TEST_F(ReleaseVerbs, RollbackSaysWhatItChangesAndADryRunChangesNothing) {
     EXPECT_THAT(patches(), AllOf(HasSubstr("/metadata/generation"), HasSubstr("shop:1")));
 }
 
+TEST_F(ReleaseVerbs, ARollbackSaysThatTheSchemaStaysAndThatRecreateInterrupts) {
+    const auto said = [&] {
+        const auto dry = run({"release", "rollback", "shop", "--dry-run"});
+        return dry.out + dry.err;
+    };
+    EXPECT_THAT(said(), Not(testing::AnyOf(HasSubstr("schema"), HasSubstr("interrupts"))));
+    shop_["spec"]["database"] = Json::object();
+    shop_["spec"]["web"]["rollout"] = "Recreate";
+    EXPECT_THAT(said(), AllOf(HasSubstr("the database keeps its schema, also if shop:2"),
+                              HasSubstr("this release interrupts the application")));
+}
+
+TEST_F(ReleaseVerbs, RunRefusesThePreviousReleaseWhileRecreateMigrates) {
+    shop_["status"]["recreate"] = {{"step", "Migrating"}};
+    EXPECT_THAT(run({"run", "shop", "--", "true"}).err, HasSubstr("stopped for the migration"));
+}
+
 TEST_F(ReleaseVerbs, RollbackFailsIfAnotherToolUndoesIt) {
     auto edited = shop_;
     edited["spec"]["web"].erase("env");

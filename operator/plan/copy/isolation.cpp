@@ -23,7 +23,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-constexpr const char* kCheckTier = "isolation";
+// The check has the tier of the mask, or the database's own policy could be what blocks it.
+constexpr const char* kCheckLabel = "scalableapp.dev/isolation-check";
 constexpr const char* kUnknownIsolation = "Unknown";
 
 std::string isolationName(const ScalableApp& app) {
@@ -61,11 +62,13 @@ Json policyOfPrograms(const ScalableApp& app) {
         {"key", api::kTierLabel},
         {"operator", "In"},
         {"values", {"web", "canary", "workers", "jobs", "migration", kCopyTier, api::kRunTier}}};
+    const Json notTheCheck{{"key", kCheckLabel}, {"operator", "DoesNotExist"}};
     auto rules = rulesForDns();
     rules.push_back({{"to", podsWith(own)}});
-    return egressPolicy(app, isolationName(app),
-                        {{"matchLabels", own}, {"matchExpressions", Json::array({programs})}},
-                        std::move(rules));
+    return egressPolicy(
+        app, isolationName(app),
+        {{"matchLabels", own}, {"matchExpressions", Json::array({programs, notTheCheck})}},
+        std::move(rules));
 }
 
 Json isolationCheckJob(const ScalableApp& app) {
@@ -81,7 +84,8 @@ Json isolationCheckJob(const ScalableApp& app) {
     if (!app.platform.openShift) {
         container["securityContext"]["runAsUser"] = kNobody;
     }
-    const Json labels = labelsFor(app, kCheckTier);
+    Json labels = labelsFor(app, kCopyTier);
+    labels[kCheckLabel] = "true";
     Json pod{{"metadata", {{"labels", labels}}},
              {"spec",
               {{"automountServiceAccountToken", false},
@@ -94,7 +98,7 @@ Json isolationCheckJob(const ScalableApp& app) {
     auto overrides = app.web.overrides;
     overrides.podTemplatePatch.clear();
     overrides.imagePullSecrets = app.database->overrides.imagePullSecrets;
-    Json out = childOf(app, "batch/v1", "Job", isolationCheckName(app), kCheckTier);
+    Json out = childOf(app, "batch/v1", "Job", isolationCheckName(app), kCopyTier);
     out["spec"] = {{"backoffLimit", 2},
                    {"activeDeadlineSeconds", 120},
                    {"template", withOverrides(std::move(pod), overrides, labels).value()}};
@@ -134,8 +138,9 @@ void addIsolation(const ScalableApp& app, const Observed& observed, TierIntents&
         return;
     }
     const auto name = isolationCheckName(app);
-    out.objects.push_back(
-        egressPolicy(app, name, {{"matchLabels", selectorFor(app, kCheckTier)}}, rulesForDns()));
+    out.objects.push_back(egressPolicy(
+        app, name, {{"matchLabels", {{api::kAppLabel, app.name}, {kCheckLabel, "true"}}}},
+        rulesForDns()));
     if (const auto* job = findChild(observed, "Job", name)) {
         out.staying.push_back(job);
     } else if (!observed.assumeServing && findChild(observed, "NetworkPolicy", name) != nullptr &&

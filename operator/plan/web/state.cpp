@@ -330,6 +330,21 @@ bool mayStillHavePods(const Observed& observed) {
                                [](const Json* child) { return runsOrMayStartPods(*child); });
 }
 
+void warnOfSettingsOutOfReach(const ScalableApp& app, TierState& out) {
+    if (app.web.recreates && api::peerOf(app.geo) != nullptr) {
+        out.warnings.push_back(
+            {.reason = "PartiallyEnforced",
+             .message = "`web.rollout: Recreate` stops only the pods of this region: scale the "
+                        "other region's web pods to 0 before a release"});
+    }
+    if (app.loadBalancer.replacesForwardedFor && !app.hasLoadBalancerTier() && !app.cdn) {
+        out.warnings.push_back(
+            {.reason = "PartiallyEnforced",
+             .message = "`loadBalancer.forwardedFor` has no effect without HAProxy pods or edges: "
+                        "set `loadBalancer.algorithm`"});
+    }
+}
+
 // --- for people
 
 // ", zones z1:2 z2:0 (drained)"
@@ -391,12 +406,7 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
     reportFloor(app, observed, out);
     reportConnections(app, observed, out);
     warnOfScaling(app, observed, wanted, out);
-    if (app.web.recreates && api::peerOf(app.geo) != nullptr) {
-        out.warnings.push_back(
-            {.reason = "PartiallyEnforced",
-             .message = "`web.rollout: Recreate` stops only the pods of this region: scale the "
-                        "other region's web pods to 0 before a release"});
-    }
+    warnOfSettingsOutOfReach(app, out);
     out.singlePoints = singlePoints(app, web);
     warnOfMissingRequests(observed, kWebTier, "web.resources", out);
     out.endpoints = {{kWebTier, "http://" + app.name + "." + app.namespace_ + ".svc"}};

@@ -25,17 +25,17 @@ PASSWORD = "of-the-test"
 PAGE = "/realms/master/.well-known/openid-configuration"
 
 
-def run(*command: str | Path, text: str = "") -> str:
+def run(*command: str | Path, text: str = "", errors: int | None = None) -> str:
     """Returns the standard output."""
     print("$", *command, flush=True)
-    done = subprocess.run(command, input=text, text=True, capture_output=True, timeout=1500)
-    print(done.stdout[-3000:] + done.stderr, flush=True)
+    done = subprocess.run(command, input=text, text=True, stdout=subprocess.PIPE, stderr=errors, timeout=1500)
+    print(done.stdout[-5000:], flush=True)
     assert done.returncode == 0, f"exit code {done.returncode}"
     return done.stdout
 
 
-def plugin(*words: str, text: str = "") -> str:
-    return run(PLUGIN, "-n", NAMESPACE, *words, text=text)
+def plugin(*words: str, text: str = "", errors: int | None = None) -> str:
+    return run(PLUGIN, "-n", NAMESPACE, *words, text=text, errors=errors)
 
 
 def kubectl(*words: str, text: str = "") -> str:
@@ -141,8 +141,16 @@ def switch_over(site: Site) -> None:
 
 
 def upgrade(site: Site) -> None:
+    # It is a process of the old release too, so nothing stops before it has ended.
+    shell = subprocess.Popen([PLUGIN, "-n", NAMESPACE, "run", "keycloak", "--", "sleep", "30"], stdin=subprocess.DEVNULL)
+    while not read("pods", "-l", "scalableapp.dev/tier=run")["items"]:
+        assert shell.poll() is None
+        time.sleep(0.5)
     with watched(site) as visits:
-        plugin("deploy", "keycloak", "--image", f"keycloak:{NEW}", "--timeout", "900")
+        said = plugin("deploy", "-f", "-", "--image", f"keycloak:{NEW}", "--timeout", "900", text=json.dumps(manifest()),
+                      errors=subprocess.STDOUT)
+    assert shell.wait() == 0
+    assert "this release interrupts the application" in said and "waiting for jobs to finish: keycloak-run-" in said
     assert_no_pod_has_crashed()
     failed = [(moment, response) for moment, response in visits if response.status != 200]
     print(f"FIGURE: the upgrade interrupted visitors for {failed[-1][0] - failed[0][0]:.0f} s", flush=True)

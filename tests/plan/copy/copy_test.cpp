@@ -124,7 +124,6 @@ class Copy : public testing::Test {
 
 TEST_F(Copy, ThatIsIsolatedGetsNoDataBeforeItsPolicyAndWarnsUnlessThatIsEnforced) {
     start(R"({"streamed": true, "isolated": true})");
-    std::erase_if(seen_.children, [](const Json& one) { return plan::tierOf(one) == "isolation"; });
     EXPECT_EQ(step(), "WaitingForServers");
     applyIntents();
     EXPECT_EQ(step(), "WaitingForData");
