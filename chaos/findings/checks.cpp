@@ -38,13 +38,16 @@ std::vector<NewPod> newWebPods(const Observation& seen) {
         }
         NewPod added{pod.name, *pod.readyAt, *pod.readyAt, *pod.readyAt};
         std::optional<base::WallTime> lastGone;
+        std::optional<base::WallTime> lastDeleted;
         for (const auto& old : changes) {
             if (old.worker.empty() && old.deletedAt && old.deletedAt <= pod.readyAt) {
                 lastGone = std::max(lastGone, old.goneAt ? old.goneAt : seen.status.observedUntil);
+                lastDeleted = std::max(lastDeleted, old.deletedAt);
             }
         }
         added.aloneFrom = std::max(added.readyAt, lastGone.value_or(added.readyAt));
-        added.missingFrom = std::min(added.readyAt, lastGone.value_or(added.readyAt));
+        // A pod that terminates gets no further requests.
+        added.missingFrom = lastDeleted.value_or(added.readyAt);
         out.push_back(std::move(added));
     }
     return out;

@@ -5,6 +5,7 @@
 
 #include "base/lower_case.h"
 #include "chaos/findings/checks.h"
+#include "chaos/verdict/starvation.h"
 
 namespace chaos::findings {
 namespace {
@@ -14,6 +15,14 @@ struct Check {
     std::string (*evidence)(const Observation&);
     const char* remedy;
 };
+
+// These rest on how quickly the application responds, which says nothing about it while the machines
+// are so short of CPU that the run's own observers stall.
+bool restsOnTiming(const Check& check) {
+    constexpr std::array kOfTiming{healthCheckNeedsServer, missingTimeout, readyTooEarly,
+                                   cacheStampede, slowWhenNew};
+    return std::ranges::count(kOfTiming, check.evidence) > 0;
+}
 
 // The worst first: lost data, then lasting outages, then what a fault or a rollout costs.
 constexpr std::array kChecks{
@@ -60,8 +69,10 @@ constexpr std::array kChecks{
 
 std::vector<run::Finding> withNewFindings(std::vector<run::Finding> known,
                                           const Observation& seen) {
+    const bool wasStarved = !verdict::starvation(seen.status).empty();
     for (const auto& check : kChecks) {
-        if (std::ranges::count(known, check.reason, &run::Finding::reason) > 0) {
+        if (std::ranges::count(known, check.reason, &run::Finding::reason) > 0 ||
+            (wasStarved && restsOnTiming(check))) {
             continue;
         }
         if (auto evidence = check.evidence(seen); !evidence.empty()) {

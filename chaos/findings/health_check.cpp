@@ -5,6 +5,12 @@
 #include "chaos/model/programs.h"
 
 namespace chaos::findings {
+namespace {
+
+// Twice what the default readiness probe needs. Pods that fail later have been overloaded.
+constexpr std::chrono::seconds kUnreadyWithin{25};
+
+}  // namespace
 
 std::string healthCheckNeedsServer(const Observation& seen) {
     const auto& status = seen.status;
@@ -30,7 +36,11 @@ std::string healthCheckNeedsServer(const Observation& seen) {
     }
     // A node that is short of CPU makes some pods unready, but not all of them.
     const auto deleted = count([](const run::PodChange& pod) { return pod.deletedAt.has_value(); });
-    if (unready + deleted < status.webPodsBefore) {
+    const bool anyFailedLate = std::ranges::any_of(status.podChanges, [&](const auto& pod) {
+        return pod.worker.empty() && status.intentAt &&
+               pod.unreadyAt > *status.intentAt + kUnreadyWithin;
+    });
+    if (unready + deleted < status.webPodsBefore || anyFailedLate) {
         return "";
     }
     return "all " + std::to_string(unready) +

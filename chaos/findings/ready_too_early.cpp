@@ -29,6 +29,15 @@ int64_t secondsWithErrors(const probe::Series& series, base::WallTime from, base
                                  [](const auto& one) { return errorResponsesIn(one) > 0; });
 }
 
+// An overloaded site refuses requests too, and then others wait for too long.
+bool wasOverloaded(const Observation& seen, base::WallTime from, base::WallTime to) {
+    const auto window = probes::over(seen.series, from, to);
+    const auto usual = run::usualIn(seen.series, seen.status);
+    const auto timeouts = countOf(window, probe::Outcome::Timeout);
+    return timeouts >= kFewestErrorSeconds &&
+           run::exceedsUsual({window.sent, timeouts}, {usual.sent, usual.failed()});
+}
+
 }  // namespace
 
 std::string readyTooEarly(const Observation& seen) {
@@ -38,6 +47,9 @@ std::string readyTooEarly(const Observation& seen) {
         return "";
     }
     for (const auto& pod : newWebPods(seen)) {
+        if (wasOverloaded(seen, pod.missingFrom, pod.aloneFrom + kFirstSecondsOfErrors)) {
+            continue;
+        }
         for (const auto* series : seriesOfWebPods(seen)) {
             const auto from = pod.aloneFrom + std::chrono::seconds(1);
             const auto window = probes::over(*series, from, from + kFirstSecondsOfErrors);

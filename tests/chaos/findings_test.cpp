@@ -48,13 +48,13 @@ void slowDown(probe::Second& second, int64_t count, std::chrono::milliseconds ot
 }
 
 // The first `count` web pods are unready for ten seconds.
-void makeUnready(Site& site, size_t count, bool exits) {
+void makeUnready(Site& site, size_t count, bool exits, seconds after = 0s) {
     site.eachLook = [=, &site](auto&) {
-        const auto age = site.age(site.now);
+        const auto age = site.age(site.now) - after;
         for (size_t i = 0; i < count && age >= 1s; ++i) {
             auto& pod = site.pods.at(i);
             pod.ready = age >= 11s;
-            pod.readyChangedAt = site.run.status.intentAt.value() + (pod.ready ? 11s : 1s);
+            pod.readyChangedAt = site.run.status.intentAt.value() + after + (pod.ready ? 11s : 1s);
             pod.container.exitedAt = exits ? site.run.status.intentAt : std::nullopt;
             pod.container.exitCode = 1;
         }
@@ -85,6 +85,18 @@ const std::vector<Weakness>& weaknesses() {
         {"HealthUsesDatabase", "HealthCheckNeedsServer", "Database",
          [](Site& site) { makeUnready(site, 3, false); }},
         {"OnePodMissesAProbe", "", "Database", [](Site& site) { makeUnready(site, 1, false); }},
+        {"OverloadedLongAfterTheFault", "", "Database",
+         [](Site& site) {
+             site.failWhile([](seconds age) { return age >= 0s && age < 40s; }, 5);
+             makeUnready(site, 3, false, 30s);
+         }},
+        {"ShedsLoadBesideTimeouts", "", "Web",
+         [](Site& site) {
+             eachSecond(site, 3s, 23s, [](probe::Second& second) {
+                 fake::fail(second, 3, Outcome::Status5xx);
+                 fake::fail(second, 3, Outcome::Timeout);
+             });
+         }},
         {"ReadyEarly", "ReadyTooEarly", "Web",
          [](Site& site) { site.failWhile([](seconds age) { return age >= 3s && age < 23s; }, 5); }},
         {"ErrorsOfTheKilledPod", "", "Web",
@@ -240,6 +252,15 @@ TEST_F(LastingFault, BlamesTheHealthCheckOnlyIfRequestsDoNotHang) {
     EXPECT_EQ(found(), "HealthCheckNeedsServer")
         << "the liveness probe ended it, which is no crash";
     disturbTwin("Delay");
+    EXPECT_EQ(found(), "");
+}
+
+TEST_F(LastingFault, ShowsNothingThatRestsOnTimingIfTheRunItselfWasStarved) {
+    disturbTwin("Silence");
+    status.podChanges = {{.name = "twin", .unreadyAt = fake::kStart + 30s}};
+    status.measurements.emplace();
+    ASSERT_EQ(found(), "HealthCheckNeedsServer");
+    status.gaps = {{.from = fake::kStart + 25s, .to = fake::kStart + 60s}};
     EXPECT_EQ(found(), "");
 }
 
