@@ -421,6 +421,11 @@ class Planner {
                 plan_.removals.push_back(removalOf(child));
             }
         }
+        std::erase_if(plan_.scales, [&](const Scale& scale) {
+            return std::ranges::any_of(plan_.removals, [&](const Removal& removal) {
+                return removal.kind == scale.kind && removal.name == scale.name;
+            });
+        });
         // A crash between two removals must leave no Service without its pods.
         std::stable_partition(plan_.removals.begin(), plan_.removals.end(),
                               [](const Removal& one) { return one.kind == "Service"; });

@@ -71,7 +71,7 @@ TEST(ScalableApp, DefaultsAreFilledIn) {
     EXPECT_EQ(app->progressDeadlineSeconds, 600);
     EXPECT_EQ(app->web.port, 8080);
     EXPECT_EQ(app->web.drainSeconds, 5);
-    EXPECT_EQ(app->web.health, (api::Health{"/healthz", "", 60, {}}));
+    EXPECT_EQ(app->web.health, (api::Health{"/healthz", "", std::nullopt, 60, {}}));
     EXPECT_EQ(app->web.leastReplicas(), 2);
     EXPECT_EQ(app->web.mostReplicas(), 2);
 }

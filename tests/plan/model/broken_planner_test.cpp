@@ -56,10 +56,10 @@ void rollOutAtOnce(const ModelCluster& cluster, plan::Plan& planned) {
 TEST(BrokenPlanner, ThatStartsAReleaseBesideTheOneThatItHasToStopIsFound) {
     EXPECT_EQ(ruleBrokenBy({stepOf(R"({"web": {"rollout": "Recreate"}})"), stepOf(kSecondImage)},
                            [](const ModelCluster& cluster, plan::Plan& planned) {
-                               rollOutAtOnce(cluster, planned);
-                               std::erase_if(planned.scales, [](const plan::Scale& scale) {
-                                   return scale.replicas == 0;
-                               });
+                               if (intentNamed(planned, "Deployment", "shop-web") != nullptr) {
+                                   rollOutAtOnce(cluster, planned);
+                               }
+                               planned.scales.clear();
                            }),
               rule::kRecreate);
 }

@@ -69,6 +69,10 @@ Json afterApply(Json intent, const Json& present) {
             intent[Json::json_pointer(kept)] = *base::at(present, kept);
         }
     }
+    // The operator suspends a job with a patch, which this annotation marks.
+    if (base::at(present, "/metadata/annotations/scalableapp.dev~1maintenance") != nullptr) {
+        intent["spec"].emplace("suspend", true);
+    }
     intent["metadata"]["generation"] = base::intAt(present, "/metadata/generation").value_or(0) + 1;
     return intent;
 }
@@ -77,6 +81,21 @@ Json afterApply(Json intent, const Json& present) {
 std::string clusterIpOf(const std::string& service) {
     const size_t hash = std::hash<std::string>()(service);
     return "10.1." + std::to_string(hash % 251) + "." + std::to_string(hash / 251 % 251);
+}
+
+// They belong to another field manager than those of an apply.
+void keepPatchedAnnotations(const plan::Patch& patch, Stored& stored) {
+    for (const auto& operation : patch.operations) {
+        const Json::json_pointer path(textAt(operation, "/path"));
+        if (path.parent_pointer().to_string() != "/metadata/annotations") {
+            continue;
+        }
+        if (operation["op"] == "remove") {
+            stored.patchedAnnotations.erase(path.back());
+        } else if (operation["op"] != "test") {
+            stored.patchedAnnotations[path.back()] = textAt(operation, "/value");
+        }
+    }
 }
 
 }  // namespace
@@ -421,8 +440,11 @@ void ModelCluster::patch(const plan::Patch& patch) {
     }
     try {
         auto next = stored->object.patch(patch.operations);
+        keepPatchedAnnotations(patch, *stored);
         set(*stored, "/metadata", next["metadata"]);
-        set(*stored, "/spec", next["spec"]);
+        if (next.contains("spec")) {
+            set(*stored, "/spec", next["spec"]);
+        }
     } catch (const Json::exception&) {
         unseenKinds_.insert(patch.kind);
     }
