@@ -8,9 +8,14 @@ public class JdbcMigration {
             database.createStatement().execute("CREATE TABLE steps (number int)");
             var note = database.prepareStatement("INSERT INTO steps VALUES (?)");
             var done = database.prepareStatement("SELECT * FROM steps");
-            for (int step = 0; step < 40; step++) {
-                if (step == 16) {
+            var orders = database.prepareStatement("SELECT n FROM orders");
+            for (int step = 0; step < 60; step++) {
+                if (step == 12) {
                     database.createStatement().execute("ALTER TABLE orders ALTER n TYPE bigint");
+                } else if (step > 20 && step < 35) {
+                    orders.execute();
+                } else if (step == 35) {
+                    database.createStatement().execute("ALTER TABLE orders ALTER n TYPE numeric");
                 }
                 note.setInt(1, step);
                 note.execute();

@@ -2,8 +2,8 @@
 never reports that, so such a client would fail at its next use of the statement, however late, or misread a column. These clients are
 disconnected between two transactions. A pool checks an idle connection before it lends it, so only busy ones see an error.
 
-A program that migrates as it starts does not survive that, and neither PostgreSQL nor PgBouncer tells who changed the schema. So nobody is
-disconnected unless a prepared statement reads the changed table, and a program that has just started only once the schema is quiet."""
+A program that migrates as it starts does not survive that, and neither PostgreSQL nor PgBouncer tells who changed the schema. So a program
+that has just started is disconnected only if a prepared statement reads the changed table, and only once the schema is quiet."""
 import dataclasses
 import logging
 import math
@@ -20,6 +20,7 @@ ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # at each poll, to meet a busy client betw
 STARTING_SECONDS = 600  # for which a new address counts as a program that starts
 FORGET_ADDRESS_SECONDS = 60
 SHORT_QUIET_SECONDS, LONG_QUIET_SECONDS = 2, 60
+LONGEST_STEP_SECONDS = 900
 REPORT_SECONDS = 600
 DROPPED = "0"
 TYPES = """SELECT json_object_agg(name, types) FROM (
@@ -53,7 +54,8 @@ class Database:
     read_since: dict[str, float] = dataclasses.field(default_factory=dict)
     read_whole_since: dict[str, float] = dataclasses.field(default_factory=dict)
     migrating_since: float = 0
-    migrated_at: float = -math.inf  # the last sign of a migration
+    changed_at: float = -math.inf
+    long_statement_at: float = -math.inf  # of a client that may be migrating
 
     def note_statement(self, text: str, now: float) -> None:
         words = set(re.findall(r"\w+", text))
@@ -114,37 +116,49 @@ class Clients:
             database.statements.add(int(digest))
             database.note_statement(text.lower(), self._clock())
 
-    def _quiet_seconds(self, address: str, migrating_since: float, affected_since: float) -> float:
+    def _quiet_seconds(self, address: str, migrating_since: float, affected_since: list[float]) -> float | None:
+        """None: its clients stay connected."""
         first_seen = self._addresses[address].first_seen if address in self._addresses else self._clock()
         if migrating_since - first_seen > STARTING_SECONDS:
-            return 0
-        # In a rollout, the statements that came before it are the previous release's.
-        return LONG_QUIET_SECONDS if affected_since < first_seen else SHORT_QUIET_SECONDS
+            # The polls can miss a rare statement.
+            return 0 if affected_since else LONG_QUIET_SECONDS
+        if not affected_since:
+            return None
+        # An earlier statement is the previous release's, and a later one the migration's own.
+        was_serving = all(first_seen <= since <= migrating_since for since in affected_since)
+        return SHORT_QUIET_SECONDS if was_serving else LONG_QUIET_SECONDS
 
     def note_change(self, name: str) -> None:
         """After its server connections were replaced."""
         database = self._databases.get(name)
-        if database is None or (before := database.types) is None:
+        if database is None or (before := database.types) is None or (types := self._read_types(name)) == before:
             return
-        if self._clock() - database.migrated_at > LONG_QUIET_SECONDS:
+        if self._clock() - max(database.changed_at, database.long_statement_at) > LONG_QUIET_SECONDS:
             database.migrating_since = self._clock()
-        database.migrated_at = self._clock()
-        affected_since = [since for table, types in self._read_types(name).items() if before.get(table, types) != types
-                          for since in database.affected_since(table, is_retyped(before[table], types))]
-        if not affected_since:
+        database.changed_at = self._clock()
+        retyped = {table: is_retyped(before[table], now) for table, now in types.items() if before.get(table, now) != now}
+        affected_since = [since for table, has_new_type in retyped.items() for since in database.affected_since(table, has_new_type)]
+        if not affected_since and not any(retyped.values()):
             return
         for one in all_clients():
             if one["database"] == name and one["prepared_statements"]:
-                seconds = self._quiet_seconds(one["addr"], database.migrating_since, max(affected_since))
-                self._outdated[one["id"]] = min(seconds, self._outdated.get(one["id"], seconds))
+                if (seconds := self._quiet_seconds(one["addr"], database.migrating_since, affected_since)) is not None:
+                    self._outdated[one["id"]] = seconds and max(seconds, self._outdated.get(one["id"], 0))
 
     def _note_long_statements(self, clients: list[dict[str, Any]]) -> None:
         """A step of a migration may run for long without changing a column."""
-        requests = {one["id"]: one["request_time"] for one in clients if one["link"] and self._outdated[one["id"]] > 0}
+        requests = {one["id"]: one["request_time"] for one in clients if one["link"] and self._outdated[one["id"]] == LONG_QUIET_SECONDS}
         for one in clients:
-            if one["id"] in requests and self._requests.get(one["id"]) == requests[one["id"]]:
-                self._databases[one["database"]].migrated_at = self._clock()
+            database = self._databases[one["database"]]
+            is_same_request = one["id"] in requests and self._requests.get(one["id"]) == requests[one["id"]]
+            if is_same_request and self._clock() - database.changed_at < LONGEST_STEP_SECONDS:
+                database.long_statement_at = self._clock()
         self._requests = requests
+
+    def _is_due(self, client: dict[str, Any]) -> bool:
+        database, seconds = self._databases[client["database"]], self._outdated[client["id"]]
+        quiet_since = max(database.changed_at, database.long_statement_at if seconds == LONG_QUIET_SECONDS else -math.inf)
+        return self._clock() - quiet_since >= seconds
 
     def disconnect_outdated(self) -> None:
         for attempt in range(ATTEMPTS if self._outdated else 0):
@@ -152,7 +166,7 @@ class Clients:
             self._outdated = {one["id"]: self._outdated[one["id"]] for one in left}
             if attempt == 0:
                 self._note_long_statements(left)
-            due = [one for one in left if self._clock() - self._databases[one["database"]].migrated_at >= self._outdated[one["id"]]]
+            due = [one for one in left if self._is_due(one)]
             for one in due:
                 if not one["link"] and pgbouncer.admin(f"KILL_CLIENT {one['id']}", 1):
                     logger.warning("disconnected the JDBC client at %s from %s after a change of the schema", one["addr"], one["database"])
