@@ -280,6 +280,7 @@ sections:
       AwaitingPromotion: "The canary waits for `release promote`."
       PromotingRelease: "Web pods, workers and jobs get the tested release."
       EnteringMaintenance: "Requests, workers and jobs are being stopped."
+      ScalingToZero: "The spec asks for no web pods, and the last ones terminate."
       PullingImage: "`web.rollout: Recreate` pulls the release's images before it stops anything."
       PreparingStop: "It waits for data tiers, load balancers or a terminating pod before it stops anything."
       StoppingRelease: "It waits until the previous release's jobs, workers and web pods have ended."

@@ -207,7 +207,8 @@ void recordStartingTiers(Json& status, const Json& app) {
         if (needed.name == std::string_view("web") && !writesGoElsewhere(status)) {
             hasStarted = hasStarted && std::ranges::count(starting, "database") == 0;
         }
-        if ((isNew && !hasStarted) || tier.condition.reason == kScaledToZero) {
+        if ((isNew && !hasStarted) || tier.condition.reason == kScaledToZero ||
+            tier.condition.reason == kScalingToZero) {
             starting.emplace_back(needed.name);
         }
     }

@@ -173,6 +173,7 @@ class Planner {
         stay(releases_.droppedWorkers());
         const bool keepsServers = keepServersInUse(reports);
         findRemovals();
+        keepPodsInSight(app_, plan_.removals);
         patchCommonMetadata();
         std::ranges::move(scratchVolumeAnnotations(observed_),
                           std::back_inserter(plan_.annotations));

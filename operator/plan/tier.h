@@ -83,6 +83,8 @@ struct ExtraCondition {
 
 // The reason of what has no pods, as it was asked for.
 inline constexpr const char* kScaledToZero = "ScaledToZero";
+// Before that, while its last pods terminate.
+inline constexpr const char* kScalingToZero = "ScalingToZero";
 
 struct TierState {
     bool serving = false;  // with at least the capacity that is asked for

@@ -253,7 +253,8 @@ struct Removal {
     std::string kind;
     std::string namespace_;
     std::string name;
-    std::string uid;  // the delete's precondition
+    std::string uid;            // the delete's precondition
+    bool afterItsPods = false;  // it stays until they have ended, and so they stay in `children`
 };
 
 struct EventIntent {

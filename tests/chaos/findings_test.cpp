@@ -95,6 +95,7 @@ const std::vector<Weakness>& weaknesses() {
              eachSecond(site, 3s, 23s, [](probe::Second& second) {
                  fake::fail(second, 3, Outcome::Status5xx);
                  fake::fail(second, 3, Outcome::Timeout);
+                 slowDown(second, 0, 300ms);
              });
          }},
         {"ReadyEarly", "ReadyTooEarly", "Web",

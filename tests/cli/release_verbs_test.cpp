@@ -110,7 +110,7 @@ TEST_F(ReleaseVerbs, ARollbackSaysThatTheSchemaStaysAndThatRecreateInterrupts) {
 
 TEST_F(ReleaseVerbs, RunRefusesThePreviousReleaseWhileRecreateMigrates) {
     shop_["status"]["recreate"] = {{"step", "Migrating"}};
-    EXPECT_THAT(run({"run", "shop", "--", "true"}).err, HasSubstr("stopped for the migration"));
+    EXPECT_THAT(run({"run", "shop", "--", "true"}).err, HasSubstr("stopped for a release"));
 }
 
 TEST_F(ReleaseVerbs, RollbackFailsIfAnotherToolUndoesIt) {

@@ -157,6 +157,7 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                              "ShardMoved",
                              "Migrated",
                              "PrimaryRegionChanged",
+                             "InterruptionStarted",
                              "CanaryStarted",
                              "CanarySkipped",
                              "CanarySuspended",

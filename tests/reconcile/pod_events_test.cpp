@@ -69,7 +69,7 @@ TEST(PodEvents, AreReadForPodsThatWaitWithoutAReason) {
     children[0].erase("events");
     events.explain(kShop, children, now + 30s, {});
     EXPECT_EQ(lists(), 2);
-    EXPECT_FALSE(children[0].contains("events"));
+    EXPECT_EQ(children[0]["events"], Json::array({{{"reason", "Pulling"}, {"message", ""}}}));
     children.erase(children.begin());
     EXPECT_FALSE(events.explain(kShop, children, now + 60s, {})) << "nobody to ask for";
 }

@@ -18,6 +18,8 @@ using base::Json;
 
 // It counts once a ConfigMap has changed.
 constexpr const char* kRestart = "web.restartOnConfigChange";
+// Without a load balancer, it counts only in a release.
+constexpr const char* kRollout = "web.rollout";
 
 // Puts an object into its place in a whole spec.
 using Wrap = std::function<Json(Json)>;
@@ -159,6 +161,7 @@ const std::map<std::string, Json>& companions() {
         {"database.restore.from.gcs", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.azure", {{"encryptionSecretName", "a"}}},
         {"loadBalancer.drainSeconds", {{"algorithm", "RoundRobin"}}},
+        {"loadBalancer.forwardedFor", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.trustedProxies", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.healthPath", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.service", {{"exposure", "Ingress"}, {"host", "a"}}},
@@ -427,7 +430,7 @@ bool countsWithAnswersOnly(const SpecField& field) {
            field.path.starts_with("migration.guard.") ||
            // The walk changes the other region's entry, which counts only there.
            field.path == "geo.regions[].web" || field.path == "geo.regions[].continents" ||
-           field.path == kRestart || field.path == "workers[].queue" ||
+           field.path == kRestart || field.path == kRollout || field.path == "workers[].queue" ||
            field.path == "database.upgradeTo" || field.path == "database.storage.maxSizeGiB" ||
            field.path == "database.storage.growAtPercent" ||
            field.path.starts_with("workers[].redis") ||
@@ -442,7 +445,8 @@ bool isOfRunningJob(const SpecField& field) {
 
 bool isAboutChildren(const SpecField& field) {
     return !isOfDataTier(field) && field.path != "management" && field.path != kRestart &&
-           !isOfRunningJob(field) && field.specs[0] != field.specs[1] &&  // the only value
+           field.path != kRollout && !isOfRunningJob(field) &&
+           field.specs[0] != field.specs[1] &&               // the only value
            field.path != "loadBalancer.externalTLS" &&       // without a bucket, only in the status
            field.path != "monitoring.availabilityTarget" &&  // only a metric
            !field.path.starts_with("cdn.providers") && !field.path.starts_with("web.canary.");

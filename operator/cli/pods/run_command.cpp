@@ -217,10 +217,11 @@ Target withImagesOfServers(Target target) {
     return target;
 }
 
-// After a failure, the previous release's tools may be needed.
-bool migratesAfterStop(const api::ScalableApp& app) {
-    return base::viewAt(app.lastStatus, "/recreate/step") == "Migrating" &&
-           api::findCondition(app.conditions, "Stalled") == nullptr;
+// The pod would prolong the interruption, or run beside the migration. After a failure it may be needed.
+bool isStoppedForRelease(const api::ScalableApp& app) {
+    const auto step = base::viewAt(app.lastStatus, "/recreate/step");
+    return step == "StoppingWeb" ||
+           (step == "Migrating" && api::findCondition(app.conditions, "Stalled") == nullptr);
 }
 
 int runInPod(const Target& target, const RunFlags& flags) {
@@ -255,10 +256,10 @@ int runCommand(const Globals& globals, const RunFlags& flags) {
         return complain(variables.error().message);
     }
     return withTarget(globals, flags.name, [&](const Target& target) {
-        if (!flags.candidate && migratesAfterStop(target.app)) {
+        if (isStoppedForRelease(target.app)) {
             return complain(
-                "the previous release is stopped for the migration (`web.rollout: Recreate`): wait "
-                "for the new release, or run its image with --candidate",
+                "the application is stopped for a release (`web.rollout: Recreate`): wait until "
+                "that has started or failed",
                 kFailed);
         }
         auto chosen = target;

@@ -140,9 +140,6 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     }
     for (const auto& job : app.jobs) {
         endOverdueRuns(job, observed, out);
-        if (const auto* present = findChild(observed, "CronJob", nameOf(app, job))) {
-            suspendForMaintenance(app, *present, out);
-        }
         auto pod = taskPod(app, {.tier = kJobsTier,
                                  .role = job.name,
                                  .command = job.command,
@@ -150,6 +147,12 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
                                  .timeoutSeconds = job.timeoutSeconds,
                                  .settings = job.settings,
                                  .keepEndOfLog = true});
+        // A refused job keeps the previous release's image, which Recreate must not start again.
+        if (const auto* present = findChild(observed, "CronJob", nameOf(app, job));
+            present != nullptr &&
+            (pod || !app.web.recreates || base::boolAt(*present, "/spec/suspend") != true)) {
+            suspendForMaintenance(app, *present, out);
+        }
         if (!pod) {
             refusePart(invalidPatch(pod.error().message, job.name), out);
             continue;

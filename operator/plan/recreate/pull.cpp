@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "api/labels.h"
@@ -54,14 +55,17 @@ Json pullJobOf(const ScalableApp& app, Json pod, const Json& container) {
 std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs) {
     std::set<std::string> images;
     for (const auto& tier : tiers()) {
-        if (!runsRelease(tier) || !tier.wanted(app)) {
+        const std::string_view name = tier.name;
+        const bool runsPrograms = runsRelease(tier) || name == "migration" || name == "jobs";
+        if (!runsPrograms || !tier.wanted(app)) {
             continue;
         }
         const auto wanted = tier.intents(app, {.children = {}, .now = {}, .assumeServing = true});
         if (const auto& problem = wanted.problem ? wanted.problem : wanted.problemOfPart) {
             return problem;
         }
-        for (const auto& object : wanted.objects) {
+        // The migration and jobs run the image of the web pods.
+        for (const auto& object : runsRelease(tier) ? wanted.objects : std::vector<Json>()) {
             for (const std::string list : {"containers", "initContainers"}) {
                 for (const auto& one : base::arrayAt(object, "/spec/template/spec/" + list)) {
                     if (images.insert(base::textAt(one, "/image")).second) {

@@ -157,9 +157,11 @@ void concludeRecreate(const ScalableApp& app, std::vector<TierReport>& reports) 
                 (cause->detail.empty() ? "" : "; ") + adviceOnGoingBack(app, own->state.summary);
         }
     }
-    if (std::ranges::all_of(reports, [](const TierReport& report) {
-            return report.state.settled || report.state.doing == kScaledToZero;
-        })) {
+    const bool nothingElseHoldsReady =
+        std::ranges::all_of(reports, [](const auto& one) { return one.state.settled; }) ||
+        std::ranges::any_of(reports,
+                            [](const auto& one) { return one.state.doing == kScaledToZero; });
+    if (own->state.settled && nothingElseHoldsReady) {
         own->state.settled = false;
         own->state.doing = "RollingOut";
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/labels.h"
 #include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
@@ -66,18 +67,25 @@ bool anyContainerHasStarted(const Json& pod) {
     return false;
 }
 
-// The pods of earlier releases' migrations stay, and have succeeded.
-bool newProgramHasRun(const ScalableApp& app, const Observed& observed) {
+// The finished pods of earlier migrations and jobs stay.
+bool isOfNewRelease(const Json& pod, const RecreateRecord& record) {
+    const auto tier = tierOf(pod);
+    if (tier == kMigrationTier) {
+        return base::viewAt(pod, "/status/phase") != "Succeeded";
+    }
+    if (tier == "jobs" || tier == api::kRunTier) {
+        return base::viewAt(pod, "/metadata/creationTimestamp") >= record.stoppedAt;
+    }
+    return (tier == kWebTier || tier == "workers") && record.step == RecreateStep::Starting;
+}
+
+bool newProgramHasRun(const ScalableApp& app, const RecreateRecord& record,
+                      const Observed& observed) {
     const auto& history = app.remembered.release.history;
     const auto migration = history.empty() ? "" : base::textAt(history.back(), "/migration");
     return (!migration.empty() && migration != "Pending") ||
            std::ranges::any_of(observed.children, [&](const Json& child) {
-               const auto tier = tierOf(child);
-               const bool counts = tier == kMigrationTier
-                                       ? base::viewAt(child, "/status/phase") != "Succeeded"
-                                       : (tier == kWebTier || tier == "workers") &&
-                                             app.hold.recreateStep == RecreateStep::Starting;
-               return counts && anyContainerHasStarted(child);
+               return isOfNewRelease(child, record) && anyContainerHasStarted(child);
            });
 }
 
@@ -129,8 +137,8 @@ RecreateProgress recreateProgress(const ScalableApp& candidate, const Observed& 
     const bool hasStopped = stillRunning(step, observed).empty();
     RecreateProgress out{.next = recreateRecordIn(observed)};
     auto& next = out.next;
-    next.hasRun =
-        next.hasRun || (step >= RecreateStep::Migrating && newProgramHasRun(candidate, observed));
+    next.hasRun = next.hasRun ||
+                  (step >= RecreateStep::Migrating && newProgramHasRun(candidate, next, observed));
     if (step == RecreateStep::Pulling || (step == RecreateStep::Starting && awaitsStop)) {
         prepareStop(candidate, observed, out);
     } else if (step == RecreateStep::FinishingJobs || step == RecreateStep::StoppingWorkers) {

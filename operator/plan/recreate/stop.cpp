@@ -29,7 +29,11 @@ bool hasStoppedSince(RecreateStep first, RecreateStep step) {
 
 bool isStoppedAt(RecreateStep step, const Json& object) {
     const auto tier = tierOf(object);
-    if (tier == "jobs" || tier == api::kRunTier) {
+    // A later one is a person's answer to a failed migration, and must not prolong the outage.
+    if (tier == api::kRunTier) {
+        return step >= RecreateStep::FinishingJobs && step < RecreateStep::Migrating;
+    }
+    if (tier == "jobs") {
         return hasStoppedSince(RecreateStep::FinishingJobs, step);
     }
     if (tier == "workers" && !isOfHttpWorker(object)) {
@@ -106,11 +110,22 @@ std::vector<const Json*> stillRunning(RecreateStep step, const Observed& observe
 void stopPrograms(const ScalableApp& app, const Observed& observed, TierIntents& out) {
     for (const auto* object : stillRunning(app.hold.recreateStep, observed)) {
         const auto kind = base::viewAt(*object, "/kind");
+        if (api::isDeleting(*object)) {
+            continue;
+        }
         if (kind == "Deployment") {
             out.scales.push_back(scaleToZero(*object));
-        } else if (kind == "Job" && !api::isDeleting(*object) && !isUnderWay(*object, observed)) {
+        } else if (kind == "Job" && !isUnderWay(*object, observed)) {
             out.replaced.push_back(object);
         }
+    }
+}
+
+void keepPodsInSight(const ScalableApp& app, std::vector<Removal>& removals) {
+    for (auto& removal : removals) {
+        removal.afterItsPods =
+            (app.web.recreates || app.hold.recreateStep != RecreateStep::None) &&
+            (removal.kind == "Deployment" || removal.kind == "Job" || removal.kind == "CronJob");
     }
 }
 

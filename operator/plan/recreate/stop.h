@@ -27,6 +27,10 @@ std::vector<const base::Json*> stillRunning(api::RecreateStep step, const Observ
 // jobs that cannot start.
 void stopPrograms(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
+// The operator finds pods through their owners, so it would lose those of a deleted workload while
+// they still run.
+void keepPodsInSight(const api::ScalableApp& app, std::vector<Removal>& removals);
+
 // Takes out of another tier's intents whatever would start a pod too early.
 void withholdStarts(const Tier& tier, const api::ScalableApp& app, const Observed& observed,
                     TierIntents& intents);

@@ -9,6 +9,7 @@
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/requests.h"
+#include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
 #include "plan/pod/web_pods.h"
@@ -326,8 +327,10 @@ std::string imageOfDeployments(const Observed& observed) {
 
 // A Deployment does not count the pods that terminate, although they still serve.
 bool mayStillHavePods(const Observed& observed) {
-    return std::ranges::any_of(childrenOf(observed, kWebTier),
-                               [](const Json* child) { return runsOrMayStartPods(*child); });
+    constexpr std::chrono::seconds kUntilNodeIsLost{30};
+    return std::ranges::any_of(childrenOf(observed, kWebTier), [&](const Json* child) {
+        return runsOrMayStartPods(*child) && mayRun(*child, observed.now - kUntilNodeIsLost);
+    });
 }
 
 void warnOfSettingsOutOfReach(const ScalableApp& app, TierState& out) {
@@ -385,8 +388,10 @@ TierState webState(const ScalableApp& app, const Observed& observed) {
         out.cause.reset();
     } else if (least == 0 && mayStillHavePods(observed)) {
         out.serving = web.sum(&Part::available) > 0;
-        out.doing = "RollingOut";
+        out.doing = web.sum(&Part::replicas) > 0 ? "RollingOut" : kScalingToZero;
         out.progress = "scaling to zero";
+        // No event tells that the grace period of a pod on a lost node is over.
+        sooner(web.requeueAfter, std::chrono::seconds(30));
         out.cause.reset();
     } else if (least == 0) {
         out.doing = kScaledToZero;

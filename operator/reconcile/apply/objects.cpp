@@ -270,7 +270,9 @@ bool Applier::removeOne(const kube::Meta& app, const plan::Removal& removal,
     if (!confirm(app, context, applied)) {
         return false;
     }
-    auto removed = client_.remove(*type, key, removal.uid, context.stop);
+    auto removed =
+        client_.remove(*type, key, removal.uid, context.stop,
+                       {.propagationPolicy = removal.afterItsPods ? "Foreground" : "Background"});
     if (removed) {
         base::logInfo("removed", {{"kind", type->kind}, {"object", key.str()}});
         return true;

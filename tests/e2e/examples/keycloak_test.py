@@ -1,4 +1,4 @@
-"""keycloak_test.py PLUGIN: examples/keycloak, from its installation to a restore. It prints for how long the upgrade interrupts visitors."""
+"""keycloak_test.py PLUGIN: examples/keycloak, from its installation to a restore. It prints how long the upgrade interrupts visitors."""
 import http.client
 import json
 import os
@@ -73,8 +73,8 @@ class Site:
             connection.close()
 
     def token(self, **form: str) -> Any:
-        response = self.ask("/realms/master/protocol/openid-connect/token", "POST", urllib.parse.urlencode({"client_id": "admin-cli", **form}),
-                            Content_Type="application/x-www-form-urlencoded")
+        body = urllib.parse.urlencode({"client_id": "admin-cli", **form})
+        response = self.ask("/realms/master/protocol/openid-connect/token", "POST", body, Content_Type="application/x-www-form-urlencoded")
         assert response.status == 200, response
         return json.loads(response.body)
 

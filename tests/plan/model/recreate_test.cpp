@@ -106,6 +106,35 @@ TEST_F(Recreate, StopsNothingForAnImageThatCannotBePulled) {
     EXPECT_TRUE(plan::isInService(cluster_.status()));
 }
 
+TEST_F(Recreate, StopsNothingForAMigrationOrAJobThatIsRefused) {
+    const Json broken{{"podTemplatePatch", R"({"spec": {"containers": 7}})"}};
+    auto jobs = cluster_.app().rawSpec->at("jobs");
+    jobs[0]["overrides"] = broken;
+    for (auto edit : {Json{{"migration", {{"overrides", broken}}}},
+                      Json{{"migration", {{"overrides", nullptr}}}, {"jobs", jobs}}}) {
+        edit["web"]["image"] = "shop:2";
+        cluster_.edit(base::dumpJson(edit));
+        cluster_.settle();
+        EXPECT_EQ(step(), "Pulling");
+        EXPECT_TRUE(cluster_.isTrue("Stalled") && cluster_.isTrue("WebReady"))
+            << messageOf("Ready");
+    }
+}
+
+TEST_F(Recreate, KeepsTheDeploymentOfAnExternalWorkerUntilItsPodsHaveEnded) {
+    std::set<bool> inForeground;
+    cluster_.afterEachPlan = [&] {
+        for (const auto& removal : cluster_.lastPlan().removals) {
+            if (removal.name == "shop-worker-keda") {
+                inForeground.insert(removal.afterItsPods);
+            }
+        }
+    };
+    cluster_.edit(kSecondImage);
+    cluster_.settle();
+    EXPECT_THAT(inForeground, ElementsAre(true));
+}
+
 TEST_F(Recreate, InterruptsNothingForOtherResourcesCountsOrAFurtherWorker) {
     cluster_.afterEachPlan = [&] { EXPECT_EQ(step(), ""); };
     cluster_.edit(R"({"web": {"replicas": 3, "health": {"path": "/up"},
@@ -171,7 +200,7 @@ TEST_F(Recreate, WaitsForAPodOfALostNodeAndForARunningJob) {
                })->second.object;
     cluster_.holdNewPods("migration");
     ASSERT_TRUE(reaches("Migrating"));
-    for (const std::string tier : {"web", "jobs", "run"}) {
+    for (const std::string tier : {"web", "workers", "jobs"}) {
         auto observed = cluster_.observe();
         std::erase_if(observed.children,
                       [](const Json& one) { return base::viewAt(one, "/kind") == "Job"; });
@@ -212,6 +241,16 @@ TEST(RecreateWalks, NoTwoReleasesOverlapWhereverTheOperatorCrashesOrTheUserGoesB
     }
 }
 
+TEST(RecreateWalks, WithoutWebPodsReadyWaitsForTheLastStep) {
+    for (const int rounds : {4, 6, 8}) {
+        expectEveryPromiseKept(
+            {stepOf(
+                 R"({"web": {"rollout": "Recreate"}, "cdn": {"paths": [{"match": "/a", "ttlSeconds": 1}]}})"),
+             stepOf(R"({"web": {"image": "shop:2", "rollout": null, "replicas": 0}})", rounds),
+             stepOf(R"({"web": {"image": "shop:1", "canary": {}}})")});
+    }
+}
+
 TEST(RecreateWalks, SlowPodsStallNoStep) {
     expectEveryPromiseKept(
         {stepOf(
@@ -231,8 +270,12 @@ TEST(ScaledToZero, WaitsForAPodThatTerminates) {
     auto observed = cluster.observe();
     old["metadata"]["deletionTimestamp"] = base::formatTime(observed.now + std::chrono::minutes(1));
     observed.children.push_back(old);
-    EXPECT_EQ(textAt(plan::planApp(cluster.app(), observed).status, "/rootCause/reason"),
-              "RollingOut");
+    auto status = plan::planApp(cluster.app(), observed).status;
+    EXPECT_EQ(textAt(status, "/rootCause/reason"), "ScalingToZero");
+    plan::recordStartingTiers(status, {{"status", {{"web", Json::object()}}}});
+    EXPECT_FALSE(plan::isInService(status)) << "it would page";
+    observed.now += std::chrono::minutes(2);
+    EXPECT_FALSE(plan::planApp(cluster.app(), observed).status.contains("rootCause"));
 }
 
 }  // namespace
