@@ -12,12 +12,16 @@ namespace {
 constexpr std::chrono::seconds kFirstSecondsOfPod{15};
 constexpr std::chrono::seconds kOnsetWithin{7};
 constexpr int64_t kFewestSlowSeconds = 6;
+// On a busy node, the latency of a healthy site varies by less.
+constexpr int kLeastTimesTheMedian = 4;
 
 // Requests by their latency: from 0.5, 1, 2, 4 and 8 s, and timeouts. An export that always takes
 // 8 s then hides no page that takes 1 s.
 using SlowBands = std::array<int64_t, 6>;
 
-SlowBands slowBandsOf(const probes::Window& window, bool withTimeouts) {
+SlowBands slowBandsOf(const probes::Window& window, const probes::Window& usual,
+                      bool withTimeouts) {
+    const auto ordinary = kLeastTimesTheMedian * usual.latency.quantile(0.5);
     SlowBands out{};
     for (const auto& [bucket, count] : window.latency.buckets()) {
         size_t band = 0;
@@ -25,7 +29,7 @@ SlowBands slowBandsOf(const probes::Window& window, bool withTimeouts) {
              probe::Histogram::upperEdge(bucket) >= least && band < out.size() - 1; least *= 2) {
             ++band;
         }
-        if (band > 0) {
+        if (band > 0 && probe::Histogram::upperEdge(bucket) >= ordinary) {
             out.at(band - 1) += count;
         }
     }
@@ -35,8 +39,8 @@ SlowBands slowBandsOf(const probes::Window& window, bool withTimeouts) {
 
 int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
                       bool withTimeouts) {
-    const auto now = slowBandsOf(window, withTimeouts);
-    const auto before = slowBandsOf(usual, withTimeouts);
+    const auto now = slowBandsOf(window, usual, withTimeouts);
+    const auto before = slowBandsOf(usual, usual, withTimeouts);
     int64_t out = 0;
     for (size_t band = 0; band < now.size(); ++band) {
         // A page near the edge of its band crosses it with little noise.
@@ -56,6 +60,14 @@ bool someStayedQuick(const probes::Window& window, const probes::Window& usual) 
            window.latency.quantile(kQuartile) <= 2 * usual.latency.quantile(kQuartile) + kNoise;
 }
 
+// Requests that piled up without the pod are still slow when it comes.
+bool hadBacklog(const probe::Series& series, const probes::Window& usual, base::WallTime from,
+                base::WallTime to) {
+    return std::ranges::count_if(
+               probes::eachSecond(series, std::max(from, to - kOnsetWithin), to),
+               [&](const auto& one) { return unusuallySlow(one, usual, false) > 0; }) > 2;
+}
+
 }  // namespace
 
 std::string slowWhenNew(const Observation& seen) {
@@ -73,8 +85,10 @@ std::string slowWhenNew(const Observation& seen) {
             };
             const auto from = pod.readyAt;
             const auto window = probes::over(*series, from, from + kFirstSecondsOfPod);
-            const bool beganEarlier =
-                slowSeconds(pod.missingFrom + run::kClocksApart, from - run::kClocksApart) > 1;
+            const auto missingFrom = pod.missingFrom + run::kClocksApart;
+            const auto missingUntil = from - run::kClocksApart;
+            const bool beganEarlier = slowSeconds(missingFrom, missingUntil) > 1 ||
+                                      hadBacklog(*series, usual, missingFrom, missingUntil);
             const auto slow = unusuallySlow(window, usual, withTimeouts);
             if (!beganEarlier && slow >= kFewestSlowSeconds &&
                 slowSeconds(from, from + kOnsetWithin) > 1 &&

@@ -117,6 +117,23 @@ const std::vector<Weakness>& weaknesses() {
          [](Site& site) {
              eachSecond(site, 3s, 23s, [](probe::Second& second) { slowDown(second, 5, 300ms); });
          }},
+        {"RequestsPiledUpWithoutThePod", "", "Web",
+         [](Site& site) {
+             site.replacement = 20s;
+             eachSecond(site, 5s, 40s, [&site](probe::Second& second) {
+                 slowDown(second, 5, site.age(site.startOf(second)) < 20s ? 300ms : 2ms);
+             });
+         }},
+        {"ASlowSiteVaries", "", "Web",
+         [](Site& site) {
+             eachSecond(site, -100s, 100s, [&site](probe::Second& second) {
+                 const auto age = site.age(site.startOf(second));
+                 const int64_t slower = age >= 3s && age < 23s ? 5 : 0;
+                 second.latency = {};
+                 second.latency.add(220ms, second.ok() - slower);
+                 second.latency.add(650ms, slower);
+             });
+         }},
         {"OnlyItsFirstRequestsAreSlow", "", "Web",
          [](Site& site) {
              eachSecond(site, 3s, 6s, [](probe::Second& second) { slowDown(second, 20); });
