@@ -16,11 +16,13 @@ struct Check {
     const char* remedy;
 };
 
-// These rest on how quickly the application responds, which says nothing about it while the machines
+// These rest on how quickly the application responds or recovers, which says nothing about it while the machines
 // are so short of CPU that the run's own observers stall.
 bool restsOnTiming(const Check& check) {
-    constexpr std::array kOfTiming{healthCheckNeedsServer, missingTimeout, readyTooEarly,
-                                   cacheStampede, slowWhenNew};
+    constexpr std::array kOfTiming{
+        clientDoesNotReconnect, workerDoesNotReconnect, stuckUntilRestarted,
+        healthCheckNeedsServer, missingTimeout,         readyTooEarly,
+        requestsCutOffAtStop,   cacheStampede,          slowWhenNew};
     return std::ranges::count(kOfTiming, check.evidence) > 0;
 }
 

@@ -282,6 +282,17 @@ TEST_F(LastingFault, ShowsNothingThatRestsOnTimingIfTheRunItselfWasStarved) {
     EXPECT_EQ(found(), "");
 }
 
+TEST_F(LastingFault, BlamesNoClientForATwinThatStaysBrokenWhileTheRunIsStarved) {
+    disturbTwin("Reset");
+    status.observedUntil = fake::kStart + 160s;
+    status.measurements.emplace();
+    status.recovery = run::Recovery{.since = fake::kStart + 80s};
+    status.recovery->harm.emplace_back();
+    ASSERT_EQ(found(), "ClientDoesNotReconnect");
+    status.gaps = {{.from = fake::kStart + 100s, .to = fake::kStart + 150s}};
+    EXPECT_EQ(found(), "");
+}
+
 TEST_F(LastingFault, ShowsAStampedeOnlyIfItBeginsWithTheFlush) {
     use("CacheFlush", effects::kFlushPod);
     const auto piledUpAt = [](int64_t when) {
