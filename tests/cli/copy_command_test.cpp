@@ -159,6 +159,7 @@ TEST_F(CopyVerb, PrintsAManifestAndChangesNothing) {
     EXPECT_THAT(result.out, HasSubstr("copy shop -n ns --name pr --to-namespace review --load\n"));
     EXPECT_THAT(result.out, HasSubstr("streamed: true"));
     EXPECT_THAT(result.out, HasSubstr("b,c"));
+    EXPECT_THAT(result.err, HasSubstr("addresses in the data"));
     EXPECT_THAT(copy({"--mask", ""}).err, HasSubstr("--mask is empty"));
     EXPECT_THAT(writes(), IsEmpty());
 }

@@ -1,5 +1,7 @@
 #include "cli/copy/copy_command.h"
 
+#include <unistd.h>
+
 #include <iostream>
 #include <regex>
 
@@ -9,6 +11,7 @@
 #include "cli/copy/follower.h"
 #include "cli/copy/preconditions.h"
 #include "cli/copy/report.h"
+#include "cli/database/restore_command.h"
 #include "plan/common/annotations.h"
 #include "plan/copy/copy.h"
 #include "plan/database/names.h"
@@ -77,6 +80,12 @@ class Run {
     int print(const Draft& draft) const {
         const bool isText = globals_.output == "text";
         (isText ? std::cout : std::cerr) << commentsOn(draft, source_.app, flags_);
+        // A manifest that goes straight to a file or to kubectl is not read, and this can harm the source.
+        for (const auto& note : draft.notes) {
+            if (isText && isatty(STDOUT_FILENO) == 0 && note.starts_with(kAddressesInData)) {
+                std::cerr << "note: " << note << "\n";
+            }
+        }
         std::cout << render(draft.manifest, isText ? "yaml" : globals_.output);
         return kOk;
     }

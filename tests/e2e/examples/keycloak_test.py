@@ -213,7 +213,9 @@ def main() -> int:
             run(CLUSTER, "load-image", built.stdout.strip())
         run(CLUSTER, "kubectl", "create", "namespace", NAMESPACE)
         try:
-            return subprocess.run([CLUSTER, "exec", "--", "env", "INSIDE_CLUSTER=1", sys.executable, "-B", __file__, PLUGIN]).returncode
+            # Only a node reaches Services.
+            on_node = ["nsenter", "--net=" + run(CLUSTER, "netns", "kn1").strip(), "env", "INSIDE_CLUSTER=1"]
+            return subprocess.run([CLUSTER, "exec", "--", *on_node, sys.executable, "-B", __file__, PLUGIN]).returncode
         finally:
             subprocess.run([ROOT / "tests/e2e/support/remove-namespace", NAMESPACE], check=True)
     with tempfile.TemporaryDirectory() as folder:
