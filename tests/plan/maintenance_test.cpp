@@ -4,6 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <thread>
+
 #include "plan/balancing.h"
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/objects.h"
@@ -58,6 +61,18 @@ TEST_F(Balancing, WithRecreateThePageIsSentOnlyDuringAnInterruption) {
     balancer.tell("interrupted starting\n");
     EXPECT_TRUE(plan_test::soon([&] { return balancer.get("/").status == 200; }));
     EXPECT_THAT(balancer.log(), testing::Not(HasSubstr("ALERT")));
+}
+
+TEST_F(Balancing, ThePageOfAnInterruptionStaysUntilAPodHasPassedACheck) {
+    auto recreating = model();
+    recreating.interruptionRetryAfter = 120;
+    const plan_test::Balancer balancer(recreating, plan_test::PodsByPool{});
+    const auto sendsPage = [&] { return balancer.get("/").header("retry-after") == "120"; };
+    balancer.tell("interrupted starting\n");
+    ASSERT_TRUE(plan_test::soon(sendsPage));
+    balancer.tell("");
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    EXPECT_TRUE(sendsPage());
 }
 
 TEST_F(Balancing, ABalancerThatStartsInAnInterruptionBecomesReady) {

@@ -289,6 +289,15 @@ void addCount(Change& change, const base::Json& live, int64_t wanted) {
     change.effect = effectOf(change, live);
 }
 
+void describeAsRecreated(Change& change, const base::Json& live) {
+    const auto tier = plan::tierOf(live);
+    if (change.kind == "Deployment" && (tier == "web" || tier == "workers") &&
+        touches(change, "spec.template")) {
+        change.effect = "stops " + pods(base::intAt(live, "/status/replicas").value_or(0)) +
+                        " before any new one starts";
+    }
+}
+
 std::vector<FieldChange> fieldChanges(const base::Json& intent, const base::Json& live) {
     std::vector<FieldChange> out;
     compareMaps("", intent, live, out);

@@ -39,6 +39,9 @@ struct Change {
 // The number of pods that the spec fixes is no part of an object's intent: it is added here.
 void addCount(Change& change, const base::Json& live, int64_t wanted);
 
+// With `web.rollout: Recreate`, web pods and workers are not replaced a few at a time.
+void describeAsRecreated(Change& change, const base::Json& live);
+
 // Fields of `intent` that `live` has otherwise; what only `live` has belongs to others.
 std::vector<FieldChange> fieldChanges(const base::Json& intent, const base::Json& live);
 

@@ -6,6 +6,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/diff.h"
 #include "plan/plan.h"
+#include "plan/recreate/programs.h"
 #include "plan/release/migrated.h"
 #include "plan/stateful/retention.h"
 
@@ -156,6 +157,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
     for (const auto& refusal : steps.now.refusals) {
         out.push_back(refusalOf(app.name, refusal));
     }
+    const bool interrupts = plan::interruptsServingRelease(app, seen);
     for (const auto& intent : steps.end.intents) {
         if (isRefused(steps.now, plan::tierOf(intent.object))) {
             continue;
@@ -169,6 +171,9 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
                        changeIn(steps.now, identity, there).action == Action::Keep;
         if (there != nullptr) {
             addClaimsOfLeavingMembers(steps, seen, there->object, change);
+        }
+        if (there != nullptr && interrupts) {
+            describeAsRecreated(change, there->object);
         }
         out.push_back(std::move(change));
     }

@@ -150,7 +150,8 @@ def upgrade(site: Site) -> None:
         said = plugin("deploy", "-f", "-", "--image", f"keycloak:{NEW}", "--timeout", "900", text=json.dumps(manifest()),
                       errors=subprocess.STDOUT)
     assert shell.wait() == 0
-    assert "this release interrupts the application" in said and "waiting for jobs to finish: keycloak-run-" in said
+    assert "this release interrupts the application" in said and "stops 2 pods before any new one starts" in said
+    assert "waiting for jobs to finish: keycloak-run-" in said
     assert_no_pod_has_crashed()
     failed = [(moment, response) for moment, response in visits if response.status != 200]
     print(f"FIGURE: the upgrade interrupted visitors for {failed[-1][0] - failed[0][0]:.0f} s", flush=True)
@@ -166,7 +167,7 @@ def copy_in_isolation() -> None:
         assert "before" in Site("staging").users()
         logs = subprocess.check_output(["kubectl", "-n", NAMESPACE, "logs", web_pods("staging")[0]["metadata"]["name"]], text=True)
         views = [line for line in logs.splitlines() if "Received new cluster view" in line]
-        assert views and all("(1) [staging-" in line for line in views), views
+        assert views and all("staging-web-" in line and "keycloak-web-" not in line for line in views), views
     finally:
         run(CLUSTER, "network-policies", "off")
     kubectl("delete", "scalableapp", "staging")
@@ -175,10 +176,12 @@ def copy_in_isolation() -> None:
 def restore(site: Site, moment: str) -> None:
     site.admin("/realms/master/users", "POST", {"username": "after"})
     plugin("backup", "now", "keycloak")
+    kubectl("apply", "-f", "-", text=plugin("restore", "keycloak", "--time", moment))
+    kubectl("wait", "--for=condition=DatabaseReady", "scalableapp/keycloak-restored", "--timeout=600s")
     swap = plugin("restore", "keycloak", "--time", moment, "--swap")
     assert "addresses in the data" in swap
-    kubectl("patch", "scalableapp", "keycloak", "--type=merge", "-p", '{"spec": {"web": {"replicas": 0}}}')
-    plugin("deploy", "keycloak")
+    kubectl("patch", "scalableapp", "keycloak", "--type=merge", "-p", '{"spec": {"web": {"replicas": 0}, "loadBalancer": null}}')
+    kubectl("wait", '--for=jsonpath={.status.conditions[?(@.type=="Ready")].reason}=ScaledToZero', "scalableapp/keycloak", "--timeout=120s")
     assert not web_pods()
     plugin("deploy", "-f", "-", "--timeout", "900", text=swap)
     assert Site("keycloak-restored").users() == {"admin", "before"}
