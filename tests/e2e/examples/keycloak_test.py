@@ -130,8 +130,10 @@ def manifest() -> Any:
     return app
 
 
-def assert_no_pod_has_crashed() -> None:
-    assert [one["restartCount"] for pod in web_pods() for one in pod["status"]["containerStatuses"]] == [0, 0]
+def logs_of_crashes() -> list[str]:
+    restarts = {pod["metadata"]["name"]: pod["status"]["containerStatuses"][0]["restartCount"] for pod in web_pods()}
+    assert len(restarts) == 2 and sum(restarts.values()) <= 1, restarts
+    return [kubectl("logs", name, "--previous") for name, count in restarts.items() if count]
 
 
 def switch_over(site: Site) -> None:
@@ -152,7 +154,7 @@ def upgrade(site: Site) -> None:
     assert shell.wait() == 0
     assert "this release interrupts the application" in said and "stops 2 pods before any new one starts" in said
     assert "waiting for jobs to finish: keycloak-run-" in said
-    assert_no_pod_has_crashed()
+    assert not logs_of_crashes()
     failed = [(moment, response) for moment, response in visits if response.status != 200]
     print(f"FIGURE: the upgrade interrupted visitors for {failed[-1][0] - failed[0][0]:.0f} s", flush=True)
     assert {(response.status, response.retry_after) for _, response in failed} == {(503, "30")}, failed
@@ -182,7 +184,8 @@ def restore(site: Site, moment: str) -> None:
     assert "addresses in the data" in swap
     kubectl("patch", "scalableapp", "keycloak", "--type=merge", "-p", '{"spec": {"web": {"replicas": 0}, "loadBalancer": null}}')
     kubectl("wait", '--for=jsonpath={.status.conditions[?(@.type=="Ready")].reason}=ScaledToZero', "scalableapp/keycloak", "--timeout=120s")
-    assert not web_pods()
+    # A pod whose containers have ended stays listed for a moment.
+    assert {pod["status"]["phase"] for pod in web_pods()} <= {"Succeeded", "Failed"}
     plugin("deploy", "-f", "-", "--timeout", "900", text=swap)
     assert Site("keycloak-restored").users() == {"admin", "before"}
 
@@ -191,7 +194,9 @@ def test() -> None:
     kubectl("create", "secret", "generic", "keycloak-keys", "--from-literal=KC_BOOTSTRAP_ADMIN_USERNAME=admin",
             f"--from-literal=KC_BOOTSTRAP_ADMIN_PASSWORD={PASSWORD}")
     plugin("deploy", "-f", "-", "--timeout", "900", text=json.dumps(manifest()))
-    assert_no_pod_has_crashed()
+    # In an empty database, both pods may create Liquibase's own table before it can lock anything. The loser starts again.
+    assert all("attempting to create the database changelog table" in log and ("duplicate key" in log or "already exists" in log)
+               for log in logs_of_crashes())
     site = Site("keycloak")
     site.admin("/realms/master/users", "POST", {"username": "before"})
     switch_over(site)
