@@ -207,9 +207,10 @@ TEST_F(ReleaseHistory, RollbackRestoresEveryFieldOfThePrograms) {
             return std::ranges::any_of(
                 prefixes, [&](const char* one) { return field.path.starts_with(one); });
         };
+        // A rollback keeps `web.rollout`, or it would run beside the release that it replaces.
         if (!isUnder({"web.", "workers", "jobs", "env", "runAsUser"}) ||
             isUnder({"web.replicas", "web.autoscaling", "web.canary", "web.restartOnConfigChange",
-                     "web.warmUpSeconds", "web.overrides.imagePullSecrets"})) {
+                     "web.warmUpSeconds", "web.overrides.imagePullSecrets", "web.rollout"})) {
             continue;
         }
         for (const auto& spec : field.specs) {
