@@ -154,7 +154,7 @@ bool wasStoppedByHand(const Json& status) {
            });
 }
 
-// Once the release has failed, somebody has to act.
+// The interruption of a failed release is an outage, because it needs intervention.
 bool isInterruptedAsExpected(const Json& status) {
     const auto& releases = base::arrayAt(status, "/web/releases");
     return reportsFlag(status, "/recreate/interrupted") &&
