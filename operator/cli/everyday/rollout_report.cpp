@@ -10,6 +10,7 @@
 #include "cli/common/interrupt.h"
 #include "cli/common/target.h"
 #include "cli/common/tier_lists.h"
+#include "cli/pods/missing_log.h"
 #include "cli/status/causes.h"
 #include "cli/status/stale_secrets.h"
 #include "cli/status/status_reader.h"
@@ -86,10 +87,8 @@ std::string addressOfSite(const Json& app) {
     return out;
 }
 
-constexpr const char* kLogIsGone = "unable to retrieve container logs";
-
 // The kubelet may have restarted the container and removed the ended one, before the pod's status
-// shows that. The next one then has the same crash.
+// shows that. The next one then has the same crash, but may not have written its log yet.
 kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kube::ObjectKey& pod,
                                                  const std::string& container, bool isCurrent) {
     constexpr int kMostAttempts = 10;
@@ -98,7 +97,7 @@ kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kub
         auto log = client.getRaw(podType().path(pod) + "/log?tailLines=21&container=" + container +
                                      (isCurrent ? "" : "&previous=true"),
                                  {});
-        const bool mayAppear = log ? log->starts_with(kLogIsGone) || (attempt > 1 && log->empty())
+        const bool mayAppear = log ? isErrorInPlaceOfLog(*log) || log->empty()
                                    : log.error().is(kube::ErrorKind::BadRequest);
         if (!mayAppear || attempt == kMostAttempts ||
             !sleepUnlessInterrupted(std::chrono::milliseconds(500))) {
@@ -120,11 +119,12 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     const auto pod = (*found)->json();
     const auto status = cause.container.empty() ? api::mainContainerStatus(pod)
                                                 : api::containerStatus(pod, cause.container);
-    if (!status.exit && !status.lastExit) {
+    // The kubelet can lose the last state together with the container that it removes.
+    if (!status.exit && !status.lastExit && status.restarts == 0) {
         return;
     }
     const auto log = logOfEndedContainer(app.client, key, status.name, status.exit.has_value());
-    if (!log || log->starts_with(kLogIsGone)) {
+    if (!log || isErrorInPlaceOfLog(*log)) {
         std::cout << "The log of " << cause.pod << " cannot be read"
                   << (log ? "" : ": " + log.error().str()) << '\n';
         return;

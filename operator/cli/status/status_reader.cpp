@@ -9,6 +9,7 @@
 
 #include "api/labels.h"
 #include "chaos/model/kinds.h"
+#include "cli/pods/missing_log.h"
 #include "cli/status/operator_presence.h"
 #include "cli/status/out_of_date.h"
 #include "cli/status/stale_secrets.h"
@@ -75,8 +76,7 @@ std::string lastLines(kube::Client& client, const std::string& namespace_, const
     target += program.container.empty() ? "" : "&container=" + program.container;
     target += program.endedBefore ? "&previous=true" : "";
     auto text = client.getRaw(target, {});
-    // What the kubelet says in the place of a log that is gone is nobody's last word.
-    return text && !text->starts_with("unable to retrieve container logs") ? *text : "";
+    return text && !isErrorInPlaceOfLog(*text) ? *text : "";
 }
 
 }  // namespace

@@ -434,6 +434,11 @@ def a_rollback_crashes(words: list[str], shop: Shop) -> None:
     assert shop.run(*words, "shop", code=1).count(CAUSE) == 1
 
 
+def the_kubelet_has_lost_the_last_state(shop: Shop) -> None:
+    shop.deploy()
+    assert f"  {CAUSE}\n" in shop.deploy("--image", "shop:crash-unrecorded", code=1)
+
+
 def values_are_hidden_unless_asked_for(shop: Shop) -> None:
     shop.change("variable", "first")
     shop.deploy()
@@ -470,7 +475,7 @@ def cases() -> dict[str, Callable[[Shop], None]]:
                a_fix_with_a_slow_migration_follows_a_crash, the_next_file_removes_what_a_rollback_restored,
                an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret, a_secret_that_will_be_overwritten_is_set,
                additions_of_others_are_named, an_application_was_created_by_another_tool,
-               the_next_file_removes_the_arguments_of_an_image_rollback]
+               the_next_file_removes_the_arguments_of_an_image_rollback, the_kubelet_has_lost_the_last_state]
     return {story.__name__: story for story in stories} | {
         f"{story.__name__} ({' '.join(words)})": partial(story, words)
         for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}

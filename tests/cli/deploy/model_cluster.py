@@ -1,9 +1,11 @@
 """The real operator on the empty API server at $KUBECONFIG, with a model of Kubernetes' controllers and of the kubelet.
 
 Words in a pod decide its fate: an image with "missing" cannot be pulled, one with "slow" starts late, and a program with "crash" in its
-image, arguments or variables exits. `started` has the image and the variables that each running container has read.
+image, arguments or variables exits, with "unrecorded" leaving no last state.
+`started` has the image and the variables that each running container has read.
 """
 import base64
+import collections
 import hashlib
 import http.server
 import json
@@ -21,6 +23,8 @@ GROUPS = {"deployments": "apis/apps/v1", "replicasets": "apis/apps/v1", "statefu
           "scalableapps": "apis/scalableapp.dev/v1alpha1"}
 CRASH_LOG = ["starting", "ValueError: the cause", "API_TOKEN=hush-hush", "failed to boot"]
 REVISION = "deployment.kubernetes.io/revision"
+# What a kubelet answers while it replaces a container.
+LOGS_AT_A_RESTART = [b"", b"unable to retrieve container logs for containerd://0123", b'failed to try resolving symlinks in path "/var/log"']
 RETRY_SECONDS = {"crash": 1.5, "config": 8.0, "pull": 8.0, "starting": 0.5, "slow": 10.0}
 
 
@@ -216,6 +220,8 @@ class Controllers:
                 phase, retry = "Running", "crash"
                 status |= {"state": {"waiting": {"reason": "CrashLoopBackOff"}}, "lastState": {"terminated": end},
                            "restartCount": sum(one["restartCount"] + 1 for one in before.get("containerStatuses", []))}
+                if "unrecorded" in container["image"]:
+                    del status["lastState"]
             else:
                 phase = "Running"
                 status |= {"state": {"running": {"startedAt": now()}}, "ready": True, "started": True}
@@ -228,7 +234,7 @@ class Controllers:
 
 def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServer:
     """Adds the pods' logs, for which the API server would ask a kubelet."""
-    asked: set[tuple[str, str]] = set()
+    asked: collections.Counter[tuple[str, str]] = collections.Counter()
 
     class Front(http.server.BaseHTTPRequestHandler):
         def answer(self) -> tuple[int, str, bytes]:
@@ -237,10 +243,11 @@ def front_for_plugin(controllers: Controllers) -> http.server.ThreadingHTTPServe
             if words[-1] != "log":
                 headers = {name: self.headers[name] for name in ("Accept", "Content-Type") if name in self.headers}
                 return controllers.api.raw(self.command, self.path, body or None, headers)
-            if "previous=true" in self.path and (words[-4], words[-2]) not in asked:
-                asked.add((words[-4], words[-2]))  # as if the kubelet had just removed that container
-                return 200, "text/plain", b"unable to retrieve container logs for containerd://0123"
-            lines = controllers.logs.get((words[-4], words[-2]), [])
+            pod = words[-4], words[-2]
+            if "tailLines=21" in self.path and asked[pod] < len(LOGS_AT_A_RESTART):
+                asked[pod] += 1
+                return 200, "text/plain", LOGS_AT_A_RESTART[asked[pod] - 1]
+            lines = controllers.logs.get(pod, [])
             return 200, "text/plain", "".join(
                 (line if "timestamps" in self.path else line.split(" ", 1)[1]) + "\n" for line in lines).encode()
 

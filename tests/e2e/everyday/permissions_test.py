@@ -52,7 +52,7 @@ def a_pipeline_has_all_that_it_needs() -> None:
     said += plugin("pipeline", "sa deploy -f shop.yaml --timeout 120")
     write_manifest({**spec, "web": {**WEB, **CRASH}})
     crash = plugin("pipeline", "sa deploy -f shop.yaml --timeout 200", code=1)
-    assert "change Deployment shop-web" in crash and "cannot log in with SMTP_LOGIN=***" in crash
+    assert "change Deployment shop-web" in crash and "cannot log in with SMTP_LOGIN=***" in crash, crash
     # At the moment of a restart, the status has no line of the log.
     plugin("pipeline", "for try in $(seq 30); do sa status shop >said; cat said; grep -qF 'LOGIN=***' said && exit; sleep 1; done; exit 1")
     said += crash + plugin("pipeline", "sa release rollback shop --timeout 120")
