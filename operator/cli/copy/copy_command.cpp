@@ -11,7 +11,6 @@
 #include "cli/copy/follower.h"
 #include "cli/copy/preconditions.h"
 #include "cli/copy/report.h"
-#include "cli/database/restore_command.h"
 #include "plan/common/annotations.h"
 #include "plan/copy/copy.h"
 #include "plan/database/names.h"
@@ -81,10 +80,8 @@ class Run {
         const bool isText = globals_.output == "text";
         (isText ? std::cout : std::cerr) << commentsOn(draft, source_.app, flags_);
         // A manifest that goes straight to a file or to kubectl is not read, and this can harm the source.
-        for (const auto& note : draft.notes) {
-            if (isText && isatty(STDOUT_FILENO) == 0 && note.starts_with(kAddressesInData)) {
-                std::cerr << "note: " << note << "\n";
-            }
+        if (isText && isatty(STDOUT_FILENO) == 0 && !draft.riskToSource.empty()) {
+            std::cerr << "note: " << draft.riskToSource << "\n";
         }
         std::cout << render(draft.manifest, isText ? "yaml" : globals_.output);
         return kOk;

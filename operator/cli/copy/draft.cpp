@@ -200,10 +200,12 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
     if (!flags.mask) {
         out.note("its data is not masked: --mask");
     }
-    out.note(std::string(kAddressesInData) +
-             (flags.isolate ? "; a NetworkPolicy blocks them if the cluster enforces it, which the "
-                              "copy's status tells"
-                            : "; to block them: --isolate"));
+    out.riskToSource =
+        std::string(kAddressesInData) +
+        (flags.isolate ? "; a NetworkPolicy blocks them if the cluster enforces it, which the "
+                         "copy's status tells"
+                       : "; to block them: --isolate");
+    out.note(out.riskToSource);
     if (inBucket) {
         return restoreFromBucket(source, flags, restored->at("restore"), spec, out);
     }

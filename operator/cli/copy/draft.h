@@ -30,6 +30,7 @@ struct Draft {
     base::Json manifest = {};
     std::vector<std::string> leftOut = {};  // each with the way to ask for it
     std::vector<std::string> notes = {};
+    std::string riskToSource = {};  // one of the notes
     // That its pods need and the operator does not create.
     std::set<std::string> secrets = {};
     std::set<std::string> configMaps = {};
