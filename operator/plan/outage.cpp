@@ -33,6 +33,22 @@ bool reportsFlag(const Json& object, const char* pointer) {
     return base::boolAt(object, pointer).value_or(false);
 }
 
+const Json* setNamed(const Json& status, std::string_view name) {
+    const auto& sets = base::arrayAt(status, "/sets");
+    const auto found = std::ranges::find_if(
+        sets, [&](const Json& set) { return base::viewAt(set, "/name") == name; });
+    return found == sets.end() ? nullptr : &*found;
+}
+
+// Members that were added and have never served take nothing away from visitors.
+int64_t establishedMembers(const Json& set) {
+    return base::intAt(set, "/size").value_or(0) - base::intAt(set, "/starting").value_or(0);
+}
+
+bool isStartingSet(const Json* set) {
+    return set != nullptr && set->contains("starting") && establishedMembers(*set) == 0;
+}
+
 bool servesWithOnePod(const TierInStatus& tier) {
     return reportsReadyPod(tier.summary) && tier.condition.reason != "NoServers";
 }
@@ -51,7 +67,8 @@ bool shardsServeVisitors(const TierInStatus& tier) {
         const auto* members = base::intAt(cluster, "/number") == 0
                                   ? base::at(tier.status, "/database")
                                   : base::at(cluster, "/database");
-        if (members != nullptr) {
+        if (members != nullptr &&
+            !isStartingSet(setNamed(tier.status, base::viewAt(cluster, "/name")))) {
             allHaveReadyPods = allHaveReadyPods && reportsReadyPod(*members);
             allHavePrimaries = allHavePrimaries && members->contains("primary");
             oneAwaitsStandby = oneAwaitsStandby || reportsFlag(*members, "/writesWithoutStandby");
@@ -67,21 +84,37 @@ bool oneRegionWrites(const TierInStatus& tier) {
 
 // A full cache or queue refuses only some requests, which the error rate shows.
 bool cacheServesVisitors(const TierInStatus& tier) {
-    return tier.condition.reason != "NoPrimary" &&
-           std::ranges::all_of(base::arrayAt(tier.status, "/sets"), [](const Json& set) {
-               return base::viewAt(set, "/tier") != "cache" || reportsReadyPod(set);
-           });
+    bool allHaveReadyPods = true;
+    bool allHavePrimaries = true;
+    bool oneStarts = false;
+    for (const auto& set : base::arrayAt(tier.status, "/sets")) {
+        if (base::viewAt(set, "/tier") != "cache") {
+            continue;
+        }
+        const bool starts = isStartingSet(&set);
+        oneStarts = oneStarts || starts;
+        allHaveReadyPods = allHaveReadyPods && (starts || reportsReadyPod(set));
+        allHavePrimaries = allHavePrimaries && (starts || set.contains("primary"));
+    }
+    return allHaveReadyPods &&
+           (tier.condition.reason != "NoPrimary" || (oneStarts && allHavePrimaries));
 }
 
 bool brokersHaveMajority(const TierInStatus& tier) {
     return std::ranges::all_of(base::arrayAt(tier.status, "/sets"), [](const Json& set) {
         return base::viewAt(set, "/tier") != "queue" ||
-               2 * base::intAt(set, "/ready").value_or(0) > base::intAt(set, "/size").value_or(0);
+               2 * base::intAt(set, "/ready").value_or(0) > establishedMembers(set);
     });
 }
 
+// The summary of an external bucket says so, and that of an external database has only its Secret.
+bool isExternalServer(const Json& summary) {
+    return base::viewAt(summary, "/summary") == "external" ||
+           (summary.contains("secretName") && !summary.contains("summary"));
+}
+
 bool bucketServesVisitors(const TierInStatus& tier) {
-    return tier.isTrue() || base::viewAt(tier.summary, "/summary") == "external";
+    return tier.isTrue() || isExternalServer(tier.summary);
 }
 
 struct NeededTier {
@@ -189,10 +222,47 @@ void markTierWithoutPods(Json& status, const char* tier) {
     }
 }
 
+// The members of `set` that have never served, given its entry in the previous status.
+int64_t startingMembers(const Json& set, const Json* before, bool tierServes) {
+    const int64_t size = base::intAt(set, "/size").value_or(0);
+    const int64_t established = before == nullptr ? 0 : establishedMembers(*before);
+    // Ready members of a new set still have to elect a primary.
+    if (established == 0 && !set.contains("primary") && !(tierServes && reportsReadyPod(set))) {
+        return size;
+    }
+    return std::max<int64_t>(0,
+                             size - std::max(established, base::intAt(set, "/ready").value_or(0)));
+}
+
+void recordStartingMembers(Json& status, const Json* before) {
+    if (!status.contains("sets")) {
+        return;
+    }
+    for (auto& set : status["sets"]) {
+        const auto condition =
+            conditionInStatus(status, conditionTypeOfTier(base::viewAt(set, "/tier")));
+        const auto* earlier =
+            before == nullptr ? nullptr : setNamed(*before, base::viewAt(set, "/name"));
+        set.erase("starting");
+        if (const int64_t count = startingMembers(set, earlier, condition.status == api::kTrue);
+            count > 0) {
+            set["starting"] = count;
+        }
+    }
+}
+
+// Also a server of our own that replaces an external one.
+bool isNewTier(const Json* before, const Json& summary, const char* tier) {
+    const auto* earlier = before == nullptr ? nullptr : tierSummaryIn(*before, tier);
+    return earlier == nullptr || isListedAsStarting(*before, tier) ||
+           (isExternalServer(*earlier) && !isExternalServer(summary));
+}
+
 }  // namespace
 
 void recordStartingTiers(Json& status, const Json& app) {
     const auto* before = base::at(app, "/status");
+    recordStartingMembers(status, before);
     std::vector<std::string> starting;
     for (const auto& needed : kNeededTiers) {
         const auto* summary = tierSummaryIn(status, needed.name);
@@ -200,8 +270,7 @@ void recordStartingTiers(Json& status, const Json& app) {
             continue;
         }
         const auto tier = tierInStatus(status, *summary, needed.name);
-        const bool isNew = before == nullptr || tierSummaryIn(*before, needed.name) == nullptr ||
-                           isListedAsStarting(*before, needed.name);
+        const bool isNew = isNewTier(before, *summary, needed.name);
         bool hasStarted = needed.startsByCondition ? tier.isTrue() : needed.serves(tier);
         // Web pods can be ready hours before a restored database is.
         if (needed.name == std::string_view("web") && !writesGoElsewhere(status)) {
@@ -234,6 +303,24 @@ std::map<std::string, bool> tiersDown(const Json& status) {
         }
     }
     return out;
+}
+
+bool regionsAwaitOnlyEmptyClusters(const Json& status) {
+    bool awaitsOne = false;
+    for (const auto& cluster : base::arrayAt(status, "/geo/clusters")) {
+        if (reportsFlag(cluster, "/inSync")) {
+            continue;
+        }
+        const auto number = base::intAt(cluster, "/number");
+        const auto& shards = base::arrayAt(status, "/sharding/shards");
+        if (number == 0 || shards.empty() || std::ranges::any_of(shards, [&](const Json& shard) {
+                return base::intAt(shard, "/cluster") == number;
+            })) {
+            return false;
+        }
+        awaitsOne = true;
+    }
+    return awaitsOne;
 }
 
 Json withCurrentPods(Json status, const std::vector<Json>& children) {

@@ -15,8 +15,8 @@
 
 namespace plan {
 
-// Sets `startingTiers`, given the object with its previous status. The list is kept there, so that
-// a restart of the operator does not turn an outage into a first start.
+// Sets `startingTiers` and `sets[].starting`, given the object with its previous status. They are
+// kept there, so that a restart of the operator does not turn an outage into a first start.
 void recordStartingTiers(base::Json& status, const base::Json& app);
 
 // False while nobody expects the application to serve: in its first start, in maintenance, while
@@ -26,6 +26,9 @@ bool isInService(const base::Json& status);
 
 // An entry for each tier that visitors depend on. None is down unless the application is in service.
 std::map<std::string, bool> tiersDown(const base::Json& status);
+
+// The regions are out of sync only in clusters without a shard, so a failover would lose nothing.
+bool regionsAwaitOnlyEmptyClusters(const base::Json& status);
 
 // For a status that no plan renews. Its tiers get the ready pods that their workloads have now, and
 // one without any no longer serves.

@@ -44,6 +44,11 @@ GaugeValues readyPodValues(const base::Json& status) {
             out[tier.name] = static_cast<double>(*ready);
         }
     }
+    for (const auto& cluster : base::arrayAt(status, "/sharding/clusters")) {
+        if (const auto ready = base::intAt(cluster, "/database/ready")) {
+            out["sharding"] += static_cast<double>(*ready);
+        }
+    }
     return out;
 }
 
@@ -58,6 +63,10 @@ GaugeValues startingValues(const base::Json& status) {
         out[base::textAt(tier, "")] = 1;
     }
     return out;
+}
+
+GaugeValues emptyClustersValue(const base::Json& status) {
+    return plan::regionsAwaitOnlyEmptyClusters(status) ? GaugeValues{{"", 1}} : GaugeValues();
 }
 
 GaugeValues inServiceValue(const base::Json& status) {
@@ -102,6 +111,10 @@ constexpr auto kOutageGauges = std::to_array<plan::StatusMetric>(
       "tier", downValues},
      {"scalableapp_tier_starting", "1 for each tier in the ScalableApp's status.startingTiers",
       "tier", startingValues},
+     {"scalableapp_regions_await_empty_clusters",
+      "1 while the ScalableApp's regions are out of sync only in clusters without a shard, else "
+      "absent",
+      "", emptyClustersValue},
      {"scalableapp_in_service",
       "0 in the ScalableApp's first start, in maintenance, while a release interrupts it as "
       "expected, and while it is scaled to zero, else 1",

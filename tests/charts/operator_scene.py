@@ -112,7 +112,7 @@ class Patroni(http.server.ThreadingHTTPServer):
 class Application:
     def __init__(self, operator: Operator, name: str, spec: dict[str, Any], database_address: str) -> None:
         self.name, self._operator, self._database_address = name, operator, database_address
-        self.ready: dict[str, int] = {}  # the ready pods of a tier, if not all are
+        self.ready: dict[str, int] = {}  # the ready pods of a tier or a workload, if not all are
         self.crashing = ""  # a tier
         self._done: dict[str, Any] = {}
         operator.api("scalableapps", "POST", {"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp", "metadata": {"name": name},
@@ -151,7 +151,7 @@ class Application:
     def _run(self, plural: str, workload: Any) -> None:
         about, spec = workload["metadata"], workload["spec"]
         name, tier, template, wanted = about["name"], about["labels"]["scalableapp.dev/tier"], spec["template"], spec.get("replicas", 1)
-        ready = min(wanted, self.ready.get(tier, wanted))
+        ready = min(wanted, self.ready.get(name, self.ready.get(tier, wanted)))
         state = (about["uid"], about["generation"], wanted, ready, self.crashing)
         if self._done.get(name) == state:
             return

@@ -139,6 +139,20 @@ class States(unittest.TestCase):
         self.hold(5, "LoadBalancerReady", "False")
         self.assert_pages(lambda: self.hold_with_pods(5, "web", 0))
 
+    def test_a_session_store_pages_only_after_it_has_served(self) -> None:
+        def hold_with_sessions(minutes: float, ready: int) -> None:
+            self.app.ready["shop-sessions"] = ready
+            self.hold_when(minutes, lambda status: [one["ready"] for one in status["sets"]] == [1, ready])
+
+        self.create(cache={"purpose": "Cache", "highlyAvailable": False})
+        self.hold_when(3, lambda status: "startingTiers" not in status and status["sets"])
+        self.app.edit(cache={"purpose": "CacheAndSession"})
+        hold_with_sessions(3, 0)
+        self.operator.restart()
+        hold_with_sessions(3, 0)
+        hold_with_sessions(1, 1)
+        self.assert_pages(lambda: hold_with_sessions(3, 0))
+
     def test_an_outage_during_a_rollout_pages(self) -> None:
         self.start()
         self.app.ready["web"] = 2

@@ -6,43 +6,16 @@
 
 #include "plan/database/members.h"
 #include "plan/database/two_clusters.h"
+#include "plan/outage_watch.h"
 #include "plan/queue_limits.h"
 
 namespace database_test {
 namespace {
 
-using base::Json;
+using plan_test::OutageWatch;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::IsEmpty;
-
-// Keeps the last status as the reconciler does. The web pods are always ready.
-class OutageWatch {
-  public:
-    std::vector<std::string> downIn(Json status) {
-        status["web"]["ready"] = 1;
-        plan::recordStartingTiers(status, object_);
-        std::vector<std::string> out;
-        for (const auto& [tier, isDown] : plan::tiersDown(status)) {
-            if (isDown) {
-                out.push_back(tier);
-            }
-        }
-        object_["status"] = std::move(status);
-        return out;
-    }
-
-    std::vector<std::string> downWith(const api::ScalableApp& spec, const plan::Observed& seen) {
-        return downIn(plan::planApp(spec, seen).status);
-    }
-
-    std::vector<std::string> starting() const {
-        return object_.at("status").value("startingTiers", std::vector<std::string>());
-    }
-
-  private:
-    Json object_ = Json::object();
-};
 
 TEST(DatabaseOutage, BeginsOnlyAfterItHasServed) {
     const auto spec = app(R"({"replicas": 2})");
@@ -120,6 +93,48 @@ TEST_F(ClusterOutage, InAStandbyRegionIsThatNoRegionWrites) {
     regionsReport(R"({"state": "Following", "writable": false, "term": 1, "peerWrites": false,
                       "reason": "PeerUnreachable"})");
     EXPECT_THAT(down(), ElementsAre("geo"));
+}
+
+TEST_F(ClusterOutage, IsNotAFurtherClusterThatDoesNotStart) {
+    for (const char* standbys : {"0", "1"}) {
+        tags_["shards"]["shards"] = {0, 0};
+        change(R"({"database": {"replicas": 0, "sharding": {"clusters": 1}}})");
+        EXPECT_THAT(down(), IsEmpty());
+        down_ = {"shop-pg-s1"};
+        change(std::string(R"({"database": {"sharding": {"clusters": 2}, "replicas": )") +
+               standbys + "}}");
+        EXPECT_THAT(down(), IsEmpty()) << standbys;
+    }
+}
+
+TEST(ShardOutage, IsNotANewClusterWhileTheOthersGetTheirFirstStandby) {
+    auto status = *base::parseJson(R"({
+        "conditions": [{"type": "DatabaseReady", "status": "True"}, {"type": "ShardsReady", "status": "True"}],
+        "database": {"ready": 1, "primary": "shop-pg-0"},
+        "sharding": {"clusters": [{"number": 0, "name": "shop-pg"}]},
+        "sets": [{"name": "shop-pg", "tier": "database", "size": 1, "ready": 1, "primary": "shop-pg-0"}]})");
+    OutageWatch watch;
+    EXPECT_THAT(watch.downIn(status), IsEmpty());
+    status["conditions"][1]["status"] = "False";
+    status["database"]["writesWithoutStandby"] = true;
+    status["sharding"]["clusters"].push_back(
+        {{"number", 1}, {"name", "shop-pg-s1"}, {"database", {{"ready", 0}}}});
+    status["sets"].push_back(
+        {{"name", "shop-pg-s1"}, {"tier", "sharding"}, {"size", 2}, {"ready", 0}});
+    EXPECT_THAT(watch.downIn(status), IsEmpty());
+}
+
+TEST_F(ClusterOutage, RegionsMayAwaitAClusterUntilItHasAShard) {
+    bothReport("Primary");
+    tags_["shards"]["shards"] = {0, 0};
+    change(kInEast);
+    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
+    furtherTags_["region"]["inSync"] = false;
+    advance();
+    EXPECT_TRUE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
+    tags_["shards"]["shards"] = {0, 1};
+    advance();
+    EXPECT_FALSE(plan::regionsAwaitOnlyEmptyClusters(reconcile().status));
 }
 
 TEST(QueueLimits, HaveTheNamesOfTheBrokers) {
