@@ -244,12 +244,13 @@ spec:
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     entry: {description: "Tier that the public Service routes to.", type: string, enum: [Web, LoadBalancer]}
                     errors:
-                      description: "Present while 5 % or more of the requests get a 5xx status or the static response, or are abandoned during an overload."
+                      description: "Present while 5 % or more of the requests fail."
                       type: object
                       properties:
                         percent: {<<: *count, description: "Their share in the last 10 to 20 seconds."}
                         since: {<<: *time, description: "When they began."}
                         seenAt: {<<: *time, description: "When the share was measured."}
+                        hanging: {description: "True once requests have waited in vain for 75 seconds, and no web pod has answered any.", type: boolean}
                 maintenance:
                   description: "Present while `maintenance.enabled` is set."
                   type: object
@@ -610,6 +611,7 @@ spec:
                       id: {description: "Name of the set within its tier: `main`, `s1` and so on, `cache` or `sessions`.", type: string, maxLength: 63}
                       size: {<<: *pods, description: "Desired number of members."}
                       ready: {<<: *pods, description: "Number of ready members."}
+                      starting: {<<: *pods, description: "Number of added members that have not served yet. They fire no critical alert. Absent if none."}
                       outdated: {<<: *pods, description: "Number of members that still have to be replaced. Absent if none."}
                       primary: {description: "The pod that accepts writes; absent while none does.", type: string, maxLength: 253}
                       binding: {description: "The Secret with the application's address and login.", type: string, maxLength: 253}

@@ -73,6 +73,8 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
         request_.version(11);
         request_.set(http::field::host,
                      server_.address().is_v6() ? "[" + question.address + "]" : question.address);
+        // An edge passes it on, and the load balancers then do not take the poll for a visitor.
+        request_.set(http::field::user_agent, "scalableapp-probe/operator");
         request_.keep_alive(pool.keepsConnections());
         if (!question.user.empty()) {
             request_.set(http::field::authorization,

@@ -64,9 +64,9 @@ tests:
       - {series: 'scalableapp_availability_target_percent{namespace="ns", name="slow"}', values: '99.9x90'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="slow", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+9900x90'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="slow", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+100x90'}
-      - {series: 'scalableapp_availability_target_percent{namespace="ns", name="outage"}', values: '99.9x90'}
+      - {series: 'scalableapp_availability_target_percent{namespace="ns", name="outage"}', values: '99.99x90'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="outage", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+10000x90'}
-      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="outage", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x60 2000+2000x9 20000x19'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="outage", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x60 400+400x9 4000x19'}
       - {series: 'scalableapp_availability_target_percent{namespace="ns", name="maintained"}', values: '99.9x90'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="maintained", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+10000x90'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="maintained", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x60 2000+2000x9 20000x19'}

@@ -25,6 +25,10 @@ foreach(class Full ShortWait)
   set_tests_properties(unit.ProxyOverload.${class} PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 endforeach()
 set(with ${PROJECT_SOURCE_DIR}/tests/servers/with)
+set(outcomes python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/overload/outcomes_test.py $<TARGET_FILE:kubectl-scalableapp>)
+add_test(NAME unit.RequestOutcomes.Counts COMMAND ${outcomes} Counts)
+add_test(NAME unit.RequestOutcomes.Leaving COMMAND ${with} haproxy -- ${outcomes} Leaving)
+set_tests_properties(unit.RequestOutcomes.Counts unit.RequestOutcomes.Leaving PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 foreach(class FullTable Abandoned Surge)
   add_test(NAME unit.Proxies.${class} COMMAND ${with} haproxy nginx -- ${proxies} ${class})
   set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
@@ -43,6 +47,7 @@ foreach(file client response)
   set_tests_properties(unit.Http.Newer.${file} PROPERTIES LABELS unit TIMEOUT 300 SKIP_REGULAR_EXPRESSION "OK .skipped=")
 endforeach()
 foreach(test whole_site.AnyHeaders whole_site.Steps whole_site.Browsers whole_site.Rushes kept.Kept
+             expired.Withdrawals expired.WithdrawalsInTheBackground expired.Failures
              sites.Django sites.Rails sites.SocketIo sites.Next)
   string(REGEX MATCH "(.*)[.](.*)" _ ${test})
   add_test(NAME unit.Http.Edge.${CMAKE_MATCH_2}

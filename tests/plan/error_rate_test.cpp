@@ -7,6 +7,7 @@
 #include "cli/status/status_view.h"
 #include "plan/balancing.h"
 #include "plan/loadbalancer/errors.h"
+#include "plan/loadbalancer/hang.h"
 #include "plan/objects.h"
 
 namespace error_rate_test {
@@ -134,6 +135,79 @@ TEST_F(ErrorRate, AnOverloadIsBlamedOnlyForMostOfTheErrors) {
     seen_.countedLately["lb/usage"] = {{"shed", 10}};
     EXPECT_EQ(during(45s, 50, 100), "ServerErrors");
     EXPECT_EQ(during(5s, 12, 100), "PodsOverloaded");
+}
+
+TEST_F(ErrorRate, ProbesHideNoErrorsAndAreNone) {
+    seen_.countedLately["lb/usage"] = {{"failed", 3}, {"probes", 97}};
+    EXPECT_EQ(during(45s, 3, 100), "ServerErrors");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message, HasSubstr("100 % of"));
+    seen_.countedLately["lb/usage"] = {{"answered", 1}, {"probes", 99}};
+    EXPECT_EQ(during(5s, 99, 100), "");
+}
+
+TEST_F(ErrorRate, TheBucketHidesNoErrorsAndAddsNone) {
+    seen_.countedLately["lb/usage"] = {{"answered", 9}, {"failed", 50}, {"bucketFailed", 50}};
+    EXPECT_EQ(during(45s, 50, 59), "");
+    seen_.countedLately["lb/usage"] = {{"answered", 990}, {"failed", 9}, {"bucketAnswered", 990}};
+    EXPECT_EQ(during(45s, 9, 999), "ServerErrors");
+}
+
+TEST_F(ErrorRate, ClientsThatLeaveAreNoOverloadWithoutItsSigns) {
+    seen_.countedLately["lb/usage"] = {
+        {"answered", 20}, {"failed", 80}, {"abandoned", 80}, {"leftLate", 80}};
+    EXPECT_EQ(during(45s, 0, 100), "RequestsHang");
+    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre()) << "some are answered";
+}
+
+// The ages are in seconds: of the last answer, of the first and last arrival, and of the last end.
+plan::PodAnswer usageWithHang(int64_t answered, int64_t first, int64_t last, int64_t end) {
+    constexpr int64_t kNow = 1'800'000'000'000;
+    const auto at = [](int64_t age) { return kNow - 1000 * age; };
+    return {200,
+            base::dumpJson(
+                {{"maxConnections", 9},
+                 {"answered", 7},
+                 {"now", kNow},
+                 {"answeredAt", at(answered)},
+                 {"hung",
+                  {{"requests", 2}, {"first", at(first)}, {"last", at(last)}, {"end", at(end)}}}})};
+}
+
+TEST_F(ErrorRate, AHangIsReportedWithoutARateUntilAPodAnswers) {
+    seen_.answers["loadBalancer/usage/lb"] = usageWithHang(900, 70, 20, 5);
+    EXPECT_EQ(during(5s, 0, 0), "");
+    EXPECT_LE(last_.requeueAfter.value(), 5s);
+    seen_.answers["loadBalancer/usage/lb"] = usageWithHang(905, 75, 25, 10);
+    EXPECT_EQ(during(5s, 0, 0), "RequestsHang");
+    EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
+                HasSubstr(base::formatTime(seen_.now - 75s)));
+    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre(testing::Pair("", 1)));
+    seen_.answers["loadBalancer/usage/lb"] = usageWithHang(0, 80, 30, 15);
+    seen_.countedLately["lb/usage"] = {{"answered", 1}};
+    EXPECT_EQ(during(5s, 0, 1), "");
+    EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre());
+}
+
+bool hangIsOutage(const std::vector<plan::PodAnswer>& balancers) {
+    plan::Observed seen{.children = {}, .now = {}};
+    for (const auto& answer : balancers) {
+        seen.answers["loadBalancer/usage/lb" + std::to_string(seen.answers.size())] = answer;
+    }
+    const auto hang = plan::hangOf(seen);
+    return hang && hang->isOutage;
+}
+
+TEST(Hang, IsAnOutageOnlyIfNothingHarmlessExplainsIt) {
+    EXPECT_TRUE(hangIsOutage({usageWithHang(76, 75, 10, 0)})) << "visitors leave after 10 s";
+    EXPECT_TRUE(hangIsOutage({usageWithHang(76, 75, 60, 0)})) << "they wait for the timeout";
+    EXPECT_TRUE(hangIsOutage({usageWithHang(99, 75, 75, 60), usageWithHang(90, 15, 15, 0)}))
+        << "one visitor a minute, at two balancers";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 299, 200)})) << "one slow export";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 298, 200)})) << "the last long polls";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 260, 245)})) << "a failover, then nobody";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 20, 0), usageWithHang(30, 500, 400, 390)}))
+        << "another balancer got an answer in between";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(999, 900, 700, 690)})) << "nobody has come since";
 }
 
 TEST_F(ErrorRate, SlowResponsesAreNoErrors) {

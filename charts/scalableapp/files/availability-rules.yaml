@@ -4,16 +4,12 @@
   expr: (100 - max by (namespace, name) (scalableapp_availability_target_percent)) / 100
 - record: scalableapp:requests:rate5m
   expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[5m]))
+    avg_over_time(scalableapp:requests:rate1m[255s])
     and on (namespace, name) last_over_time(scalableapp:error_budget:ratio[1h])
     unless on (namespace, name) last_over_time(scalableapp_maintenance[6m])
     unless on (namespace, name) min_over_time(scalableapp:in_service[6m]) == 0
 - record: scalableapp:errors:rate5m
-  expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[5m])
-      or rate(scalableapp_abandoned_requests_total[5m])
-      or label_replace(rate(scalableapp_static_responses_total[5m]), "code", "static", "", ""))
-    and scalableapp:requests:rate5m
+  expr: avg_over_time(scalableapp:errors:rate1m[255s]) and scalableapp:requests:rate5m
 - record: scalableapp:error_budget:burn5m
   expr: scalableapp:errors:rate5m / (scalableapp:requests:rate5m > 0) / scalableapp:error_budget:ratio
 - record: scalableapp:error_budget:burn30m
@@ -37,11 +33,10 @@
 - alert: ScalableAppErrorBudgetFastBurn
   expr: >-
     scalableapp:error_budget:burn1h > 14.4 and scalableapp:error_budget:burn5m > 14.4
-    and scalableapp:errors:rate2m / scalableapp:error_budget:ratio
-      > 14.4 * sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m]))
+    and scalableapp:errors:rate2m / scalableapp:error_budget:ratio > 14.4 * scalableapp:requests:rate2m
     unless on (namespace, name) scalableapp:errors_expected
     unless on (namespace, name) scalableapp:errors_of_canary
-  explainedBy: [Down]
+  explainedBy: [Down, ErrorRateHigh]
   for: 3m
   labels: {severity: critical}
   annotations:
@@ -49,7 +44,7 @@
     description: "Requests fail {{ $value | humanize }} times as often as monitoring.availabilityTarget allows."
 - alert: ScalableAppErrorBudgetSlowBurn
   expr: scalableapp:error_budget:burn6h > 6 and scalableapp:error_budget:burn30m > 6
-  explainedBy: [Down, ErrorBudgetFastBurn]
+  explainedBy: [Down, ErrorBudgetFastBurn, ErrorRateHigh]
   for: 15m
   labels: {severity: warning}
   annotations:

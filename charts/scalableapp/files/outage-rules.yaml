@@ -17,33 +17,60 @@
     unless on (namespace, name) scalableapp_canary_failed_visitors{release="old"} > 0
     unless on (namespace, name) count_over_time(
       (group by (namespace, name) (scalableapp_canary_step{step=~"Testing|Withdrawing"}))[15m:1m]) > 10
-# The operator's two counters have the same labels, so `or` would drop the second without a label of its own.
+# The load balancers decide which requests have failed, and leave probes out. The other rules about errors read the two rates below.
+# The chart expands `recent_rate`, which also has a value if the last minute has only one scrape.
+- record: scalableapp:requests_by_result:rate1m
+  expr: sum by (namespace, name, result) (recent_rate(scalableapp_requests_total))
+- record: scalableapp:requests_are_judged
+  expr: sum by (namespace, name) (scalableapp:requests_by_result:rate1m) > 0
+# HAProxy's own counters stand in while no operator reports, and for load balancers before 0.8.
+# The operator's two older counters have the same labels, so `or` would drop the second without a label of its own.
 - record: scalableapp:errors:rate1m
   expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[1m])
-      or rate(scalableapp_abandoned_requests_total[1m])
-      or label_replace(rate(scalableapp_static_responses_total[1m]), "code", "static", "", ""))
-- record: scalableapp:errors:rate2m
+    sum by (namespace, name) (scalableapp:requests_by_result:rate1m{result="failed"}) and scalableapp:requests_are_judged
+    or sum by (namespace, name) (recent_rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"})
+      or recent_rate(scalableapp_abandoned_requests_total)
+      or label_replace(recent_rate(scalableapp_static_responses_total), "code", "static", "", ""))
+- record: scalableapp:requests:rate1m
   expr: >-
-    sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public", code="5xx"}[2m])
-      or rate(scalableapp_abandoned_requests_total[2m])
-      or label_replace(rate(scalableapp_static_responses_total[2m]), "code", "static", "", ""))
+    sum by (namespace, name) (scalableapp:requests_by_result:rate1m{result!="probe"}) and scalableapp:requests_are_judged
+    or sum by (namespace, name) (recent_rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}))
+- record: scalableapp:errors:rate2m
+  expr: avg_over_time(scalableapp:errors:rate1m[75s])
+- record: scalableapp:requests:rate2m
+  expr: avg_over_time(scalableapp:requests:rate1m[75s])
+# The floor of three a minute keeps a stray 500 from paging a quiet site. A visitor who gave up is no such error.
+- record: scalableapp:notable_errors:rate1m
+  expr: >-
+    scalableapp:errors:rate1m > 0.05
+    or scalableapp:errors:rate1m and sum by (namespace, name) (recent_rate(scalableapp_abandoned_requests_total)) > 0
 # The last report stands during a change of the leader, because the node that took the site down may have had the operator too.
-# A failover that heals takes at most 40 s.
-- alert: ScalableAppDown
+# Load balancers of 0.7 count probes as successes, but do not time them: as many errors as timed requests mean that all pages fail.
+- record: scalableapp:signs_of_outage
   expr: >-
     group by (namespace, name) (
       last_over_time(scalableapp:down[1m]) == 1
       or (last_over_time(scalableapp:down[15m]) == 1 unless on () leader_election_master_status{name="scalableapp-operator"} == 1)
-      or ((scalableapp:errors:rate1m > 0.05)
-        / sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[1m])) > 0.5
+      or ((scalableapp:notable_errors:rate1m / scalableapp:requests:rate1m > 0.5
+          or abs(scalableapp:notable_errors:rate1m / sum by (namespace, name) (recent_rate(scalableapp_timed_responses_total)) - 1) < 0.2
+            unless scalableapp:requests_are_judged)
         unless on (namespace, name) scalableapp:errors_expected
         unless on (namespace, name) scalableapp:errors_of_canary))
-  for: 90s
+# A failover that heals takes at most 40 s, so the signs have to last 90 s. That is not the alert's `for`, because the operator reports
+# a hang only after it has waited itself.
+- alert: ScalableAppDown
+  expr: >-
+    group by (namespace, name) (
+      scalableapp:signs_of_outage and scalableapp:signs_of_outage offset 25s
+        and scalableapp:signs_of_outage offset 55s and scalableapp:signs_of_outage offset 85s
+      or (scalableapp_hanging
+        unless on (namespace, name) scalableapp:errors_expected
+        unless on (namespace, name) scalableapp:errors_of_canary))
+  for: 0s
   labels: {severity: critical}
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} is down"
     description: >-
       {{ with printf "max by (tier) (scalableapp_tier_down{namespace='%s', name='%s'}) == 1" $labels.namespace $labels.name | query -}}
       These tiers do not serve:{{ range sortByLabel "tier" . }} {{ .Labels.tier }}{{ end }}.
-      {{- else }}Most requests fail, or the operator's last report was of a tier that did not serve.{{ end }}
+      {{- else }}Most requests fail or hang, or the operator's last report was of a tier that did not serve.{{ end }}

@@ -30,22 +30,28 @@
     summary: "The condition {{ $labels.type }} of {{ $labels.namespace }}/{{ $labels.name }} has been False for an hour"
     description: "Its message in the status has the cause."
 # One series for each source that an application should have and lacks. A condition that is Unknown counts as a source.
+# Where each ready pod should report, one silent pod is enough.
 - record: scalableapp:missing_metrics
   expr: >-
     group by (namespace, name, source) (
       label_replace(last_over_time(scalableapp_ready_pods{tier="loadBalancer"}[5m]) > 0
-        unless on (namespace, name) haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"},
+        unless on (namespace, name) count by (namespace, name) (
+          group by (namespace, name, pod) (haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}))
+          >= min by (namespace, name) (last_over_time(scalableapp_ready_pods{tier="loadBalancer"}[5m])),
         "source", "LoadBalancerMetrics", "", "")
       or label_replace(scalableapp_ready_pods{tier="loadBalancer"} > 0
         unless on (namespace, name) scalableapp_timed_responses_total
         unless on (namespace, name) scalableapp:errors_expected,
         "source", "ResponseCounts", "", "")
       or label_replace(last_over_time(scalableapp_ready_pods{tier="queue"}[5m]) > 0
-        unless on (namespace, name) rabbitmq_detailed_queue_messages{tier="queue"},
+        unless on (namespace, name) rabbitmq_detailed_queue_messages{tier="queue"}
+        or count by (namespace, name) (min by (namespace, name, pod) (up{tier="queue"}) == 1)
+          < min by (namespace, name) (last_over_time(scalableapp_ready_pods{tier="queue"}[5m])),
         "source", "QueueMetrics", "", "")
-      or label_replace(last_over_time(scalableapp_ready_pods{tier=~"database|pooler|cache"}[5m]) > 0
+      or label_replace(last_over_time(scalableapp_ready_pods{tier=~"database|sharding|pooler|cache"}[5m]) > 0
         and on (namespace, name) last_over_time(scalableapp_exporters_enabled[5m])
-        unless on (namespace, name, tier) {__name__=~"pg_up|pgbouncer_up|redis_up"} == 1,
+        unless on (namespace, name, tier) count by (namespace, name, tier) ({__name__=~"pg_up|pgbouncer_up|redis_up"} == 1)
+          >= min by (namespace, name, tier) (last_over_time(scalableapp_ready_pods[5m])),
         "source", "ExporterMetrics", "", "")
       or label_replace(last_over_time(scalableapp_ready_pods{tier="database"}[5m]) > 0
         unless on (namespace, name) (label_replace(up{tier="database"}, "persistentvolumeclaim", "data-$1", "pod", "(.+)")

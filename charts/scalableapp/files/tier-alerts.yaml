@@ -1,9 +1,11 @@
 # Alerts about the servers of an application. Each waits longer than a rollout or a switchover disturbs its figure.
 # The floor of three errors a minute keeps a single failed request on a quiet site from paging.
+# Of this alert and the fast burn of the error budget, the one that fires first silences the other.
 - alert: ScalableAppErrorRateHigh
   expr: >-
-    (scalableapp:errors:rate2m > 0.05)
-    / sum by (namespace, name) (rate(haproxy_frontend_http_responses_total{tier="loadBalancer", proxy="public"}[2m])) > 0.05
+    (scalableapp:errors:rate2m > 0.05) / scalableapp:requests:rate2m > 0.05
+    unless on (namespace, name) (ALERTS{alertname="ScalableAppErrorBudgetFastBurn", alertstate="firing"}
+      unless on (namespace, name) ALERTS{alertname="ScalableAppErrorRateHigh", alertstate="firing"})
     unless on (namespace, name) scalableapp:errors_expected
     unless on (namespace, name) scalableapp:errors_of_canary
   explainedBy: [Down, CircuitOpen]
@@ -11,7 +13,7 @@
   labels: {severity: critical}
   annotations:
     summary: "{{ $labels.namespace }}/{{ $labels.name }} answers more than 5 % of its requests with an error"
-    description: "{{ $value | humanizePercentage }} of the requests get a 5xx or the static response, or are abandoned at overloaded web pods."
+    description: "{{ $value | humanizePercentage }} of the requests get a 5xx or the static response, or are abandoned after a long wait."
 - alert: ScalableAppSlow
   expr: >-
     (sum by (namespace, name) (rate(scalableapp_slow_responses_total[5m])) > 0.01)

@@ -101,6 +101,7 @@ spec:
           expr: >-
             max by (namespace, name) (scalableapp_regions_in_sync) == 0
             unless on (namespace, name) scalableapp_tier_starting{tier="geo"}
+            unless on (namespace, name) scalableapp_regions_await_empty_clusters
             {{ $unlessDown }}
           for: 5m
           labels: {severity: critical}
@@ -149,6 +150,8 @@ spec:
       {{- end }}
       rules:
         {{- $text := $.Files.Get (printf "files/%s.yaml" $file) }}
+        {{- /* `and` ends the rate of a pod that is gone. */}}
+        {{- $text = regexReplaceAll `recent_rate\(([^()]+)\)` $text "(rate(${1}[1m]) or irate(${1}[5m]) and ${1})" }}
         {{- range $text | replace "$EXCEPTIONS" (join "|" $exceptions) | replace "$IGNORED" (join "|" $ignored) | fromYamlArray }}
         {{- if .record }}
         - record: {{ .record }}

@@ -10,9 +10,39 @@
 namespace plan {
 namespace {
 
+int64_t usageFigure(const base::Json& report, const char* pointer) {
+    constexpr int64_t kLargest = int64_t{1} << 48;  // sums and percentages cannot overflow
+    return std::clamp<int64_t>(base::intAt(report, pointer).value_or(0), 0, kLargest);
+}
+
+RequestOutcomes requestOutcomesIn(const base::Json& report) {
+    const auto age = [&](const char* pointer) {
+        return std::chrono::milliseconds(
+            std::max<int64_t>(0, usageFigure(report, "/now") - usageFigure(report, pointer)));
+    };
+    RequestOutcomes out{.answered = usageFigure(report, "/answered"),
+                        .failed = usageFigure(report, "/failed"),
+                        .probes = usageFigure(report, "/probes"),
+                        .leftLate = usageFigure(report, "/leftLate"),
+                        .bucketAnswered = usageFigure(report, "/bucketAnswered"),
+                        .bucketFailed = usageFigure(report, "/bucketFailed"),
+                        .sinceAnswer = age("/answeredAt")};
+    const HungRequests hung{.count = usageFigure(report, "/hung/requests"),
+                            .sinceFirstArrival = age("/hung/first"),
+                            .sinceLastArrival = age("/hung/last"),
+                            .sinceLastEnd = age("/hung/end")};
+    if (hung.count > 0 && hung.sinceLastArrival < out.sinceAnswer &&
+        hung.sinceLastEnd < kHungRequestsKept) {
+        out.hung = hung;
+    }
+    return out;
+}
+
 std::string proxyUsageDigest(const PodAnswer& answer) {
     const auto usage = proxyUsageIn(answer.body).value_or(ProxyUsage());
+    const auto hung = usage.outcomes ? usage.outcomes->hung : std::nullopt;
     return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "") +
+           (hung ? " hung " + std::to_string(hung->count) : "") +
            (usage.version.empty() ? "" : " " + usage.version);
 }
 
@@ -29,10 +59,7 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
     if (!report || base::intAt(*report, "/maxConnections").value_or(0) <= 0) {
         return std::nullopt;
     }
-    const auto figure = [&](const char* pointer) {
-        constexpr int64_t kLargest = int64_t{1} << 48;  // sums and percentages cannot overflow
-        return std::clamp<int64_t>(base::intAt(*report, pointer).value_or(0), 0, kLargest);
-    };
+    const auto figure = [&](const char* pointer) { return usageFigure(*report, pointer); };
     ProxyUsage out{.connections = figure("/connections"),
                    .maxConnections = figure("/maxConnections"),
                    .maxStreams = figure("/maxStreams"),
@@ -44,6 +71,9 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
     if (base::intAt(*report, "/timed")) {
         out.judged = JudgedResponses{
             .timed = figure("/timed"), .slow = figure("/slow"), .replaced = figure("/static")};
+    }
+    if (base::intAt(*report, "/answered")) {
+        out.outcomes = requestOutcomesIn(*report);
     }
     out.nearlyFull = figure("/crowded") > 0 || out.connections >= nearlyFullAt(out.maxConnections);
     return out;

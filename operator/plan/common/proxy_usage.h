@@ -6,6 +6,7 @@
 // Thread safety: pure functions.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -29,6 +30,30 @@ struct JudgedResponses {
     int64_t replaced = 0;  // by a static response with a status below 500
 };
 
+// A site that gets no further request for so long no longer counts as hanging.
+inline constexpr std::chrono::milliseconds kHungRequestsKept = std::chrono::minutes(10);
+
+// The requests that have waited in vain since one load balancer last got an answer. The times are
+// ages, so that the clocks of the nodes need not agree.
+struct HungRequests {
+    int64_t count = 0;
+    std::chrono::milliseconds sinceFirstArrival{};
+    std::chrono::milliseconds sinceLastArrival{};
+    std::chrono::milliseconds sinceLastEnd{};
+};
+
+// A request is one of the first three, unless its client left early.
+struct RequestOutcomes {
+    int64_t answered = 0;
+    int64_t failed = 0;
+    int64_t probes = 0;
+    int64_t leftLate = 0;  // of the abandoned ones: while the web pods were not overloaded
+    int64_t bucketAnswered = 0;
+    int64_t bucketFailed = 0;
+    std::chrono::milliseconds sinceAnswer{};  // of a web pod
+    std::optional<HungRequests> hung = {};
+};
+
 struct ProxyUsage {
     int64_t connections = 0;
     int64_t maxConnections = 0;
@@ -37,10 +62,11 @@ struct ProxyUsage {
     bool nearlyFull = false;  // at any of the three limits
     // Only load balancers report these counts, which start with the process.
     int64_t refused = 0;    // requests beyond `maxRequests`
-    int64_t abandoned = 0;  // by visitors after a long wait, while the web pods were overloaded
+    int64_t abandoned = 0;  // by visitors after a long wait
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
-    std::optional<JudgedResponses> judged = {};  // from 0.7 on
-    std::string version = {};                    // of an edge's nginx, from 0.8 on
+    std::optional<JudgedResponses> judged = {};    // from 0.7 on
+    std::optional<RequestOutcomes> outcomes = {};  // from 0.8 on
+    std::string version = {};                      // of an edge's nginx, from 0.8 on
 };
 
 // Empty: the text is not such a report.

@@ -11,6 +11,7 @@
 #include "plan/common/proxy_usage.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
+#include "plan/loadbalancer/hang.h"
 #include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
@@ -33,6 +34,7 @@ constexpr auto kSustained = 40s;
 // Bridges a pause between visitors, and an operator restart, after which nothing is counted yet.
 constexpr auto kKeptWithoutResponses = 60s;
 constexpr auto kWhileErrorsLast = 10s;
+constexpr auto kWhileRequestsHang = 5s;
 constexpr auto kReleaseIsRecent = 15min;
 
 void addSeries(std::string_view text, std::string_view series, const char* responses,
@@ -62,14 +64,28 @@ int64_t counterIn(const Counts& counts, const char* name) {
     return found == counts.end() ? 0 : found->second;
 }
 
-int64_t webResponsesIn(const Counts& counts) {
-    return std::max<int64_t>(0,
-                             counterIn(counts, "responses") - counterIn(counts, "bucketResponses"));
+// Load balancers before 0.8 have only HAProxy's own counters, which include probes.
+bool hasOutcomes(const Counts& counts) {
+    return counterIn(counts, "answered") + counterIn(counts, "failed") +
+               counterIn(counts, "probes") >
+           0;
 }
 
 int64_t webErrorsIn(const Counts& counts) {
+    if (hasOutcomes(counts)) {
+        return counterIn(counts, "failed") - counterIn(counts, "bucketFailed");
+    }
     return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors")) +
            counterIn(counts, "abandoned") + counterIn(counts, "static");
+}
+
+int64_t webResponsesIn(const Counts& counts) {
+    if (hasOutcomes(counts)) {
+        return webErrorsIn(counts) + counterIn(counts, "answered") -
+               counterIn(counts, "bucketAnswered");
+    }
+    return std::max<int64_t>(0,
+                             counterIn(counts, "responses") - counterIn(counts, "bucketResponses"));
 }
 
 // By the kinds of failure that were counted.
@@ -85,7 +101,7 @@ std::string failuresInWords(const Counts& counts) {
 
 int64_t errorPercentOf(const Counts& counts) {
     const int64_t responses = webResponsesIn(counts);
-    return responses == 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
+    return responses <= 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
 }
 
 Counts countedByBalancers(const Observed& observed) {
@@ -123,6 +139,15 @@ std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
         .since = before ? before->since : observed.now, .seenAt = observed.now, .percent = percent};
 }
 
+// A quiet site that hangs has too few errors for a rate.
+api::RememberedErrors errorsOfHang(const api::ScalableApp& app, const Hang& hang,
+                                   base::WallTime now) {
+    const auto& before = app.remembered.errors;
+    return {.since = before ? before->since : now - hang.lasted,
+            .seenAt = before && now < before->seenAt + kWhileErrorsLast ? before->seenAt : now,
+            .percent = 100};
+}
+
 // The running release, if it was rolling out when the errors began, or had just done so.
 const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime since) {
     const auto& history = app.remembered.release.history;
@@ -150,15 +175,17 @@ bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
 }
 
 ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observed,
-                             const api::RememberedErrors& errors) {
+                             const api::RememberedErrors& errors, bool hangs) {
     const auto lately = countedByBalancers(observed);
-    const int64_t abandoned = counterIn(lately, "abandoned");
+    const int64_t leftLate = counterIn(lately, "leftLate");
+    const int64_t ofOverload =
+        counterIn(lately, "abandoned") - leftLate + counterIn(lately, "shed");
+    const auto what = hangs ? "requests wait in vain, and no web pod has answered one"
+                            : std::to_string(errors.percent) + " % of " + failuresInWords(lately);
     ExtraCondition out{.type = kErrorRateCondition,
                        .value = true,
                        .reason = "ServerErrors",
-                       .message = std::to_string(errors.percent) + " % of " +
-                                  failuresInWords(lately) + ", since " +
-                                  base::formatTime(errors.since)};
+                       .message = what + ", since " + base::formatTime(errors.since)};
     const auto* release = releaseBefore(app, errors.since);
     const auto dependency = troubledDependency(app, observed);
     if (const auto outlier = outlierCausingErrors(observed); !outlier.empty()) {
@@ -172,7 +199,9 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
         out.message += "; release " + std::to_string(base::intAt(*release, "/number").value_or(0)) +
                        " (" + base::textAt(*release, "/image") + ") began just before, at " +
                        base::textAt(*release, "/startedAt");
-    } else if (2 * (abandoned + counterIn(lately, "shed")) > webErrorsIn(lately)) {
+    } else if (hangs || 2 * leftLate > webErrorsIn(lately)) {
+        out.reason = "RequestsHang";
+    } else if (2 * ofOverload > webErrorsIn(lately)) {
         out.reason = "PodsOverloaded";
         out.message += "; the web pods are overloaded: requests queue, or health checks are slow";
     }
@@ -207,6 +236,14 @@ std::map<std::string, Counts> responseCounts(const Observed& observed) {
             counts.insert(
                 {{"timed", judged->timed}, {"slow", judged->slow}, {"static", judged->replaced}});
         }
+        if (const auto& outcomes = usage.outcomes) {
+            counts.insert({{"answered", outcomes->answered},
+                           {"failed", outcomes->failed},
+                           {"probes", outcomes->probes},
+                           {"leftLate", outcomes->leftLate},
+                           {"bucketAnswered", outcomes->bucketAnswered},
+                           {"bucketFailed", outcomes->bucketFailed}});
+        }
     }
     return out;
 }
@@ -215,9 +252,13 @@ std::vector<CountMetric> responseMetrics() {
     const auto metric = [](const char* name, const char* counter, const char* help) {
         return CountMetric{.name = name, .help = help, .label = "", .series = {{"", counter}}};
     };
-    return {metric("scalableapp_abandoned_requests_total", "abandoned",
-                   "Requests that visitors abandoned after a long wait, while the web pods of the "
-                   "ScalableApp were overloaded"),
+    return {{.name = "scalableapp_requests_total",
+             .help = "Requests at the load balancers of the ScalableApp: those of visitors that "
+                     "were answered or failed, and probes",
+             .label = "result",
+             .series = {{"answered", "answered"}, {"failed", "failed"}, {"probe", "probes"}}},
+            metric("scalableapp_abandoned_requests_total", "abandoned",
+                   "Failed requests of the ScalableApp that visitors abandoned after a long wait"),
             metric("scalableapp_timed_responses_total", "timed",
                    "Requests for the web pods of the ScalableApp whose time the load balancers "
                    "compared with monitoring.slowMilliseconds"),
@@ -229,24 +270,47 @@ std::vector<CountMetric> responseMetrics() {
                    "below 500")};
 }
 
+StatusMetric hangMetric() {
+    return {
+        "scalableapp_hanging",
+        "1 while requests of the ScalableApp wait in vain and no web pod answers any, else absent",
+        "", [](const base::Json& status) {
+            std::map<std::string, double> out;
+            if (base::boolAt(status, "/loadBalancer/errors/hanging").value_or(false)) {
+                out[""] = 1;
+            }
+            return out;
+        }};
+}
+
 bool hasHighErrorRate(const Counts& lately) {
     return webErrorsIn(lately) >= kFewestErrors && errorPercentOf(lately) >= kHighPercent;
 }
 
 void reportErrors(const api::ScalableApp& app, const Observed& observed, TierState& out) {
-    const auto errors = app.maintenance.enabled || isInterrupted(app, observed)
-                            ? std::nullopt
-                            : errorsNow(app, observed);
+    const bool expected = app.maintenance.enabled || isInterrupted(app, observed);
+    const auto hang = expected ? std::nullopt : hangOf(observed);
+    const bool hangs = hang && hang->isOutage;
+    const auto errors = expected ? std::nullopt
+                        : hangs  ? errorsOfHang(app, *hang, observed.now)
+                                 : errorsNow(app, observed);
+    if (hang) {
+        // Time alone can make it an outage, and an answer at another balancer changes no digest.
+        sooner(out.requeueAfter, kWhileRequestsHang);
+    }
     if (errors) {
         out.summary["errors"] = {{"percent", errors->percent},
                                  {"since", base::formatTime(errors->since)},
                                  {"seenAt", base::formatTime(errors->seenAt)}};
         sooner(out.requeueAfter, kWhileErrorsLast);
     }
+    if (hangs) {
+        out.summary["errors"]["hanging"] = true;
+    }
     const bool was = api::findCondition(app.conditions, kErrorRateCondition) != nullptr;
-    const bool is = errors && errors->seenAt >= errors->since + kSustained;
+    const bool is = errors && (hangs || errors->seenAt >= errors->since + kSustained);
     if (is) {
-        out.conditions.push_back(highErrorRate(app, observed, *errors));
+        out.conditions.push_back(highErrorRate(app, observed, *errors, hangs));
     }
     if (was != is) {
         out.events.push_back(
@@ -254,7 +318,7 @@ void reportErrors(const api::ScalableApp& app, const Observed& observed, TierSta
              .reason = is ? kErrorRateCondition : "ErrorRateNormal",
              .action = "Balance",
              .note = std::string(kBalancerTier) + ": " +
-                     (is ? out.conditions.back().message : "the 5xx responses have ended")});
+                     (is ? out.conditions.back().message : "the errors have ended")});
     }
 }
 

@@ -1,11 +1,10 @@
-// The share of 5xx responses at the load balancers, and the condition `HighErrorRate`.
+// The share of failed requests at the load balancers, and the condition `HighErrorRate`.
 //
 //   auto polls = plan::errorPolls(observed);
 //   plan::reportErrors(app, observed, state);
 //
-// The counts come from HAProxy's own exporter, so balancers of earlier releases have them too.
-// Requests that were abandoned during an overload, and static responses with a status below 500
-// (common/proxy_usage.h), count as errors.
+// The balancers decide what has failed (haproxy/outcomes.cfg). For those of earlier releases, it is
+// the 5xx of HAProxy's own exporter, and the abandoned requests and static responses they report.
 // Thread safety: pure functions.
 #pragma once
 
@@ -29,6 +28,8 @@ std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket = f
 std::map<std::string, Counts> responseCounts(const Observed& observed);
 
 std::vector<CountMetric> responseMetrics();
+
+StatusMetric hangMetric();
 
 bool hasHighErrorRate(const Counts& lately);
 

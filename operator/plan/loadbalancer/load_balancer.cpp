@@ -432,13 +432,17 @@ Tier loadBalancerTier() {
         .statusMetrics =
             {{"scalableapp_load_balancer_nearly_full",
               "1 while a load balancer of the ScalableApp is near one of its limits, else absent",
-              "", balancerFullSeries}},
+              "", balancerFullSeries},
+             hangMetric()},
         .remedies = {
             kNoServersRemedy,
             {"PodsOverloaded",
              "add web pods (`web.replicas` or `web.autoscaling.maxReplicas`), and set "
              "`resilience.bulkhead` with `maxWaitMilliseconds`: kubectl scalableapp advise $APP -n "
              "$NS"},
+            {"RequestsHang",
+             "find what the web pods wait for, such as a lock, a full connection pool or another "
+             "service: kubectl scalableapp logs $APP -n $NS"},
             {"ErrorsAfterRelease", "go back: kubectl scalableapp release rollback $APP -n $NS"},
             {"ErrorsFromPod",
              "read the log of the pod in the message, then replace it: kubectl -n $NS delete pod "

@@ -1,4 +1,4 @@
-"""on_call.py PLUGIN: a real Prometheus with the chart's rules beside three shops, in real time. It prints how long each page took."""
+"""on_call.py PLUGIN: a real Prometheus with the chart's rules beside four shops, in real time. It prints how long each page took."""
 import contextlib
 import json
 import os
@@ -24,9 +24,10 @@ SPECS = {
              "database": {"replicas": 1, "storage": {"sizeGiB": 1},
                           "parameters": [{"name": "log_min_duration_statement", "value": "250ms"}]}},
     "quiet": {"web": WEB, **BALANCED, "jobs": [{"name": "failing", "schedule": "* * * * *", "args": ["--no-such-flag"], "retries": 0}]},
+    "hanging": {"web": WEB, **BALANCED},
     "slow": {"web": WEB, **BALANCED,
              "resilience": {"timeoutSeconds": 3, "degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}}}
-SECONDS_BETWEEN_VISITS = {"shop": 0.1, "quiet": 5, "slow": 0.5}
+SECONDS_BETWEEN_VISITS = {"shop": 0.1, "quiet": 5, "slow": 0.5, "hanging": 20}
 
 
 def kube(*words: str, text: str | None = None) -> None:
@@ -64,7 +65,7 @@ def visitors(app: str) -> Iterator[None]:
     def visit() -> None:
         while not done.wait(SECONDS_BETWEEN_VISITS[app]):
             with contextlib.suppress(OSError):
-                urllib.request.urlopen(address, timeout=10).close()
+                urllib.request.urlopen(address, timeout=12).close()
 
     thread = threading.Thread(target=visit)
     thread.start()
@@ -108,6 +109,7 @@ class OnCall:
     def outages(self) -> None:
         trouble("quiet", "errors=100")
         trouble("slow", "delay=5000")
+        trouble("hanging", "delay=60000")
         kube("create", "quota", "no-pods", "--hard=pods=0")
         began = time.monotonic()
         kube("delete", "pods", "-l", "scalableapp.dev/tier=database", "--grace-period=1", "--wait=false")
@@ -119,10 +121,11 @@ class OnCall:
                 waiting.remove(alert)
             return not waiting
 
-        wait_for("three pages", 180, all_have_paged)
+        wait_for("four pages", 180, all_have_paged)
         assert (paged := self.alerts('alertstate="firing", severity="critical"', "1h")) == {f"{app} Down" for app in SPECS}, paged
         assert re.search("DatabaseReady +False", plugin("status", "shop"))
         plugin("status", "slow")
+        assert "no web pod has answered" in plugin("status", "hanging")
 
 
 def check_database_log() -> None:

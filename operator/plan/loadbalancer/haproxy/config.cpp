@@ -17,6 +17,7 @@
 #include "plan/loadbalancer/haproxy/fair.h"
 #include "plan/loadbalancer/haproxy/load.h"
 #include "plan/loadbalancer/haproxy/maintenance.h"
+#include "plan/loadbalancer/haproxy/outcomes.h"
 #include "plan/loadbalancer/haproxy/outliers.h"
 #include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/haproxy/request_log.h"
@@ -77,8 +78,8 @@ std::string globalSection(const HaproxyModel& model) {
                 {"pauseSeconds",
                  number(std::max(kStreamPauseSeconds, answerSeconds(model.resilience)))},
                 {"ready", (model.maintenanceRetryAfter ? "1" : "0")}}) +
-        admissionGlobals(model) + slowResponseGlobals(model) + outlierMode(model) +
-        warmUpGlobals(model) +
+        admissionGlobals(model) + slowResponseGlobals(model) + outcomeGlobals() +
+        outlierMode(model) + warmUpGlobals(model) +
         ".if feature(LUA)\n"
         // 3.1 and later ask which it shall be, before the first script.
         ".if version_atleast(3.1)\n"
@@ -245,6 +246,7 @@ std::string ownHealthRules(const HaproxyModel& model) {
 std::string entryRules(const HaproxyModel& model) {
     const bool fair = ordersFairly(model.resilience);
     const std::vector<std::string> rules{
+        probeRules(model),
         // Probes are not logged, and pass during maintenance.
         ownHealthRules(model),
         // Before any refusal, so that the log has those too.
@@ -264,6 +266,7 @@ std::string entryRules(const HaproxyModel& model) {
         workerRequestRules(model.routes),
         // Only the remaining requests are counted, ranked, and then judged by breaker and canary.
         slowResponseRules(model),
+        outcomeRules(model),
         model.reportsLoad ? loadCountRule(model) : "",
         fair ? fairRankRules(model) : "",
     };

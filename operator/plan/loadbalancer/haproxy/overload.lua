@@ -1,7 +1,7 @@
 
 -- Decides whether the web pods are overloaded. This continues pods.lua, in the same file.
 --
--- A visitor who leaves a long poll looks like one who gives up, so that counts as an error only during an overload.
+-- A visitor who leaves a long poll looks like one who gives up, so that counts as an error at once only during an overload.
 local overload = {
     seconds_needed = 3,  -- of the last `seconds_kept`, so that a burst is none
     seconds_kept = 8,

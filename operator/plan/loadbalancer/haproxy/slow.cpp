@@ -2,7 +2,6 @@
 
 #include "plan/common/filled.h"
 #include "plan/loadbalancer/haproxy/admission.h"
-#include "plan/loadbalancer/haproxy/breaker.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
@@ -15,14 +14,11 @@ std::string slowResponseGlobals(const HaproxyModel& model) {
 }
 
 std::string slowResponseRules(const HaproxyModel& model) {
-    const auto path = distinctHealthPath(model.healthPath);
     // Searching the headers for a stream once more would cost each request 2 % of its CPU time.
     const auto noStream = admittedAsNoStream(model);
-    return filled(
-        withoutComments(kLoadbalancerHaproxySlowCfg),
-        {{"milliseconds", std::to_string(model.slowMilliseconds)},
-         {"shortcut", noStream ? *noStream + " !untimed || " : ""},
-         {"healthPath", path.empty() ? "" : "    acl untimed path " + asArgument(path) + "\n"}});
+    return filled(withoutComments(kLoadbalancerHaproxySlowCfg),
+                  {{"milliseconds", std::to_string(model.slowMilliseconds)},
+                   {"shortcut", noStream ? *noStream + " !untimed || " : ""}});
 }
 
 }  // namespace plan

@@ -1,0 +1,147 @@
+"""Which requests a load balancer counts as failed: the planned configuration in a real HAProxy on loopback.
+
+    outcomes_test.py PLUGIN [CLASS...]
+
+`Leaving` needs HAProxy 3.3 or later, which sees that a client has left.
+"""
+import contextlib
+import socket
+import subprocess
+import sys
+import time
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench/lib"))
+from planned_proxies import HAPROXY, Proxy, balancer_spec, get, send, status_at, statuses, wait_for, web_stub  # noqa: E402
+
+PLUGIN = sys.argv.pop(1)
+LONG_WAIT = 10.5
+PAGE = "Accept: text/html\r\n"
+
+
+class Site(contextlib.ExitStack):
+    def __init__(self, spec: dict[str, Any]) -> None:
+        super().__init__()
+        self.web = self.enter_context(web_stub())
+        self.proxy = self.enter_context(Proxy(PLUGIN, spec, [self.web]))
+
+    def counts(self, *names: str) -> list[int]:
+        usage = self.proxy.usage()
+        return [usage[name]["requests"] if name == "hung" else usage[name] for name in names]
+
+    def status_for(self, agent: str, path: str) -> int:
+        client = self.proxy.connect(1)[0]
+        client.sendall(f"GET {path} HTTP/1.1\r\nHost: shop\r\nUser-Agent: {agent}\r\n\r\n".encode())
+        return int(status_at(client))
+
+    def wait(self, count: int, headers: str = "") -> list[socket.socket]:
+        """Clients whose requests have reached the pod, which does not answer them."""
+        before, clients = self.waiting(), self.proxy.connect(count)
+        send(clients, "/stall", headers)
+        wait_for("requests at the pod", lambda: self.waiting() == before + count)
+        return list(clients)
+
+    def waiting(self) -> int:
+        return int(get(self.web, "/stalled")[1])
+
+    def leave(self, clients: list[socket.socket]) -> None:
+        for client in clients:
+            before = self.waiting()
+            client.close()
+            wait_for("the end of the request", lambda: self.waiting() < before)
+
+    def visit(self) -> None:
+        assert get(self.proxy.port, "/")[0] == 200
+
+
+class Counts(unittest.TestCase):
+    def test_probes_count_neither_way(self) -> None:
+        spec = balancer_spec(resilience={"timeoutSeconds": 1})
+        spec["loadBalancer"]["healthPath"] = "/lb-health"
+        with Site(spec) as site:
+            for agent, path, status in (("ELB-HealthChecker/2.0", "/lb-health", 200), ("curl", "/healthz", 200), ("kube-probe/1.34", "/", 200),
+                                        ("scalableapp-probe/operator", "/", 200), ("scalableapp-probe", "/stall", 504)):
+                self.assertEqual(site.status_for(agent, path), status)
+            self.assertEqual(site.counts("probes", "answered", "failed", "timed", "hung", "answeredAt"), [5, 0, 0, 0, 0, 0])
+            site.visit()
+            self.assertEqual(site.counts("probes", "answered", "failed"), [5, 1, 0])
+
+    def test_timeouts_hang_until_a_pod_answers_whatever_status_the_visitor_gets(self) -> None:
+        static = {"degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}
+        for more, status in (({}, 504), (static, 200), ({"retry": {}}, 504)):
+            with self.subTest(more), Site(balancer_spec(resilience={"timeoutSeconds": 1, **more})) as site:
+                self.assertEqual([site.status_for("browser", "/stall") for _ in range(2)], [status] * 2)
+                self.assertEqual(site.counts("answered", "failed", "hung"), [0, 2, 2])
+                hung = site.proxy.usage()["hung"]
+                self.assertTrue(hung["first"] + 900 < hung["last"] < hung["end"] - 900, hung)
+                site.visit()
+                time.sleep(0.05)
+                site.status_for("browser", "/stall")
+                self.assertEqual(site.counts("answered", "failed", "hung"), [1, 3, 1])
+
+
+class Leaving(unittest.TestCase):
+    def all_hang(self, site: Site) -> None:
+        site.leave(site.wait(2))
+        self.assertEqual(site.counts("answered", "failed"), [0, 0], "clients that leave early")
+        clients = site.wait(3)
+        time.sleep(LONG_WAIT)
+        site.leave(clients)
+        self.assertEqual(site.counts("answered", "failed", "abandoned", "hung"), [0, 3, 3, 3])
+
+    def most_hang(self, site: Site) -> None:
+        clients = site.wait(40)
+        time.sleep(LONG_WAIT)
+        for first in range(0, 40, 10):
+            site.visit()
+            site.leave(clients[first:first + 10])
+        self.assertEqual(site.counts("answered", "failed", "hung"), [4, 35, 0])
+
+    def polls_are_cancelled_beside_pages(self, site: Site) -> None:
+        clients = site.wait(20)
+        time.sleep(LONG_WAIT)
+        for client in clients:
+            site.visit()
+            site.leave([client])
+        self.assertEqual(site.counts("answered", "failed", "hung"), [20, 0, 0])
+
+    def little_but_long_polls(self, site: Site) -> None:
+        clients = site.wait(1)
+        time.sleep(LONG_WAIT)
+        get(site.web, "/release")
+        self.assertEqual(statuses(clients), {200: 1})
+        time.sleep(0.05)
+        polls, pages = site.wait(20), site.wait(2, PAGE)
+        time.sleep(LONG_WAIT)
+        site.leave(polls)
+        self.assertEqual(site.counts("failed"), [0])
+        site.leave(pages)
+        self.assertEqual(site.counts("failed"), [2])
+
+    def streams_are_closed(self, site: Site) -> None:
+        clients = site.wait(20, "Accept: text/event-stream\r\n")
+        time.sleep(LONG_WAIT)
+        site.leave(clients)
+        self.assertEqual(site.counts("failed", "hung"), [0, 0])
+
+    def test_a_client_that_gives_up_has_failed_unless_that_is_usual(self) -> None:
+        scenes = [(self.all_hang, {"resilience": {"retry": {}}}), (self.all_hang, {}), (self.most_hang, {}),
+                  (self.polls_are_cancelled_beside_pages, {}), (self.little_but_long_polls, {}), (self.streams_are_closed, {})]
+        sites = [self.enterContext(Site(balancer_spec(**more))) for _, more in scenes]
+        with ThreadPoolExecutor(len(scenes)) as pool:
+            for name, result in [(scene.__name__, pool.submit(scene, site)) for (scene, _), site in zip(scenes, sites)]:
+                with self.subTest(name):
+                    result.result()
+
+
+def haproxy_series() -> list[int]:
+    return [int(part) for part in subprocess.check_output([HAPROXY, "-v"], text=True).split()[2].split(".")[:2]]
+
+
+if not Path(HAPROXY).exists() or ("Leaving" in sys.argv and haproxy_series() < [3, 3]):
+    print("skipped: it needs haproxy (tests/setup/install test), and for Leaving 3.3 or later")
+    sys.exit(77)
+unittest.main()
