@@ -1,5 +1,5 @@
-"""Finds what an old database runs out of: transaction IDs, multixacts, and the values of small keys. Percentages come in steps, because
-each change of a tag causes a reconcile."""
+"""Finds what an old database runs out of: transaction IDs, multixacts, and the values of small keys. It also publishes the findings
+of `holders` and `extension_versions`. Percentages come in steps, because each change of a tag causes a reconcile."""
 import contextlib
 import os
 from collections.abc import Iterator
@@ -8,12 +8,12 @@ from typing import Any
 import psycopg2
 from psycopg2 import errors
 
-from . import contract, sql
+from . import contract, extension_versions, holders, sql
 from .mover.catalog import SEQUENCE_COLUMNS
 from .shards.guards import KEY_CHECK
 
 IDS_EVERY_SECONDS = 15
-SEQUENCES_EVERY_SECONDS = 600
+DATABASES_EVERY_SECONDS = 600
 REFUSED_AGE = (1 << 31) - 3_000_000 - 4  # PostgreSQL's limit, less the three IDs that it skips when they wrap
 WARNING_AGE = 1_000_000_000
 # Autovacuum begins only at its freeze_max_age, which may be set above WARNING_AGE.
@@ -26,22 +26,6 @@ PERCENT_STEP = 5
 # A database with the connection limit -2 is half dropped, and PostgreSQL ignores its age.
 OLDEST = ("SELECT {}, quote_ident(datname), current_setting(%s)::int FROM pg_database WHERE datconnlimit <> -2 "
           "ORDER BY 1 DESC, datistemplate, datname LIMIT 1")
-HOLDER = """
-    SELECT kind, name, database FROM (
-        SELECT CASE WHEN slot_type = 'physical' AND active THEN 'standby' ELSE 'slot' END AS kind, quote_literal(slot_name) AS name,
-               database, greatest(age(xmin), age(catalog_xmin)) AS age, NULL::timestamptz AS since FROM pg_replication_slots
-        UNION ALL SELECT 'prepared', quote_literal(gid), database, age(transaction), prepared FROM pg_prepared_xacts
-        UNION ALL SELECT 'standby', quote_literal(application_name), NULL, age(backend_xmin), NULL FROM pg_stat_replication
-        UNION ALL SELECT 'transaction', pid::text, datname, greatest(age(backend_xid), age(backend_xmin)), xact_start
-                  FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid NOT IN (SELECT pid FROM pg_stat_progress_vacuum)
-    ) AS holders WHERE age >= %s OR (%s AND age IS NOT NULL AND since < now() - interval '1 hour') ORDER BY age DESC, kind, name LIMIT 1"""
-REMEDIES = {
-    "slot": "The replication slot {0} holds VACUUM back: let its consumer catch up, or stop it and run "
-            "`SELECT pg_drop_replication_slot({0})`",
-    "standby": "The standby {0} holds VACUUM back: end its oldest query, or set `hot_standby_feedback` to off",
-    "prepared": "A prepared transaction holds VACUUM back: commit it, or run `ROLLBACK PREPARED {0}` in the database {1}",
-    "transaction": "A transaction in the database {1} holds VACUUM back: end it with `SELECT pg_terminate_backend({0})`",
-}
 # Each sequence with the narrowest column that gets its values, also through a foreign key. A shard's key sequence is exhausted on purpose.
 SMALL_SEQUENCES = f"""
     WITH direct AS MATERIALIZED ({SEQUENCE_COLUMNS}), uses AS (
@@ -67,8 +51,9 @@ def percent_of(used: int, available: int) -> int:
 
 def advice(cursor: Any, database: str, of_multixacts: bool) -> str:
     """PostgreSQL does not show which transaction holds a multixact, so there any long one counts."""
-    for kind, *names in sql.rows(cursor, HOLDER, WARNING_AGE // 2, of_multixacts):
-        return REMEDIES[kind].format(*names) + f". Then run `VACUUM` in the database {database}"
+    for holder in holders.oldest_first(cursor):
+        if holder.age >= WARNING_AGE // 2 or (of_multixacts and holder.open_seconds > 3600):
+            return f"{holder.remedy()}. Then run `VACUUM` in the database {database}"
     return f"No slot, standby or transaction holds VACUUM back: run `VACUUM (VERBOSE)` in the database {database}"
 
 
@@ -90,58 +75,61 @@ def of_ids(data: str) -> Iterator[contract.Finding]:
                     yield contract.Finding("Wraparound", f"PostgreSQL refuses new {what}. {remedy}")
 
 
-def sequences_in(database: str) -> list[tuple[int, str]]:
+def sequences_in(cursor: Any, database: str) -> list[tuple[int, str]]:
     """Reading a sequence locks it. One transaction for each can neither fill the lock table nor deadlock with a migration."""
     found = []
-    with sql.superuser(database) as cursor:
-        cursor.execute("SET jit = off")
-        for oid, name, column, ascends, least, most in sql.rows(cursor, SMALL_SEQUENCES):
-            with contextlib.suppress(errors.InternalError_, errors.UndefinedTable):  # it was dropped meanwhile
-                last = sql.rows(cursor, "SELECT pg_sequence_last_value(%s::oid)", oid)[0][0]
-                percent = 0 if last is None else percent_of(last - least if ascends else most - last, most - least)
-                if percent >= WARNING_PERCENT:
-                    remedy = f"`ALTER SEQUENCE {name} AS bigint NO {'MAX' if ascends else 'MIN'}VALUE`"
-                    found.append((percent, f"the sequence {name} in the database {database} has used {percent} % of its values, and "
-                                           "inserts fail at 100 %. In a migration, "
-                                           + (f"change {column} to bigint, and " if column else "") + "run " + remedy))
+    cursor.execute("SET jit = off")
+    for oid, name, column, ascends, least, most in sql.rows(cursor, SMALL_SEQUENCES):
+        with contextlib.suppress(errors.InternalError_, errors.UndefinedTable):  # it was dropped meanwhile
+            last = sql.rows(cursor, "SELECT pg_sequence_last_value(%s::oid)", oid)[0][0]
+            percent = 0 if last is None else percent_of(last - least if ascends else most - last, most - least)
+            if percent >= WARNING_PERCENT:
+                remedy = f"`ALTER SEQUENCE {name} AS bigint NO {'MAX' if ascends else 'MIN'}VALUE`"
+                found.append((percent, f"the sequence {name} in the database {database} has used {percent} % of its values, and "
+                                       "inserts fail at 100 %. In a migration, "
+                                       + (f"change {column} to bigint, and " if column else "") + "run " + remedy))
     return found
 
 
 class Watch:
     def __init__(self, data: str) -> None:
         self._data = data
+        self._holders = holders.Watch()
         self._ids: tuple[contract.Finding, ...] = ()
         self._sequences: dict[str, list[tuple[int, str]]] = {}  # by database
-        self._next_ids = self._next_sequences = 0.0
+        self._extensions: dict[str, list[str]] = {}
+        self._next_ids = self._next_databases = 0.0
 
     def tag(self) -> tuple[contract.Finding, ...] | None:
-        found = [one for of_database in self._sequences.values() for one in of_database]
-        if not found:
-            return self._ids or None
-        others = f". Other sequences above {WARNING_PERCENT} %: {len(found) - 1}" if len(found) > 1 else ""
-        return *self._ids, contract.Finding("SequenceRunningOut", max(found)[1] + others)
+        findings = list(self._ids)
+        if found := [one for of_database in self._sequences.values() for one in of_database]:
+            others = f". Other sequences above {WARNING_PERCENT} %: {len(found) - 1}" if len(found) > 1 else ""
+            findings.append(contract.Finding("SequenceRunningOut", max(found)[1] + others))
+        findings += extension_versions.findings([one for of_database in self._extensions.values() for one in of_database])
+        return tuple(findings) or None
 
     def follow(self, is_primary: bool, now: float) -> None:
         if not is_primary:
-            self._ids, self._sequences = (), {}
-            self._next_ids, self._next_sequences = now, now + IDS_EVERY_SECONDS  # a new primary first serves the waiting clients
+            self._ids, self._sequences, self._extensions = (), {}, {}
+            self._next_ids, self._next_databases = now, now + IDS_EVERY_SECONDS  # a new primary first serves the waiting clients
             return
         if now >= self._next_ids:
             self._next_ids = now + IDS_EVERY_SECONDS
-            self._ids = tuple(of_ids(self._data))
-        if now >= self._next_sequences:
-            self._next_sequences = now + SEQUENCES_EVERY_SECONDS
-            self._read_sequences()
+            self._ids = (*of_ids(self._data), *self._holders.findings(now))
+        if now >= self._next_databases:
+            self._next_databases = now + DATABASES_EVERY_SECONDS
+            self._read_databases()
 
-    def _read_sequences(self) -> None:
+    def _read_databases(self) -> None:
         # A move or an import closes a database by its connection limit.
         with sql.superuser() as cursor:
             names = sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND "
                                      "datconnlimit NOT IN (0, -2) AND datname <> 'postgres'")
-        found = {}
+        sequences = {name: self._sequences.get(name, []) for name, in names}
+        extensions = {name: self._extensions.get(name, []) for name, in names}
         for name, in names:
-            try:
-                found[name] = sequences_in(name)
-            except psycopg2.OperationalError:  # a migration holds a lock, or the database is gone
-                found[name] = self._sequences.get(name, [])
-        self._sequences = found
+            # If a migration holds a lock or the database is gone, the last findings stand.
+            with contextlib.suppress(psycopg2.OperationalError), sql.superuser(name) as cursor:
+                sequences[name] = sequences_in(cursor, name)
+                extensions[name] = extension_versions.outdated(cursor, name)
+        self._sequences, self._extensions = sequences, extensions

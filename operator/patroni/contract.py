@@ -451,6 +451,13 @@ class CertificateTag:
 
 
 @dataclass(frozen=True)
+class VolumeTag:
+    """The file system of a member's volume, which may be larger or smaller than its PVC."""
+    size_mib: int
+    free_mib: int
+
+
+@dataclass(frozen=True)
 class Tags:
     """A member's `tags` in Patroni's REST API. Each part of the member fills in its own fields."""
     protocol: int | None = None
@@ -486,7 +493,7 @@ class Tags:
     disk_full: bool | None = None
     guard: GuardTag | None = None
     masking: str | None = None
-    age: tuple[Finding, ...] | None = None  # IDs and keys that are running out
+    age: tuple[Finding, ...] | None = None  # IDs and keys that run out, what holds VACUUM back, and outdated extensions
     restoring: str | None = None  # how far this member's restore has got
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
     completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
@@ -495,6 +502,7 @@ class Tags:
     checksum_failure: ChecksumFailureTag | None = None  # the last one
     instance: str | None = None  # changes when the namespace is restored from a snapshot
     certificate: CertificateTag | None = None
+    volume: VolumeTag | None = None
 
 
 # From JSON and to it.

@@ -17,9 +17,9 @@ from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
 from patroni.utils import cluster_as_json
 
-from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, handover, image_support,
-               late_renewal, logins, missed_reload, parameter_overrides, paths, patient_streams, preparation, primary_health, primary_watch,
-               quiet_lock, quiet_pods, release, server_log, short_waits, time_zone)
+from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, free_space, handover,
+               image_support, late_renewal, logins, missed_reload, parameter_overrides, paths, patient_streams, preparation, primary_health,
+               primary_watch, quiet_lock, quiet_pods, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -36,11 +36,13 @@ DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
                  watch: primary_watch.Watch, planned: preparation.Preparation, region: Member | None) -> None:
     """Patroni's tags reach the operator, which cannot see how full a volume is."""
+    space = free_space.Gauge(volume)
+
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
         tags = dict(configured(ha))
         own = contract.Tags(protocol=contract.PROTOCOL, bundle=release.VERSION, unknown_time_zone=unknown_time_zone(),
                             region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
-                            disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None,
+                            disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None, volume=space.tag(),
                             lost_statements=server_log.lost_statements_lately() or None)
         for part in (own, checks.tags(), watch.tags(), planned.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))

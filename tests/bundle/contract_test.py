@@ -25,6 +25,7 @@ TAGS = {
         MEMBER, unknown_time_zone="Berlin", backup_server=True, used_mib=1187, overridden=("timezone", "work_mem"), kept_major=15,
         reindex="rebuilding the index public.orders_name_key", instance="0b6f6c1e-5d0a-4c53-9a52-7f3d1c2e8a90",
         certificate=contract.CertificateTag(not_before=1798761600, not_after=1806537600),
+        volume=contract.VolumeTag(size_mib=9980, free_mib=8750),
         age=(contract.Finding(reason="SequenceRunningOut", message="public.orders.id in the database app has used 75 % of integer"),),
         archive=contract.ArchiveTag(id="5f0c3a1e", error="the bucket does not answer", keeps_serving=True, discarded_at=1801387000,
                                     stalled_since=1801387800, minutes_left=64, credentials="AccessKey", refuses_writes_since=1801388000),

@@ -3,6 +3,7 @@ import json
 import os
 import unittest
 from typing import Any
+from unittest import mock
 
 from lab import Lab, Pod, sh
 from scalableapp import contract, release
@@ -70,7 +71,8 @@ class Patches(Lab):
         self.assertEqual(self.install()["fence"], [False, [True], True])
 
     def test_the_tags_of_all_parts_are_published_beside_those_of_patroni(self) -> None:
-        at_first = {"ofPatroni": True, "protocol": 1, "bundle": release.VERSION, "login": "Checking", "guard": {"step": "Starting"}}
+        at_first = {"ofPatroni": True, "protocol": 1, "bundle": release.VERSION, "login": "Checking", "guard": {"step": "Starting"},
+                    "volume": {"sizeMiB": mock.ANY, "freeMiB": mock.ANY}}
         self.assertEqual(self.install()["tags"], at_first)
         stored = {"restored": {"backup": "20270131-093000F", "for": "shop/shop", "targetTime": "", "seconds": 0},
                   "collation": {"libc": "glibc 2.36", "icu": "", "uses": []},

@@ -34,7 +34,8 @@ void reportAge(const Cluster& db, const DatabaseCluster& cluster, TierState& out
                          (db.number == 0 ? "" : " --cluster " + std::to_string(db.number));
     for (const auto& finding : primary->tags.age) {
         const auto text = lineOf(finding.message, kLongestAgeFinding) + connect;
-        if (isAgeWarning(finding.reason)) {
+        if (isAgeWarning(finding.reason) || finding.reason == kVacuumHeldBack ||
+            finding.reason == "ExtensionOutdated") {
             out.warnings.push_back({.reason = finding.reason, .message = text});
         } else if (finding.reason == "Wraparound") {
             out.cause = Cause{.reason = "Wraparound", .subject = "", .detail = text, .since = ""};

@@ -758,6 +758,17 @@ struct CollationTag {
     static void keys(auto& self, auto& key) { key("uses", self.uses); }
 };
 
+// The file system of a member's volume, which may be larger or smaller than its PVC.
+struct VolumeTag {
+    int64_t sizeMiB = 0;
+    int64_t freeMiB = 0;  // within a tenth; less if inodes run out first
+
+    static void keys(auto& self, auto& key) {
+        key("sizeMiB", self.sizeMiB);
+        key("freeMiB", self.freeMiB);
+    }
+};
+
 // Of one member in Patroni's answer to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
@@ -794,7 +805,7 @@ struct Tags {
     std::string slowStandby = {};
     bool lostStatements = false;  // a client missed its unnamed statement in the last hour
 
-    std::vector<Finding> age = {};  // of a primary: IDs and keys that are running out
+    std::vector<Finding> age = {};  // of a primary: what its age has brought about
     std::string restoring = {};     // how far its restore has got
     std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
 
@@ -805,6 +816,7 @@ struct Tags {
     std::optional<ChecksumFailureTag> checksumFailure = {};  // the last one
     std::string instance = {};  // changes when the namespace is restored from a snapshot
     std::optional<CertificateTag> certificate = {};
+    std::optional<VolumeTag> volume = {};  // empty: its bundle is older than 0.8
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -848,6 +860,7 @@ struct Tags {
         key("checksumFailure", self.checksumFailure);
         key("instance", self.instance);
         key("certificate", self.certificate);
+        key("volume", self.volume);
     }
 };
 
