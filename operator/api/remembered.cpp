@@ -177,6 +177,9 @@ Remembered parseRemembered(const Json& status) {
         }
     }
     out.hadJobs = intAt(status, "/jobs/scheduled") > 0 || intAt(status, "/jobs/finishing") > 0;
+    for (const auto& warning : arrayAt(status, "/warnings")) {
+        out.warnings.push_back(textAt(warning, "/message"));
+    }
     return out;
 }
 

@@ -143,6 +143,7 @@ struct Remembered {
     base::Json scaling = base::Json::object();          // `status.web.scaling`
     std::map<std::string, UnattendedQueue> unattended;  // by worker
     bool hadJobs = false;                               // scheduled, or finishing a run
+    std::vector<std::string> warnings;                  // their messages, only to compare
 
     // With the defaults if nothing is known of it.
     const RememberedCluster& cluster(int64_t number) const;

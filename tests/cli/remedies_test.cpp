@@ -228,6 +228,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "PooledSessionState",
                                 "StatementsUnprotected",
                                 "UploadsNotSynced",
+                                "CacheAlmostFull",
+                                "QueueAlmostFull",
                                 "VolumeAlmostFull"}) {
         EXPECT_EQ(reasons.erase(warning), 1U) << warning << " is given no longer";
     }

@@ -23,7 +23,6 @@
 - RestartOverdue
 - SequenceRunningOut
 - TransactionIdsRunningOut
-- VolumeAlmostFull
 # Every application has them after an upgrade of the operator. RestartOverdue follows if they last.
 - BalancerConfigOutdated
 - EdgeConfigOutdated

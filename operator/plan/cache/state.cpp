@@ -6,6 +6,7 @@
 #include "api/condition.h"
 #include "plan/cache/changes.h"
 #include "plan/cache/clients.h"
+#include "plan/cache/fill.h"
 #include "plan/cache/sets.h"
 #include "plan/cache/writes.h"
 #include "plan/common/requeue.h"
@@ -141,6 +142,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
         out.sets.push_back(setStatus(memberSet, view, now.primary));
         merge(set, std::move(now), out);
         warnOfRedisClients(set, observed, out.warnings);
+        warnOfRedisMemory(app, set, observed, out.warnings);
         refused = refused ? refused : refusedWrites(set, observed);
         if (!out.cause) {
             out.cause = growthProblem(memberSet, view, observed);

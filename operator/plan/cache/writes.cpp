@@ -3,6 +3,8 @@
 #include <charconv>
 
 #include "plan/cache/clients.h"
+#include "plan/cache/fill.h"
+#include "plan/common/fill.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
 
@@ -13,13 +15,9 @@ constexpr const char* kCacheFull = "CacheFull";
 constexpr int64_t kFullPercent = 95;
 
 // At the limit, freed buffers let a few small writes through while most still fail.
-bool staysFull(const std::string& info) {
-    const int64_t limit = infoNumber(info, "maxmemory:");
-    const int64_t used =
-        infoNumber(info, "used_memory:") - infoNumber(info, "mem_not_counted_for_evict:");
-    return info.find("\nmaxmemory_policy:noeviction") != std::string::npos &&
-           infoNumber(info, "errorstat_OOM:count=") > 0 && limit > 0 &&
-           used / kFullPercent >= limit / 100;
+bool staysFull(const PodAnswer& answer) {
+    return infoNumber(answer.body, "errorstat_OOM:count=") > 0 &&
+           unevictablePercent(answer) >= kFullPercent;
 }
 
 }  // namespace
@@ -40,7 +38,7 @@ std::string writeRefusalIn(const PodAnswer& answer) {
     if (answer.body.starts_with("-MISCONF")) {
         return "CannotPersist";
     }
-    return answer.body.starts_with("-OOM") || staysFull(answer.body) ? kCacheFull : "";
+    return answer.body.starts_with("-OOM") || staysFull(answer) ? kCacheFull : "";
 }
 
 std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& set,
@@ -52,7 +50,7 @@ std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& 
         return base::textAt(*pod, "/metadata/name") != primary;
     });
     const auto digest = [memoryMiB = set.memoryMiB](const PodAnswer& answer) {
-        return writeRefusalIn(answer) +
+        return writeRefusalIn(answer) + fillDigest(unevictablePercent(answer)) +
                (redisIsNearClientLimit(answer, memoryMiB) ? " clients" : "");
     };
     return pollEach(pods, {.id = writePollOf(set),

@@ -43,12 +43,11 @@ int64_t smallestCapacityGiB(const Cluster& db, const DatabaseCluster& cluster,
     std::vector<int64_t> all;
     std::vector<int64_t> inUse;
     for (const auto* claim : observeSet(databaseSet(db), observed).claims) {
-        const auto capacity =
-            base::Quantity::parse(base::textAt(*claim, "/status/capacity/storage"));
+        const auto capacity = capacityMiB(*claim);
         if (!capacity) {
             continue;
         }
-        all.push_back(std::max<int64_t>(wholeMiB(*capacity) / 1024, 1));
+        all.push_back(std::max<int64_t>(*capacity / 1024, 1));
         const auto name = base::textAt(*claim, "/metadata/name");
         const auto* member = cluster.find(name.substr(name.find('-') + 1));
         if (member != nullptr &&

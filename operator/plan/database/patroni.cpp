@@ -183,6 +183,9 @@ Json patroniSettings(const api::Database& database) {
         {"maximum_lag_on_failover", asynchronous ? kMostFailoverLagBytes : 1073741824},
         {"check_timeline", true},
         {"member_slots_ttl", "30min"},
+        // The history shares the 256 KiB of one object's annotations with these settings. Only its
+        // last entry decides anything: rewinds and restores read PostgreSQL's own files.
+        {"max_timelines_history", 100},
         {"postgresql",
          {{"use_slots", true},
           {"use_pg_rewind", true},

@@ -14,6 +14,7 @@
 #include "plan/database/causes.h"
 #include "plan/database/damage.h"
 #include "plan/database/declared.h"
+#include "plan/database/fill.h"
 #include "plan/database/growth.h"
 #include "plan/database/import.h"
 #include "plan/database/names.h"
@@ -434,6 +435,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.settled = false;
     }
     reportAge(db, database.cluster, out);
+    warnOfMemberVolumes(db, view, database.cluster, out.warnings);
     reportDamage(db, database.cluster, observed, out);
     if (auto fault = primaryFault(db, database.cluster, observed)) {
         out.cause = fullDisk(db, database.cluster).value_or(*fault);

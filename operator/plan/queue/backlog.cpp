@@ -160,6 +160,24 @@ std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& que
     return metricIn(answer, "messages", queue);
 }
 
+std::optional<int64_t> waitingIn(const PodAnswer& answer, const std::string& queue) {
+    return metricIn(answer, "messages_ready", queue);
+}
+
+std::optional<int64_t> freeDiskMiBIn(const PodAnswer& answer) {
+    constexpr std::string_view kMetric = "\nrabbitmq_detailed_disk_space_available_bytes ";
+    constexpr double kMostBytes = 1e18;
+    const size_t at = answer.body.find(kMetric);
+    if (at == std::string::npos) {
+        return std::nullopt;
+    }
+    // The value may be "unknown" or NaN, or be cut off.
+    char* end = nullptr;
+    const double bytes = std::strtod(answer.body.c_str() + at + kMetric.size(), &end);
+    const bool valid = *end == '\n' && bytes >= 0 && bytes < kMostBytes;
+    return valid ? std::optional(static_cast<int64_t>(bytes) >> 20) : std::nullopt;
+}
+
 bool isUnattendedIn(const PodAnswer& answer, const std::string& queue) {
     return metricIn(answer, "consumers", queue) == 0 &&
            metricIn(answer, "messages_unacked", queue) == 0 && backlogIn(answer, queue) > 0;
@@ -179,7 +197,7 @@ std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::mill
         out.push_back({.id = backlogPollOf(*broker),
                        .address = textAt(*broker, "/status/podIP"),
                        .port = kBrokerMetricsPort,
-                       .path = kBacklogPath,
+                       .path = std::string(kBacklogPath) + "&family=node_coarse_metrics",
                        .mostBytes = kMostBacklogBytes,
                        .every = every,
                        .digest = digest});

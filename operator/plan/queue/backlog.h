@@ -67,6 +67,12 @@ std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::mill
 // The backlog in one broker's answer. Empty: that broker does not lead the queue.
 std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue);
 
+// The same without the messages that consumers have, which `maxLength` does not count.
+std::optional<int64_t> waitingIn(const PodAnswer& answer, const std::string& queue);
+
+// On the volume of the broker that answered. Empty: it has not measured that.
+std::optional<int64_t> freeDiskMiBIn(const PodAnswer& answer);
+
 // Messages wait in the queue, which has no consumer, and no client is working on one.
 bool isUnattendedIn(const PodAnswer& answer, const std::string& queue);
 bool isUnattended(const Observed& observed, const std::string& queue);

@@ -125,7 +125,7 @@ std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) 
     append(alarmPolls(app, observed), out);
     append(brokerConnectionPolls(app, observed), out);
     append(versionPolls(app, observed), out);
-    append(backlogPolls(observed, kBacklogEvery, backlogDigest(app)), out);
+    append(backlogPolls(observed, kBacklogEvery, backlogDigest(app, observed)), out);
     return out;
 }
 

@@ -66,6 +66,10 @@ int64_t brokerMemoryMiB(const api::Resources& given) {
     return memory ? static_cast<int64_t>(memory->nanos() / kMiBInNanos) : 0;
 }
 
+int64_t brokerDiskReserveMiB(const api::Resources& given) {
+    return brokerMemoryMiB(given) / 2;
+}
+
 Json brokerResources(const api::Resources& given) {
     Json out{{"requests", given.requests}, {"limits", given.limits}};
     if (!given.requests.contains("cpu") && !given.limits.contains("cpu")) {
@@ -99,7 +103,7 @@ std::string brokerSettings(const api::ScalableApp& app) {
            // Publishers are held back before the disk is full: a broker without room does not start
            // again. Not by the size of the disk, which may grow without a restart.
            "disk_free_limit.absolute = " +
-           std::to_string(memory / 2) +
+           std::to_string(brokerDiskReserveMiB(app.queue->resources)) +
            "MiB\n"
            // The image without the management interface's plug-in switches its figures off.
            "management_agent.disable_metrics_collector = false\n"

@@ -25,6 +25,9 @@ inline constexpr int64_t kDisconnectedMilliseconds = 5000;
 // The limit of a broker's memory.
 int64_t brokerMemoryMiB(const api::Resources& given);
 
+// A broker blocks publishers when less than this is free on its volume.
+int64_t brokerDiskReserveMiB(const api::Resources& given);
+
 base::Json brokerResources(const api::Resources& given);
 
 std::string brokerSettings(const api::ScalableApp& app);

@@ -5,6 +5,7 @@
 #include "plan/queue/alarms.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/connections.h"
+#include "plan/queue/fill.h"
 #include "plan/queue/policies.h"
 #include "plan/queue/queue.h"
 #include "plan/queue/settings.h"
@@ -88,9 +89,10 @@ std::string warnings(const ScalableApp& app, const Observed& observed) {
 
 }  // namespace
 
-Digest backlogDigest(const ScalableApp& app) {
-    return [queues = reportedQueues(app)](const PodAnswer& answer) {
-        std::string out;
+Digest backlogDigest(const ScalableApp& app, const Observed& observed) {
+    return [queues = reportedQueues(app),
+            fills = brokerFillDigest(app, observed)](const PodAnswer& answer) {
+        std::string out = fills(answer);
         for (const auto& [queue, least] : queues) {
             auto count = backlogIn(answer, queue);
             out += (count ? std::to_string(rounded(*count, least)) : "-") + " ";
@@ -145,6 +147,7 @@ TierState queueState(const ScalableApp& app, const Observed& observed) {
             kBrokerTurn;  // the broker that is polled now may answer only with errors
     }
     warnOfBrokerClients(app, observed, out.warnings);
+    warnOfBrokerFills(app, observed, out.warnings);
     warnOfSilentPods(readyBrokers(observed), kBacklogPoll, observed, out);
     return out;
 }

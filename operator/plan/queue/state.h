@@ -11,7 +11,8 @@ namespace plan {
 
 TierState queueState(const api::ScalableApp& app, const Observed& observed);
 
-// Of a broker's backlog report: the queues that it leads, and their counts as the status rounds them.
-Digest backlogDigest(const api::ScalableApp& app);
+// Of a broker's backlog report: the queues that it leads, their counts as the status rounds them,
+// and whether they or its volume are almost full.
+Digest backlogDigest(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -116,6 +116,11 @@ int64_t wholeMiB(const base::Quantity& size) {
     return static_cast<int64_t>(size.nanos() / 1'000'000'000 >> 20);
 }
 
+std::optional<int64_t> capacityMiB(const base::Json& claim) {
+    const auto capacity = base::Quantity::parse(base::textAt(claim, "/status/capacity/storage"));
+    return capacity ? std::optional(wholeMiB(*capacity)) : std::nullopt;
+}
+
 int64_t largestGiB(const std::vector<const Json*>& claims) {
     int64_t out = 0;
     for (const auto* claim : claims) {

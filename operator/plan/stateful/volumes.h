@@ -24,6 +24,9 @@ std::vector<const base::Json*> volumesOf(const Observed& observed, const std::st
 
 int64_t wholeMiB(const base::Quantity& size);
 
+// What the PVC really has, which follows its request only after a resize. Empty: it is not bound.
+std::optional<int64_t> capacityMiB(const base::Json& claim);
+
 // The largest size that one of these PVCs requests; 0 if there is none.
 int64_t largestGiB(const std::vector<const base::Json*>& claims);
 

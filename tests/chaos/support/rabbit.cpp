@@ -20,7 +20,7 @@ bool RabbitServer::installed() {
     return std::filesystem::exists(kProgram);
 }
 
-RabbitServer::RabbitServer() {
+RabbitServer::RabbitServer(const std::vector<std::string>& variables) {
     if (!installed()) {
         return;
     }
@@ -41,6 +41,7 @@ RabbitServer::RabbitServer() {
                     "RABBITMQ_ENABLED_PLUGINS_FILE=" + folder_ + "/plugins",
                     "RABBITMQ_CONFIG_FILE=" + folder_ + "/none",
                     "RUNNING_UNDER_SYSTEMD=true"};  // else a shell is its parent
+    environment_.insert(environment_.end(), variables.begin(), variables.end());
     names_ = std::make_unique<e2e::Background>(
         std::vector<std::string>{"epmd", "-port", names, "-address", "127.0.0.1"},
         folder_ + "/names");

@@ -17,7 +17,7 @@ namespace chaos::fake {
 
 class RabbitServer {
   public:
-    RabbitServer();
+    explicit RabbitServer(const std::vector<std::string>& variables = {});  // "NAME=value"
     ~RabbitServer();
     RabbitServer(const RabbitServer&) = delete;
     RabbitServer& operator=(const RabbitServer&) = delete;

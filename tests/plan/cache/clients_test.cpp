@@ -8,6 +8,8 @@
 #include <list>
 
 #include "plan/cache/clients.h"
+#include "plan/cache/cluster.h"
+#include "plan/cache/fill.h"
 #include "plan/cache/fixture.h"
 #include "plan/cache/limits.h"
 #include "plan/cache/writes.h"
@@ -141,6 +143,35 @@ TEST_F(CacheClients, TheWriteCheckFindsAFullStoreAndWritesNothing) {
     EXPECT_EQ(refusal(), "CacheFull") << "there is room for the check, but for little else";
     members_->ask(0, {"flushall"});
     EXPECT_EQ(refusal(), "");
+}
+
+TEST_F(CacheClients, SessionsWarnWhileWritesStillSucceedAndAFullCacheDoesNot) {
+    const auto app = cache_tier_test::appWith(R"({"purpose":"Session","memoryMiB":64})");
+    const auto set = plan::cacheSets(app).at(0);
+    const auto warnsAfterWriting = [&](int keys) {
+        std::string fill;
+        for (int i = 0; i < keys; ++i) {
+            fill += "SETRANGE session" + std::to_string(i) + " 100000 x\r\n";
+        }
+        EXPECT_THAT(operatorSends(fill).value().body, Not(HasSubstr("-OOM")));
+        const auto answer = operatorSends(plan::kWriteCheck).value();
+        plan::Observed seen;
+        seen.answers[plan::writePollOf(set) + "/shop-sessions-0"] = {answer.status, answer.body};
+        std::vector<plan::Warning> warnings;
+        plan::warnOfRedisMemory(app, set, seen, warnings);
+        return !warnings.empty();
+    };
+    ASSERT_NO_FATAL_FAILURE(beginSingle({.environment = {"EVICTION=noeviction"}}));
+    int keys = 100;
+    while (keys < 400 && !warnsAfterWriting(keys)) {
+        keys += 10;
+    }
+    EXPECT_THAT(keys, testing::AllOf(testing::Gt(100), testing::Lt(400)));
+    warnsAfterWriting(keys + keys / 10);
+    members_.reset();
+
+    ASSERT_NO_FATAL_FAILURE(beginSingle({.environment = {"EVICTION=allkeys-lru"}}));
+    EXPECT_FALSE(warnsAfterWriting(600));
 }
 
 TEST_F(CacheClients, OperatorGivesARunningMemberTheSameLimits) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "plan/cache/cluster.h"
+#include "plan/cache/writes.h"
 #include "plan/plan.h"
 #include "plan/stateful/retention.h"
 
@@ -307,6 +308,41 @@ TEST(CacheTier, APrimaryThatRefusesWritesIsNotReady) {
         EXPECT_EQ(ready->reason, reason);
         EXPECT_THAT(ready->message, HasSubstr(field));
     }
+}
+
+TEST(CacheTier, ASetThatNeverEvictsWarnsOnceBeforeItIsFull) {
+    Cluster cluster(R"({"purpose":"Session"})");
+    cluster.settle();
+    cluster.app.remember(cluster.last.status);
+    const std::string poll = "cache/writes/sessions/shop-sessions-0";
+    const auto info = [](int percent, const std::string& policy = "noeviction") {
+        return plan::PodAnswer{200, "$-1\r\nused_memory:" + std::to_string(percent + 7) +
+                                        "\r\nmaxmemory:100\r\nmaxmemory_policy:" + policy +
+                                        "\r\nmem_not_counted_for_evict:7\r\n"};
+    };
+    const auto warningsAfter = [&](const plan::PodAnswer& answer) {
+        cluster.seen.answers[poll] = answer;
+        cluster.app.remember(plan::planApp(cluster.app, cluster.seen).status);
+        auto out = base::arrayAt(cluster.app.lastStatus, "/warnings");
+        return out.empty() || out.back()["tier"] != "cache" ? std::string() : out.back().dump();
+    };
+    EXPECT_EQ(warningsAfter(info(100, "allkeys-lru")), "");
+    EXPECT_EQ(warningsAfter(info(79)), "");
+    const auto warned = warningsAfter(info(80));
+    EXPECT_THAT(warned, testing::AllOf(HasSubstr("CacheAlmostFull"), HasSubstr("shop-sessions"),
+                                       HasSubstr("`cache.memoryMiB`")));
+    for (const auto& answer : {info(79), info(94), plan::PodAnswer{503, ""}, info(70)}) {
+        EXPECT_EQ(warningsAfter(answer), warned) << answer.body;
+    }
+    EXPECT_EQ(warningsAfter(info(69)), "");
+
+    const auto digest =
+        plan::writePolls(cluster.app, plan::cacheSets(cluster.app).at(0), cluster.seen)
+            .at(0)
+            .digest;
+    EXPECT_NE(digest(info(79)), digest(info(80)));
+    EXPECT_NE(digest(info(69)), digest(info(70)));
+    EXPECT_EQ(digest(info(10)), digest(info(69)));
 }
 
 TEST(CacheTier, PublishesEachSetWithItsOwnPrimary) {

@@ -1,0 +1,85 @@
+#include "plan/database/fill.h"
+
+#include <algorithm>
+#include <string>
+
+#include "plan/common/fill.h"
+#include "plan/database/age.h"
+#include "plan/stateful/volumes.h"
+
+namespace plan {
+namespace {
+
+// Growth goes by the requested size. The default `growAtPercent` is up to 93 % of a file system.
+constexpr int64_t kOverdueGrowthPercent = 95;
+
+// A PVC cannot shrink, so whatever takes space only for a while is named before a larger size.
+std::string firstRemedyForVolume(const contract::Tags& tags, const DatabaseCluster& cluster) {
+    if ((tags.archive && tags.archive->stalledSince) || tags.unarchivedWal) {
+        return "repair the backup repository, for which WAL waits there, or ";
+    }
+    if (tags.keptMajor) {
+        return "confirm the major upgrade, which deletes the old data, or ";
+    }
+    const auto* primary = cluster.primary();
+    if (primary != nullptr &&
+        std::ranges::count(primary->tags.age, kVacuumHeldBack, &contract::Finding::reason) > 0) {
+        return "end what holds VACUUM back, so that tables stop growing, or ";
+    }
+    return "";
+}
+
+// Just after the last step, the PVC has its new capacity and the tag still has the old size.
+bool volumeStillGrows(const api::Database& database, int64_t claimMiB, int64_t fileSystemMiB) {
+    constexpr int64_t kLeastUsablePercent = 85;
+    const int64_t mostMiB = database.maxSizeGiB.value_or(0) * 1024;
+    return claimMiB < mostMiB || fileSystemMiB < mostMiB * kLeastUsablePercent / 100;
+}
+
+Fill fillOfMember(const Cluster& db, const DatabaseCluster& cluster, const std::string& pod,
+                  int64_t claimMiB) {
+    const auto* member = cluster.find(pod);
+    const auto tags = member == nullptr ? contract::Tags{} : member->tags;
+    const int64_t fileSystemMiB = tags.volume ? tags.volume->sizeMiB : claimMiB;
+    Fill out{.warning = {.reason = "VolumeAlmostFull",
+                         .message = "PVC data-" + pod +
+                                    " is almost full, and PostgreSQL stops when it is full: " +
+                                    firstRemedyForVolume(tags, cluster)},
+             .percent = std::nullopt};
+    const auto above = "` above " + std::to_string(claimMiB / 1024);
+    if (fileSystemMiB > 2 * claimMiB) {
+        out.warning.message += "make room on the disk that it shares with other volumes";
+    } else if (volumeStillGrows(db.spec, claimMiB, fileSystemMiB)) {
+        out.warning.message += "raise `database.storage.sizeGiB" + above +
+                               ", because automatic growth has not made room";
+        out.warnAt = kOverdueGrowthPercent;
+    } else {
+        out.warning.message += std::string("raise `database.storage.") +
+                               (db.spec.maxSizeGiB ? "maxSizeGiB" : "sizeGiB") + above;
+    }
+    if (tags.volume && fileSystemMiB > 0) {
+        // A fifth of a large shared disk is more than this database was ever promised.
+        const int64_t room = std::min(fileSystemMiB, claimMiB);
+        out.percent = percentUsed(room - std::max<int64_t>(tags.volume->freeMiB, 0), room);
+    }
+    return out;
+}
+
+}  // namespace
+
+void warnOfMemberVolumes(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
+                         std::vector<Warning>& out) {
+    std::vector<Fill> fills;
+    for (int64_t number = 0; number <= db.spec.replicas; ++number) {
+        const auto pod = db.name() + "-" + std::to_string(number);
+        const auto claim = std::ranges::find_if(view.claims, [&](const base::Json* one) {
+            return base::textAt(*one, "/metadata/name") == "data-" + pod;
+        });
+        if (const auto size = claim == view.claims.end() ? std::nullopt : capacityMiB(**claim)) {
+            fills.push_back(fillOfMember(db, cluster, pod, *size));
+        }
+    }
+    warnOfFill(db.app, fills, out);
+}
+
+}  // namespace plan

@@ -1,0 +1,20 @@
+// The warning that a member's volume is almost full, long before `DiskFull`.
+//
+//   plan::warnOfMemberVolumes(db, view, cluster, state.warnings);
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <vector>
+
+#include "plan/database/cluster.h"
+#include "plan/database/patroni.h"
+#include "plan/stateful/member_set.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+void warnOfMemberVolumes(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
+                         std::vector<Warning>& out);
+
+}  // namespace plan
