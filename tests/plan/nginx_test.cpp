@@ -233,6 +233,21 @@ TEST_F(Edge, TheLongestConfigurationFitsIntoAnAnnotation) {
     EXPECT_LT(plan::nginxConfig(longest).size(), 248U << 10);
 }
 
+TEST_F(Edge, TwentyFourRulesWithACookieInTheKeyFitIntoAnAnnotation) {
+    auto model = with([](api::Cdn& cdn) {
+        cdn.paths.clear();
+        for (int i = 10; i < 34; ++i) {
+            cdn.paths.push_back(rule("/" + std::to_string(i) + "/*", 0));
+            cdn.paths.back().ttlFromOrigin = true;
+            cdn.paths.back().cacheKey.headers = {"Cookie"};
+        }
+    });
+    model.webHost = "shop-origin.ns.svc.cluster.local";
+    model.keepsConnections = true;
+    EXPECT_LT(plan::nginxConfig(model).size(), 254U << 10);
+    EXPECT_THAT(nginxRefuses(model), IsEmpty());
+}
+
 TEST_F(Edge, AConfigurationThatIsWrongIsFound) {
     auto broken = with([](api::Cdn& cdn) { cdn.paths[0].match = "/a(b"; });
     EXPECT_THAT(nginxRefuses(broken), HasSubstr("pcre"));

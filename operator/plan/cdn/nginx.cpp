@@ -132,7 +132,7 @@ std::string publicServer(const NginxModel& model) {
         out += nginx::keptLocation(model, cdn.paths[i], number(static_cast<int64_t>(i)));
     }
     return out + "        location / {\n" + nginx::kPassWhole + "        }\n" +
-           nginx::wholeLocations(model) + "    }\n";
+           nginx::expiredLocations(model) + nginx::wholeLocations(model) + "    }\n";
 }
 
 // A URI, whatever is in it, as a word of the configuration that nothing in it ends.
@@ -224,13 +224,16 @@ std::string adminServer(const NginxModel& model) {
     return out + "    }\n";
 }
 
-// A pod's annotations hold 256 KiB, so a long configuration loses its indentation.
+// A pod's annotations hold 256 KiB, so a long configuration loses its indentation, and the line
+// breaks between its directives.
 std::string fittedIntoAnnotation(std::string config) {
     constexpr size_t kLongestIndented = size_t{200} << 10;
     if (config.size() > kLongestIndented) {
         std::string out;
+        bool inIndentation = false;
         for (const char c : config) {
-            if (c != ' ' || !out.ends_with('\n')) {
+            inIndentation = c == '\n' || (c == ' ' && inIndentation);
+            if (!inIndentation || (c == '\n' && !out.ends_with(';'))) {
                 out += c;
             }
         }
@@ -295,8 +298,8 @@ std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = headOf(model) + "http {\n" + commonPart(model) +
                       withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
-                      visitorMaps(model) + nginx::keptMaps(cdn) + nginx::priorityMaps(model) +
-                      nginx::admissionMaps(model.limits);
+                      visitorMaps(model) + nginx::keptMaps(cdn) + nginx::expiredMaps(cdn) +
+                      nginx::priorityMaps(model) + nginx::admissionMaps(model.limits);
     if (model.keepsConnections) {
         out += withoutComments(kCdnBalancersConf);
     }
@@ -314,8 +317,9 @@ std::string nginxConfig(const NginxModel& model) {
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);
     }
-    return fittedIntoAnnotation(out + publicFileMaps(model) + bucketUpstream(model) +
-                                publicServer(model) + adminServer(model) + "}\n");
+    return fittedIntoAnnotation(out + nginx::eraserServer() + publicFileMaps(model) +
+                                bucketUpstream(model) + publicServer(model) + adminServer(model) +
+                                "}\n");
 }
 
 }  // namespace plan

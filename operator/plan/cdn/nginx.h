@@ -22,6 +22,7 @@
 //   lately had such an answer leaves a file, and its visitors wait for five seconds at most. A second
 //   file marks the URL, for which nobody waits.
 // - A stream or a large file is stored as the status 461 for a minute, which passes the request on.
+// - A copy that its origin has withdrawn is overwritten, because stock nginx cannot delete one.
 // - Counters are files that grow by a byte for each request; their sizes are the listing of a
 //   folder. No parser of logs, no module.
 // Thread safety: pure functions.

@@ -6,8 +6,8 @@
 namespace plan::nginx {
 namespace {
 
-// The grace of a response ends only for connections that break, not for errors that are sent. So
-// where there is an old copy, an error becomes a broken connection.
+// Where there is an old copy, an error becomes the status 468. The public server then serves that
+// copy if it may (expired.conf).
 constexpr const char* kErrorsBreak =
     "            proxy_intercept_errors on;\n"
     "            error_page 500 501 502 503 504 = @broken;\n";
@@ -28,7 +28,9 @@ std::string toOrigins(const api::CdnPath& path, const std::string& index) {
 std::string pathRules(const NginxModel& model, const api::CdnPath& path, const std::string& index) {
     auto out = sharedRequestMark(model, "$edge_for_all") +
                filled(withoutComments(kCdnCacheFetchConf),
-                      {{"originSeconds", number(model.originSeconds)}, {"index", index}});
+                      {{"originSeconds", number(model.originSeconds)},
+                       {"negativeSeconds", number(path.negativeTTLSeconds)},
+                       {"index", index}});
     if (!headersHandledByEdge(path).empty()) {
         out += "            proxy_hide_header Vary;\n            add_header Vary $edge_vary_" +
                index + " always;\n";
@@ -103,7 +105,8 @@ std::string pathServer(const NginxModel& model, const api::CdnPath& path,
     return out + divert("$http_x_edge_cache = EXPIRED", 418, "@expired") + fetchRules(path, index) +
            "        }\n        location @expired {\n" + kErrorsBreak + fetchRules(path, index) +
            "        }\n        location @broken {\n" + tally("fetched", "") + tally("failed", "") +
-           "            return 444;\n        }\n    }\n";
+           "            add_header X-Edge-Final-Status $edge_final_status always;\n"
+           "            return 468;\n        }\n    }\n";
 }
 
 }  // namespace plan::nginx

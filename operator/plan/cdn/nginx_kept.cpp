@@ -15,6 +15,13 @@ constexpr int64_t kStaleClientSeconds = 5;
 // How long visitors wait for each other's miss where it may have been in vain.
 constexpr int64_t kShortLockSeconds = 5;
 
+// The statuses with which the server of a path hands a request back. A location that has an
+// error_page of its own inherits none.
+constexpr const char* kHandedBack =
+    "            error_page 461 = @whole;\n"
+    "            error_page 467 = @withdrawn;\n"
+    "            error_page 468 = @stale;\n";
+
 std::string uriMap(const api::CdnPath& path, const std::string& index) {
     if (!path.cacheKey.query) {
         return "";
@@ -133,6 +140,10 @@ std::string uriOf(const api::CdnPath& path, const std::string& index) {
     return path.cacheKey.query ? "$edge_uri_" + index : "$request_uri";
 }
 
+std::string clientCacheControl(const api::CdnPath& path, const std::string& index) {
+    return path.ttlFromOrigin ? "$upstream_http_x_edge_cache_control" : "$edge_client_" + index;
+}
+
 // Of all rules. An answer that is one visitor's is asked for again, with the cookie that was
 // withheld from the origin: by the header that sends nginx elsewhere, from the hop that sees it.
 std::string keptMaps(const api::Cdn& cdn) {
@@ -141,8 +152,7 @@ std::string keptMaps(const api::Cdn& cdn) {
         way += "\\n" + variableOf(header);
     }
     std::string out = filled(withoutComments(kCdnCacheMapsConf), {{"wayIn", way}}) + urlHashMaps() +
-                      responseMaps(cdn) + stepMaps() +
-                      (anyPathCompresses(cdn) ? withoutComments(kCdnVariantsConf) : "");
+                      responseMaps(cdn) + stepMaps() + withoutComments(kCdnVariantsConf);
     std::map<std::string, std::string> numbers;
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
         const auto& query = cdn.paths[i].cacheKey.query;
@@ -293,7 +303,7 @@ std::string keptRules(const NginxModel& model, const api::CdnPath& path, const s
             "            add_header Age $edge_age always;\n";
     }
     return out + requestIdHeader(model) + "            add_header Cache-Control " +
-           (path.ttlFromOrigin ? "$upstream_http_x_edge_cache_control" : "$edge_client_" + index) +
+           clientCacheControl(path, index) +
            " always;\n"
            "            add_header X-Cache $edge_cache always;\n"
            "            proxy_pass http://path-" +
@@ -334,7 +344,8 @@ std::string originLifetimeRules(const NginxModel& model, const api::CdnPath& pat
                                                         {"url", uriOf(path, index)},
                                                         {"cookieStep", cookieStepOf(path)}}) +
            collapsed + nextLocation("own", index) +
-           filled(withoutComments(kCdnStepsAloneConf), {{"index", index}}) +
+           filled(withoutComments(kCdnStepsAloneConf),
+                  {{"index", index}, {"errorPages", kHandedBack}}) +
            keptRules(model, path, index, 0) + nextLocation("shared", index) +
            "            set $edge_turn shared;\n" + collapsed;
 }
@@ -347,7 +358,8 @@ std::string handOver(const std::string& condition) {
 
 std::string keptCommon(const NginxModel& model) {
     const auto& cdn = model.cdn;
-    return filled(withoutComments(kCdnCacheConf), {{"epochFolder", kEdgeEpochFolder}}) +
+    return filled(withoutComments(kCdnCacheConf),
+                  {{"epochFolder", kEdgeEpochFolder}, {"errorPages", kHandedBack}}) +
            asked(model, {}, ambiguousHeaders(cdn.paths)) + requestLog(model) +
            tally("hit", "edge_hit") + tally("stale", "edge_stale") + tally("miss", "edge_miss") +
            admitCached(model.limits);
@@ -362,9 +374,9 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
     return begin +
            // A new mark has to count at once.
            "            open_file_cache_errors off;\n"
-           "            error_page 461 = @whole;\n"
-           "            error_page 462 = @own-" +
-           index + ";\n" + handOver("$edge_whole") +
+           "            set $edge_rule " +
+           index + ";\n" + kHandedBack + "            error_page 462 = @own-" + index + ";\n" +
+           handOver("$edge_whole") +
            (path.cacheKey.hasHeader("Authorization") ? "" : handOver("$http_authorization")) +
            (path.bypassCookies.empty()
                 ? ""

@@ -50,6 +50,8 @@ std::string requestIdHeader(const NginxModel& model);  // beside add_header
 
 // The URI that a rule's key holds, and that is fetched for all visitors.
 std::string uriOf(const api::CdnPath& path, const std::string& index);
+// The variable with the Cache-Control that visitors get.
+std::string clientCacheControl(const api::CdnPath& path, const std::string& index);
 // The rules of what is kept: what makes another answer, for how long, for whom.
 std::string keptMaps(const api::Cdn& cdn);
 std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::string& index);
@@ -61,6 +63,11 @@ std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
 std::vector<std::string> headersHandledByEdge(const api::CdnPath& path);
 // The server that fetches for a rule.
 std::string pathServer(const NginxModel& model, const api::CdnPath& path, const std::string& index);
+
+// An expired copy is erased if its origin has withdrawn it, and may be served if its origin fails.
+std::string expiredMaps(const api::Cdn& cdn);
+std::string eraserServer();
+std::string expiredLocations(const NginxModel& model);  // of the public server
 
 // The way to the origins, from the one of this index on, and to one of them.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);

@@ -331,6 +331,13 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
         ready += parts.back().ready;
         served = served && parts.back().served;
     }
+    // The edges of the previous zones serve until those of the new ones do.
+    const auto leaving = leavingEdges(app, observed);
+    int64_t readyOfLeaving = 0;
+    for (const auto* deployment : leaving) {
+        replicas += countAt(deployment, "/status/replicas");
+        readyOfLeaving += countAt(deployment, "/status/readyReplicas");
+    }
     int64_t wanted = std::ssize(parts) * app.cdn->replicasPerZone;
     bool isEntry = entryOf(app, observed) == kEdgeTier;
     const auto said = edgesOf(app, observed);
@@ -338,7 +345,7 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
 
     TierState out;
     out.serving = served && isEntry && purge.done();
-    out.doing = doingOf(parts, !leavingEdges(app, observed).empty(), isEntry, purge);
+    out.doing = doingOf(parts, !leaving.empty(), isEntry, purge);
     out.settled = out.doing.empty();
     bool purging = out.doing == "WaitingForWeb" || out.doing == "Purging";
     out.progress = purging ? purgeProgress(purge) : countOf(ready, wanted);
@@ -349,7 +356,7 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
     }
     out.summary = {
         {"replicas", replicas},
-        {"ready", ready},
+        {"ready", ready + readyOfLeaving},
         {"summary", std::to_string(ready) + "/" + std::to_string(wanted)},
         {"epoch", purge.epoch.value},
         {"edgesOnEpoch", std::to_string(purge.onEpoch) + "/" + std::to_string(purge.all)},
