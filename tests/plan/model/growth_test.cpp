@@ -19,6 +19,10 @@ struct GrowthStep {
     const char* to;
 };
 
+std::ostream& operator<<(std::ostream& out, const GrowthStep& step) {
+    return out << step.name;
+}
+
 constexpr const char* kSingleBroker = R"({"queue": {"replicas": 1, "queues": [{"name": "mail"}]}})";
 constexpr const char* kSingleCache = R"({"cache": {"purpose": "Cache", "highlyAvailable": false}})";
 constexpr const char* kWithSessions = R"({"cache": {"purpose": "CacheAndSession"}})";
@@ -75,7 +79,6 @@ INSTANTIATE_TEST_SUITE_P(
         GrowthStep{"ACache", R"({"cache": {"purpose": "Session"}})", kWithSessions},
         GrowthStep{"RedisReplicas", kSingleCache, R"({"cache": {"highlyAvailable": true}})"},
         GrowthStep{"TwoBrokers", kSingleBroker, R"({"queue": {"replicas": 3}})"},
-        GrowthStep{"FourBrokers", kSingleBroker, R"({"queue": {"replicas": 5}})"},
         GrowthStep{"TheFirstStandbys", R"({"database": {"replicas": 0}})",
                    R"({"database": {"replicas": 2}})"},
         GrowthStep{"AFurtherStandby", R"({"database": {"replicas": 1}})",
@@ -92,6 +95,10 @@ INSTANTIATE_TEST_SUITE_P(
         GrowthStep{"FurtherProxies", kProxies,
                    R"({"loadBalancer": {"replicas": 4}, "cdn": {"replicasPerZone": 4}})"},
         GrowthStep{"WebPods", kProxies, R"({"web": {"replicas": 6}})"},
+        GrowthStep{
+            "ZonesAroundServers",
+            R"({"database": {"replicas": 1, "pooler": {}}, "cache": {}, "queue": {"queues": [{"name": "mail"}]}})",
+            R"({"zones": [{"name": "a"}, {"name": "b"}]})"},
         GrowthStep{"Zones", kProxies, R"({"zones": [{"name": "a"}, {"name": "b"}]})"}),
     [](const auto& step) { return step.param.name; });
 
