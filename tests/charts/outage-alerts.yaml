@@ -28,6 +28,19 @@ tests:
       - expr: 'count by (name) (max_over_time(ALERTS{namespace="ns", severity="critical", alertstate="firing"}[20m]))'
         eval_time: 20m
         exp_samples: [{labels: '{name="hangs"}', value: 1}, {labels: '{name="fails"}', value: 1}, {labels: '{name="older"}', value: 1}]
+  - name: a hang goes on paging while no operator leads, and ends with the next report
+    interval: 30s
+    input_series:
+      - {series: 'scalableapp_hanging{namespace="ns", name="hangs"}', values: '1x4 stale'}
+      - {series: 'scalableapp_in_service{namespace="ns", name="hangs"}', values: '1x4 stale _x9 1x5'}
+      - {series: 'leader_election_master_status{name="scalableapp-operator"}', values: '1x4 stale _x9 1x5'}
+    promql_expr_test:
+      - expr: 'count by (name) (ALERTS{alertname="ScalableAppDown", alertstate="firing"})'
+        eval_time: 7m
+        exp_samples: [{labels: '{name="hangs"}', value: 1}]
+      - expr: 'count by (name) (ALERTS{alertname="ScalableAppDown", alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: []
   - name: probes hide no errors and are none, and HAProxy's counters stand in where the operator has none
     interval: 30s
     input_series:
@@ -47,6 +60,9 @@ tests:
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="of-0.7", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+60x20'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="of-0.7", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+15x20'}
       - {series: 'scalableapp_timed_responses_total{namespace="ns", name="of-0.7"}', values: '0+15x20'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="uploads", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+3000x20'}
+      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="uploads", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+30x20'}
+      - {series: 'scalableapp_timed_responses_total{namespace="ns", name="uploads"}', values: '0+30x20'}
       - {series: 'scalableapp_requests_total{namespace="ns", name="given-up", result="answered"}', values: '0x20'}
       - {series: 'scalableapp_requests_total{namespace="ns", name="given-up", result="failed"}', values: '0+1x20'}
       - {series: 'scalableapp_abandoned_requests_total{namespace="ns", name="given-up"}', values: '0+1x20'}

@@ -160,17 +160,19 @@ TEST_F(ErrorRate, ClientsThatLeaveAreNoOverloadWithoutItsSigns) {
 }
 
 // The ages are in seconds: of the last answer, of the first and last arrival, and of the last end.
-plan::PodAnswer usageWithHang(int64_t answered, int64_t first, int64_t last, int64_t end) {
+plan::PodAnswer usageWithHang(int64_t answered, int64_t first, int64_t last, int64_t end,
+                              int64_t weight = 10) {
     constexpr int64_t kNow = 1'800'000'000'000;
     const auto at = [](int64_t age) { return kNow - 1000 * age; };
-    return {200,
-            base::dumpJson(
-                {{"maxConnections", 9},
-                 {"answered", 7},
-                 {"now", kNow},
-                 {"answeredAt", at(answered)},
-                 {"hung",
-                  {{"requests", 2}, {"first", at(first)}, {"last", at(last)}, {"end", at(end)}}}})};
+    return {
+        200,
+        base::dumpJson(
+            {{"maxConnections", 9},
+             {"answered", 7},
+             {"now", kNow},
+             {"answeredAt", at(answered)},
+             {"hung",
+              {{"weight", weight}, {"first", at(first)}, {"last", at(last)}, {"end", at(end)}}}})};
 }
 
 TEST_F(ErrorRate, AHangIsReportedWithoutARateUntilAPodAnswers) {
@@ -200,8 +202,9 @@ bool hangIsOutage(const std::vector<plan::PodAnswer>& balancers) {
 TEST(Hang, IsAnOutageOnlyIfNothingHarmlessExplainsIt) {
     EXPECT_TRUE(hangIsOutage({usageWithHang(76, 75, 10, 0)})) << "visitors leave after 10 s";
     EXPECT_TRUE(hangIsOutage({usageWithHang(76, 75, 60, 0)})) << "they wait for the timeout";
-    EXPECT_TRUE(hangIsOutage({usageWithHang(99, 75, 75, 60), usageWithHang(90, 15, 15, 0)}))
+    EXPECT_TRUE(hangIsOutage({usageWithHang(99, 75, 75, 60, 5), usageWithHang(90, 15, 15, 0, 5)}))
         << "one visitor a minute, at two balancers";
+    EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 20, 0, 9)})) << "a few cancelled polls";
     EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 299, 200)})) << "one slow export";
     EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 298, 200)})) << "the last long polls";
     EXPECT_FALSE(hangIsOutage({usageWithHang(300, 299, 260, 245)})) << "a failover, then nobody";

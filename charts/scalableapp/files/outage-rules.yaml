@@ -1,9 +1,11 @@
 # Whether an application serves its visitors. This group runs every 30 s, so that an outage pages within three minutes.
-# The first two records have one series for each application, whichever of the operator's pods leads.
+# The first three records have one series for each application, whichever of the operator's pods leads.
 - record: scalableapp:down
   expr: max by (namespace, name) (scalableapp_tier_down)
 - record: scalableapp:in_service
   expr: max by (namespace, name) (scalableapp_in_service)
+- record: scalableapp:hanging
+  expr: max by (namespace, name) (scalableapp_hanging) or 0 * scalableapp:in_service
 # The load balancers answer with 503 on purpose. That goes on until they are replaced, and while no operator reports.
 - record: scalableapp:errors_expected
   expr: >-
@@ -45,7 +47,8 @@
     scalableapp:errors:rate1m > 0.05
     or scalableapp:errors:rate1m and sum by (namespace, name) (recent_rate(scalableapp_abandoned_requests_total)) > 0
 # The last report stands during a change of the leader, because the node that took the site down may have had the operator too.
-# Load balancers of 0.7 count probes as successes, but do not time them: as many errors as timed requests mean that all pages fail.
+# Load balancers of 0.7 count probes as successes, but do not time them: as many errors as timed requests mean that all pages fail,
+# if the other responses are few enough to be probes.
 - record: scalableapp:signs_of_outage
   expr: >-
     group by (namespace, name) (
@@ -53,6 +56,7 @@
       or (last_over_time(scalableapp:down[15m]) == 1 unless on () leader_election_master_status{name="scalableapp-operator"} == 1)
       or ((scalableapp:notable_errors:rate1m / scalableapp:requests:rate1m > 0.5
           or abs(scalableapp:notable_errors:rate1m / sum by (namespace, name) (recent_rate(scalableapp_timed_responses_total)) - 1) < 0.2
+            and scalableapp:requests:rate1m - scalableapp:errors:rate1m < 10
             unless scalableapp:requests_are_judged)
         unless on (namespace, name) scalableapp:errors_expected
         unless on (namespace, name) scalableapp:errors_of_canary))
@@ -63,7 +67,8 @@
     group by (namespace, name) (
       scalableapp:signs_of_outage and scalableapp:signs_of_outage offset 25s
         and scalableapp:signs_of_outage offset 55s and scalableapp:signs_of_outage offset 85s
-      or (scalableapp_hanging
+      or ((last_over_time(scalableapp:hanging[1m]) == 1
+          or last_over_time(scalableapp:hanging[15m]) == 1 unless on () leader_election_master_status{name="scalableapp-operator"} == 1)
         unless on (namespace, name) scalableapp:errors_expected
         unless on (namespace, name) scalableapp:errors_of_canary))
   for: 0s

@@ -27,11 +27,11 @@ RequestOutcomes requestOutcomesIn(const base::Json& report) {
                         .bucketAnswered = usageFigure(report, "/bucketAnswered"),
                         .bucketFailed = usageFigure(report, "/bucketFailed"),
                         .sinceAnswer = age("/answeredAt")};
-    const HungRequests hung{.count = usageFigure(report, "/hung/requests"),
+    const HungRequests hung{.weight = usageFigure(report, "/hung/weight"),
                             .sinceFirstArrival = age("/hung/first"),
                             .sinceLastArrival = age("/hung/last"),
                             .sinceLastEnd = age("/hung/end")};
-    if (hung.count > 0 && hung.sinceLastArrival < out.sinceAnswer &&
+    if (hung.weight > 0 && hung.sinceLastArrival < out.sinceAnswer &&
         hung.sinceLastEnd < kHungRequestsKept) {
         out.hung = hung;
     }
@@ -42,7 +42,7 @@ std::string proxyUsageDigest(const PodAnswer& answer) {
     const auto usage = proxyUsageIn(answer.body).value_or(ProxyUsage());
     const auto hung = usage.outcomes ? usage.outcomes->hung : std::nullopt;
     return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "") +
-           (hung ? " hung " + std::to_string(hung->count) : "") +
+           (hung ? " hung " + std::to_string(hung->weight) : "") +
            (usage.version.empty() ? "" : " " + usage.version);
 }
 

@@ -33,10 +33,13 @@ struct JudgedResponses {
 // A site that gets no further request for so long no longer counts as hanging.
 inline constexpr std::chrono::milliseconds kHungRequestsKept = std::chrono::minutes(10);
 
+// A request that has hung and failed weighs so much, and one that its client only left weighs 1.
+inline constexpr int64_t kWeightOfHungFailure = 5;
+
 // The requests that have waited in vain since one load balancer last got an answer. The times are
 // ages, so that the clocks of the nodes need not agree.
 struct HungRequests {
-    int64_t count = 0;
+    int64_t weight = 0;
     std::chrono::milliseconds sinceFirstArrival{};
     std::chrono::milliseconds sinceLastArrival{};
     std::chrono::milliseconds sinceLastEnd{};

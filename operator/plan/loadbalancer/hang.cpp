@@ -30,6 +30,7 @@ std::optional<Hang> hangOf(const Observed& observed) {
     }
     std::vector<Age> arrivals;
     Age lastEnd = Age::max();
+    int64_t weight = 0;
     for (const auto& [pod, usage] : usages) {
         const auto hung = usage.outcomes ? usage.outcomes->hung : std::nullopt;
         if (!hung || hung->sinceLastArrival >= lastAnswer) {
@@ -38,6 +39,10 @@ std::optional<Hang> hangOf(const Observed& observed) {
         arrivals.push_back(hung->sinceLastArrival);
         if (hung->sinceFirstArrival < lastAnswer) {
             arrivals.push_back(hung->sinceFirstArrival);
+            weight += hung->weight;
+        } else {
+            // Only the last one is known to have arrived after the other balancer's answer.
+            weight += std::min(hung->weight, kWeightOfHungFailure);
         }
         lastEnd = std::min(lastEnd, hung->sinceLastEnd);
     }
@@ -48,7 +53,9 @@ std::optional<Hang> hangOf(const Observed& observed) {
     const bool outlastsFailover =
         first - last > kLongestFailover ||
         (first - last >= kSeparateVisits && first - lastEnd >= kHangIsOutageAfter);
-    return Hang{.lasted = first, .isOutage = outlastsFailover && first >= kHangIsOutageAfter};
+    return Hang{.lasted = first,
+                .isOutage = weight >= 2 * kWeightOfHungFailure && outlastsFailover &&
+                            first >= kHangIsOutageAfter};
 }
 
 }  // namespace plan

@@ -1,7 +1,7 @@
 """Web pods for the proxies' benchmark and tests. It prints its port on loopback, and runs until its input ends.
 
 A path that ends in /stall is answered only after a request for /release, and one that ends in /large has 8 MB. /stalled counts those that
-wait. After /busy the health path is slow. A WebSocket echoes.
+wait. After /busy the health path is slow. /status/404 has that status. A WebSocket echoes.
 """
 import asyncio
 import socket
@@ -47,8 +47,10 @@ class Connection(asyncio.Protocol):
         if upgrades:
             self.echoes = True
             self.transport.write(SWITCHED)
-        elif path.endswith(b"/stall"):
+        elif path.endswith((b"/stall", b"/stall.png")):
             self.stalled.add(self)
+        elif path.startswith(b"/status/"):
+            self.transport.write(b"HTTP/1.1 %s As asked\r\nContent-Length: 0\r\n\r\n" % path[-3:])
         elif path.endswith(b"/large"):
             self.transport.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65536)
             self.transport.write(b"HTTP/1.1 200 OK\r\nCache-Control: no-store\r\nContent-Length: %d\r\n\r\n" % LARGE_BYTES)

@@ -30,17 +30,17 @@ class Site(contextlib.ExitStack):
 
     def counts(self, *names: str) -> list[int]:
         usage = self.proxy.usage()
-        return [usage[name]["requests"] if name == "hung" else usage[name] for name in names]
+        return [usage[name]["weight"] if name == "hung" else usage[name] for name in names]
 
     def status_for(self, agent: str, path: str) -> int:
         client = self.proxy.connect(1)[0]
         client.sendall(f"GET {path} HTTP/1.1\r\nHost: shop\r\nUser-Agent: {agent}\r\n\r\n".encode())
         return int(status_at(client))
 
-    def wait(self, count: int, headers: str = "") -> list[socket.socket]:
+    def wait(self, count: int, headers: str = "", path: str = "/stall") -> list[socket.socket]:
         """Clients whose requests have reached the pod, which does not answer them."""
         before, clients = self.waiting(), self.proxy.connect(count)
-        send(clients, "/stall", headers)
+        send(clients, path, headers)
         wait_for("requests at the pod", lambda: self.waiting() == before + count)
         return list(clients)
 
@@ -53,8 +53,8 @@ class Site(contextlib.ExitStack):
             client.close()
             wait_for("the end of the request", lambda: self.waiting() < before)
 
-    def visit(self) -> None:
-        assert get(self.proxy.port, "/")[0] == 200
+    def visit(self, path: str = "/", status: int = 200) -> None:
+        assert get(self.proxy.port, path)[0] == status
 
 
 class Counts(unittest.TestCase):
@@ -69,18 +69,23 @@ class Counts(unittest.TestCase):
             site.visit()
             self.assertEqual(site.counts("probes", "answered", "failed"), [5, 1, 0])
 
+    def test_an_error_without_a_wait_is_no_hang(self) -> None:
+        with Site(balancer_spec()) as site:
+            site.visit("/status/504", 504)
+            self.assertEqual(site.counts("failed", "hung"), [1, 0])
+
     def test_timeouts_hang_until_a_pod_answers_whatever_status_the_visitor_gets(self) -> None:
         static = {"degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}
         for more, status in (({}, 504), (static, 200), ({"retry": {}}, 504)):
             with self.subTest(more), Site(balancer_spec(resilience={"timeoutSeconds": 1, **more})) as site:
                 self.assertEqual([site.status_for("browser", "/stall") for _ in range(2)], [status] * 2)
-                self.assertEqual(site.counts("answered", "failed", "hung"), [0, 2, 2])
+                self.assertEqual(site.counts("answered", "failed", "hung"), [0, 2, 10])
                 hung = site.proxy.usage()["hung"]
                 self.assertTrue(hung["first"] + 900 < hung["last"] < hung["end"] - 900, hung)
                 site.visit()
                 time.sleep(0.05)
                 site.status_for("browser", "/stall")
-                self.assertEqual(site.counts("answered", "failed", "hung"), [1, 3, 1])
+                self.assertEqual(site.counts("answered", "failed", "hung"), [1, 3, 5])
 
 
 class Leaving(unittest.TestCase):
@@ -90,7 +95,31 @@ class Leaving(unittest.TestCase):
         clients = site.wait(3)
         time.sleep(LONG_WAIT)
         site.leave(clients)
-        self.assertEqual(site.counts("answered", "failed", "abandoned", "hung"), [0, 3, 3, 3])
+        self.assertEqual(site.counts("answered", "failed", "abandoned", "hung"), [0, 3, 3, 15])
+
+    def only_files_and_refusals_are_answered(self, site: Site) -> None:
+        clients = site.wait(3)
+        time.sleep(LONG_WAIT)
+        site.visit("/favicon.ico")
+        site.visit("/status/404", 404)
+        site.leave(clients)
+        self.assertEqual(site.counts("answered", "failed", "hung"), [2, 3, 15])
+
+    def slow_files_are_cancelled_beside_quick_ones(self, site: Site) -> None:
+        clients = site.wait(20, path="/stall.png")
+        time.sleep(LONG_WAIT)
+        for client in clients[:10]:
+            site.visit("/logo.png")
+            site.leave([client])
+        self.assertEqual(site.counts("failed", "hung"), [0, 0])
+        site.leave(clients[10:])
+        self.assertEqual(site.counts("failed", "hung"), [6, 0])
+
+    def callers_are_impatient(self, site: Site) -> None:
+        clients = site.wait(12)
+        time.sleep(2.1)
+        site.leave(clients)
+        self.assertEqual(site.counts("hung"), [12])
 
     def most_hang(self, site: Site) -> None:
         clients = site.wait(40)
@@ -117,7 +146,7 @@ class Leaving(unittest.TestCase):
         polls, pages = site.wait(20), site.wait(2, PAGE)
         time.sleep(LONG_WAIT)
         site.leave(polls)
-        self.assertEqual(site.counts("failed"), [0])
+        self.assertEqual(site.counts("failed", "hung"), [0, 20])
         site.leave(pages)
         self.assertEqual(site.counts("failed"), [2])
 
@@ -129,7 +158,9 @@ class Leaving(unittest.TestCase):
 
     def test_a_client_that_gives_up_has_failed_unless_that_is_usual(self) -> None:
         scenes = [(self.all_hang, {"resilience": {"retry": {}}}), (self.all_hang, {}), (self.most_hang, {}),
-                  (self.polls_are_cancelled_beside_pages, {}), (self.little_but_long_polls, {}), (self.streams_are_closed, {})]
+                  (self.polls_are_cancelled_beside_pages, {}), (self.little_but_long_polls, {}), (self.streams_are_closed, {}),
+                  (self.only_files_and_refusals_are_answered, {}), (self.slow_files_are_cancelled_beside_quick_ones, {}),
+                  (self.callers_are_impatient, {})]
         sites = [self.enterContext(Site(balancer_spec(**more))) for _, more in scenes]
         with ThreadPoolExecutor(len(scenes)) as pool:
             for name, result in [(scene.__name__, pool.submit(scene, site)) for (scene, _), site in zip(scenes, sites)]:

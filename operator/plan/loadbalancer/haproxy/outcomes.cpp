@@ -5,6 +5,7 @@
 #include "plan/common/filled.h"
 #include "plan/common/proxy_usage.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
+#include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 
 namespace plan {
@@ -25,9 +26,9 @@ constexpr const char* kBucketOutcomeRules =
 
 std::string outcomeGlobals() {
     std::string out;
-    for (const char* name :
-         {"answered", "failed", "own_probes", "left_late", "bucket_answered", "bucket_failed",
-          "answered_at", "polls_until", "leaving", "hung", "hung_first", "hung_last", "hung_end"}) {
+    for (const char* name : {"answered", "failed", "own_probes", "left_late", "bucket_answered",
+                             "bucket_failed", "answered_at", "polls_until", "leaving", "left_file",
+                             "hung", "hung_first", "hung_last", "hung_end"}) {
         out += std::string("    set-var proc.") + name + " int(0)\n";
     }
     return out;
@@ -48,6 +49,8 @@ std::string probeRules(const HaproxyModel& model) {
 std::string outcomeRules(const HaproxyModel& model) {
     return filled(withoutComments(kLoadbalancerHaproxyOutcomesCfg),
                   {{"slowMilliseconds", std::to_string(model.slowMilliseconds)},
+                   {"files", kStaticFileEndings},
+                   {"failureWeight", std::to_string(kWeightOfHungFailure)},
                    {"longWait", std::to_string(kLongWait.count())},
                    {"memory", std::to_string(kHungRequestsKept.count())},
                    {"middle", std::to_string(kLeadOfLeavers)},
