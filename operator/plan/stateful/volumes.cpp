@@ -55,7 +55,10 @@ std::string whyNotResized(const Json& claim, base::WallTime now, TierState& out)
         const auto type = textAt(condition, "/type");
         const auto message =
             base::oneLine(base::cutUtf8(textAt(condition, "/message"), kLongestMessage));
-        const auto text = message.empty() ? type : type + (": " + message);
+        auto text = type;
+        if (!message.empty()) {
+            text.append(": ").append(message);
+        }
         base::WallTime since;
         if (type.ends_with("ResizeError")) {
             return text;
