@@ -24,7 +24,8 @@ GROUPS = {"deployments": "apis/apps/v1", "replicasets": "apis/apps/v1", "statefu
 CRASH_LOG = ["starting", "ValueError: the cause", "API_TOKEN=hush-hush", "failed to boot"]
 REVISION = "deployment.kubernetes.io/revision"
 # What a kubelet answers while it replaces a container.
-LOGS_AT_A_RESTART = [b"", b"unable to retrieve container logs for containerd://0123", b'failed to try resolving symlinks in path "/var/log"']
+LOGS_AT_A_RESTART = [b"", b"unable to retrieve container logs for containerd://0123",
+                     b'failed to try resolving symlinks in path "/var/log"']
 RETRY_SECONDS = {"crash": 1.5, "config": 8.0, "pull": 8.0, "starting": 0.5, "slow": 10.0}
 
 

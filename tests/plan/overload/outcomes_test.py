@@ -62,8 +62,9 @@ class Counts(unittest.TestCase):
         spec = balancer_spec(resilience={"timeoutSeconds": 1})
         spec["loadBalancer"]["healthPath"] = "/lb-health"
         with Site(spec) as site:
-            for agent, path, status in (("ELB-HealthChecker/2.0", "/lb-health", 200), ("curl", "/healthz", 200), ("kube-probe/1.34", "/", 200),
-                                        ("scalableapp-probe/operator", "/", 200), ("scalableapp-probe", "/stall", 504)):
+            for agent, path, status in (("ELB-HealthChecker/2.0", "/lb-health", 200), ("curl", "/healthz", 200),
+                                        ("kube-probe/1.34", "/", 200), ("scalableapp-probe/operator", "/", 200),
+                                        ("scalableapp-probe", "/stall", 504)):
                 self.assertEqual(site.status_for(agent, path), status)
             self.assertEqual(site.counts("probes", "answered", "failed", "timed", "hung", "answeredAt"), [5, 0, 0, 0, 0, 0])
             site.visit()

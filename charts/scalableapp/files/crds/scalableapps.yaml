@@ -6401,6 +6401,8 @@ spec:
                       seenAt:
                         type: string
                         format: date-time
+                      hanging:
+                        type: boolean
               maintenance:
                 type: object
                 properties:
@@ -7482,6 +7484,10 @@ spec:
                       format: int32
                       minimum: 0
                     ready:
+                      type: integer
+                      format: int32
+                      minimum: 0
+                    starting:
                       type: integer
                       format: int32
                       minimum: 0
