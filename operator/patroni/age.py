@@ -51,7 +51,7 @@ def percent_of(used: int, available: int) -> int:
 
 def advice(cursor: Any, database: str, of_multixacts: bool) -> str:
     """PostgreSQL does not show which transaction holds a multixact, so there any long one counts."""
-    for holder in holders.oldest_first(cursor):
+    for holder in holders.likeliest_first(cursor):
         if holder.age >= WARNING_AGE // 2 or (of_multixacts and holder.open_seconds > 3600):
             return f"{holder.remedy()}. Then run `VACUUM` in the database {database}"
     return f"No slot, standby or transaction holds VACUUM back: run `VACUUM (VERBOSE)` in the database {database}"

@@ -4,17 +4,20 @@ import collections
 from typing import Any, NamedTuple
 
 from . import contract, sql
+from .regions.state import SLOT as REGION_SLOT
 
 HELD_HOURS = 6
 LEAST_AGE = 100  # in a quiet database, a healthy logical slot stays a few transactions behind
 NOTE_EVERY_SECONDS = 600
 
 # Each snapshot is as old as the oldest running transaction, so among equals the one that has held it longest is the cause. A transaction
-# without an ID may take a new snapshot for each statement, so only its last one is certain.
+# without an ID may take a new snapshot for each statement, so only its last one is certain. A logical slot with a consumer
+# comes last, because an open transaction keeps it a little further back than itself.
 HOLDERS = """
     SELECT kind, name, database, age, coalesce(extract(epoch FROM now() - opened)::float8, 0),
            coalesce(extract(epoch FROM now() - held)::float8, 0), coalesce(is_ours, false) FROM (
-        SELECT CASE WHEN slot_type = 'physical' AND active THEN 'standby' ELSE 'slot' END AS kind, quote_literal(slot_name) AS name,
+        SELECT CASE WHEN slot_type = 'logical' AND active THEN 'consumer' WHEN active THEN 'standby'
+                    WHEN slot_name = %s THEN 'region' ELSE 'slot' END AS kind, quote_literal(slot_name) AS name,
                database, greatest(age(xmin), age(catalog_xmin)) AS age, NULL::timestamptz AS opened, NULL::timestamptz AS held,
                slot_type = 'logical' AND (slot_name ~ '^scalableapp_' OR active AND slot_name ~ '^pg_[0-9]+_sync_') AS is_ours
         FROM pg_replication_slots WHERE wal_status IS DISTINCT FROM 'lost'
@@ -25,10 +28,12 @@ HOLDERS = """
                          CASE WHEN backend_xid IS NULL THEN query_start ELSE xact_start END, application_name = ANY(%s)
                   FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()
                   AND pid NOT IN (SELECT pid FROM pg_stat_progress_vacuum)
-    ) AS holders WHERE age IS NOT NULL ORDER BY age DESC, held, kind, name"""
+    ) AS holders WHERE age IS NOT NULL ORDER BY kind = 'consumer', age DESC, held, kind, name"""
 REMEDIES = {
     "slot": "The replication slot {0} holds VACUUM back: let its consumer catch up. If that is gone for good, run "
             "`SELECT pg_drop_replication_slot({0})`",
+    "consumer": "The replication slot {0} holds VACUUM back: find out why its consumer, which is connected, does not confirm what it reads",
+    "region": "The other region holds VACUUM back with the slot {0}: let it follow again, or remove it from `geo.regions`",
     "standby": "The standby {0} holds VACUUM back: end its oldest query, or set `hot_standby_feedback` to off",
     "prepared": "A prepared transaction holds VACUUM back: let its transaction manager finish it. If that has given it up, run "
                 "`ROLLBACK PREPARED {0}` in the database {1}",
@@ -50,8 +55,8 @@ class Holder(NamedTuple):
         return REMEDIES[self.kind].format(self.name, self.database)
 
 
-def oldest_first(cursor: Any) -> list[Holder]:
-    return [Holder(*row) for row in sql.rows(cursor, HOLDERS, sql.OWN_SESSIONS)]
+def likeliest_first(cursor: Any) -> list[Holder]:
+    return [Holder(*row) for row in sql.rows(cursor, HOLDERS, REGION_SLOT, sql.OWN_SESSIONS)]
 
 
 class Watch:
@@ -73,7 +78,7 @@ class Watch:
             note = self._note_from_before(cursor, now)
             cursor.execute("BEGIN")  # within a transaction, all ages count from the same ID
             noted_age = sql.rows(cursor, "SELECT age(%s::xid)", note)[0][0]
-            holders = oldest_first(cursor)
+            holders = likeliest_first(cursor)
             cursor.execute("COMMIT")
         for one in holders:
             is_old = one.held_seconds >= HELD_HOURS * 3600 or (noted_age is not None and one.age > noted_age)

@@ -23,9 +23,9 @@ class Age(Lab):
     def findings(self) -> dict[str, str]:
         return {one["reason"]: one["message"] for one in self.server.evaluate(FIND, self.server.data)}
 
-    def add_standby(self) -> Pod:
+    def add_standby(self, slot: str = "reports") -> Pod:
         standby = Pod(self, "standby", "127.0.1.6")
-        sh("pg_basebackup", "-h", self.server.folder, "-U", "postgres", "-RNC", "-S", "reports", "-c", "fast", "-D", standby.data,
+        sh("pg_basebackup", "-h", self.server.folder, "-U", "postgres", "-RNC", "-S", slot, "-c", "fast", "-D", standby.data,
            **standby.options())
         standby.start_postgres(*SETTINGS, "hot_standby_feedback=on", "wal_receiver_status_interval=1")
         return standby
@@ -126,6 +126,26 @@ class Holders(Age):
         self.server.sql("BEGIN", "CREATE TABLE t ()", "PREPARE TRANSACTION 'lost'")
         self.work()
         self.assertIn("ROLLBACK PREPARED 'lost'", when_overdue())
+
+    def test_a_connected_consumer_is_not_blamed_for_a_transaction(self) -> None:
+        self.server.sql("SELECT pg_create_logical_replication_slot('changes', 'test_decoding')")
+        self.server.start("pg_recvlogical", "-h", self.server.folder, "-U", "postgres", "-d", "app", "-S", "changes", "--start",
+                          "-f", "/dev/null")
+        eventually("the consumer connects", lambda: self.server.sql("SELECT active FROM pg_replication_slots") == "t")
+        self.server.sql("SELECT txid_current()")
+        self.session("BEGIN; SELECT txid_current();")
+        self.work()
+        code = "from scalableapp import holders, sql\nwith sql.superuser() as cursor:\n    result = holders.likeliest_first(cursor)"
+        transaction, consumer = self.server.evaluate(code)
+        self.assertEqual((transaction[0], consumer[0]), ("transaction", "consumer"))
+        self.assertGreater(consumer[3], transaction[3], "the slot is the older one")
+
+    def test_the_slot_of_the_other_region_is_not_offered_for_dropping(self) -> None:
+        standby = self.add_standby("scalableapp_region")
+        eventually("the feedback arrives", lambda: self.server.sql("SELECT xmin IS NOT NULL FROM pg_replication_slots") == "t")
+        standby.sql("SELECT pg_promote()")
+        self.work()
+        self.assertRegex(self.after_hours(), "The other region .*`geo.regions`$")
 
     def test_snapshots_slots_and_standbys_are_named_after_six_hours(self) -> None:
         self.session("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1;")
