@@ -131,3 +131,15 @@ tests:
       - expr: 'count by (name, source) (scalableapp:missing_metrics{source=~"(Exporter|Queue|LoadBalancer)Metrics"})'
         eval_time: 12m
         exp_samples: [{labels: '{name="database", source="ExporterMetrics"}', value: 1}, {labels: '{name="shards", source="ExporterMetrics"}', value: 1}, {labels: '{name="cache", source="ExporterMetrics"}', value: 1}, {labels: '{name="broker", source="QueueMetrics"}', value: 1}, {labels: '{name="balancer", source="LoadBalancerMetrics"}', value: 1}]
+  - name: a volume that is almost full sends one message
+    interval: 1m
+    input_series:
+      - {series: 'scalableapp_warning{namespace="ns", name="database", reason="VolumeAlmostFull"}', values: '1x70'}
+      - {series: 'scalableapp_warning{namespace="ns", name="backups", reason="VolumeAlmostFull"}', values: '1x70'}
+      - {series: 'scalableapp_backup_used_percent{namespace="ns", name="backups"}', values: '85x70'}
+    promql_expr_test:
+      - expr: 'count by (name, alertname) (ALERTS{namespace="ns", alertstate="firing"})'
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{name="database", alertname="ScalableAppWarning"}', value: 1}
+          - {labels: '{name="backups", alertname="ScalableAppBackupVolumeAlmostFull"}', value: 1}

@@ -9,7 +9,10 @@
     summary: "A job of {{ $labels.namespace }}/{{ $labels.name }} fails"
     description: "Its last run failed, or cannot start. The condition JobsSucceeded names the job."
 - alert: ScalableAppWarning
-  expr: max by (namespace, name, reason) (last_over_time(scalableapp_warning{reason!~"$EXCEPTIONS"}[5m]))
+  expr: >-
+    max by (namespace, name, reason) (last_over_time(scalableapp_warning{reason!~"$EXCEPTIONS"}[5m]))
+    unless on (namespace, name, reason) label_replace(
+      ALERTS{alertname=~"ScalableApp(BackupVolume|Bucket|Volume)AlmostFull", alertstate="firing"}, "reason", "VolumeAlmostFull", "", "")
   for: 1h
   labels: {severity: warning}
   annotations:
