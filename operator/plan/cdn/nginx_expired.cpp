@@ -39,10 +39,17 @@ std::string addedVary(const api::CdnPath& path, const std::string& /*index*/) {
     return out;
 }
 
+// nginx allows ten internal redirects. On a leaving edge, a HEAD that goes through all attempts to
+// the next origin has none to spare for @whole.
+std::string repetitionLocation(const api::Cdn& cdn) {
+    return cdn.origins.front().isWeb() && !hasOnlyWebOrigin(cdn) ? "@attempt-1" : "@whole";
+}
+
 }  // namespace
 
 std::string expiredMaps(const api::Cdn& cdn) {
-    return withoutComments(kCdnWithdrawalConf) + withoutComments(kCdnExpiredMapsConf) +
+    return withoutComments(kCdnWithdrawalConf) +
+           filled(withoutComments(kCdnExpiredMapsConf), {{"repetition", repetitionLocation(cdn)}}) +
            mapOfRules(cdn, "$edge_key", keyVariable) +
            mapOfRules(cdn, "$edge_client", clientCacheControl) +
            mapOfRules(cdn, "$edge_added_age", addedAge) +
@@ -56,7 +63,8 @@ std::string eraserServer() {
 }
 
 std::string expiredLocations(const NginxModel& model) {
-    return filled(withoutComments(kCdnExpiredConf), {{"requestId", requestIdHeader(model)}});
+    return filled(withoutComments(kCdnExpiredConf),
+                  {{"requestId", requestIdHeader(model)}, {"host", model.webHost}});
 }
 
 }  // namespace plan::nginx

@@ -24,12 +24,17 @@ std::string toOrigins(const api::CdnPath& path, const std::string& index) {
            (path.ttlFromOrigin && path.cacheKey.query ? "$edge_sent_uri_" + index : "") + ";\n";
 }
 
+// With `compress`, a stored 404 or 410 would leave the old copy in the other encoding.
+bool isReplacedBy404(const api::CdnPath& path) {
+    return path.negativeTTLSeconds > 0 && !path.compress;
+}
+
 // What the locations inherit. A response that is not stored leaves marks for the next visitors.
 std::string pathRules(const NginxModel& model, const api::CdnPath& path, const std::string& index) {
     auto out = sharedRequestMark(model, "$edge_for_all") +
                filled(withoutComments(kCdnCacheFetchConf),
                       {{"originSeconds", number(model.originSeconds)},
-                       {"negativeSeconds", number(path.negativeTTLSeconds)},
+                       {"replacedBy404", isReplacedBy404(path) ? "1" : "0"},
                        {"index", index}});
     if (!headersHandledByEdge(path).empty()) {
         out += "            proxy_hide_header Vary;\n            add_header Vary $edge_vary_" +

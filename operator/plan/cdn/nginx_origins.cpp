@@ -102,9 +102,12 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
     std::string host = origin.isWeb() ? model.webHost : origin.host;
     std::string port = number(origin.isWeb() ? 80 : origin.port);
     bool tls = !origin.isWeb() && origin.usesTls();
+    // A further origin answers during an outage, when the copies are needed. So it withdraws none.
+    const bool withdraws = origin.name == model.cdn.origins.front().name;
     // By a variable: looked up when it is asked, so that a name that is unknown hurts nobody else.
     std::string out =
-        filled(withoutComments(kCdnOriginConf), {{"host", host}}) +
+        filled(withoutComments(kCdnOriginConf),
+               {{"host", host}, {"next", withdraws ? "$edge_next" : "$edge_next_otherwise"}}) +
         std::string(origin.isWeb() ? "            include /tmp/edge-key.conf;\n" : "") +
         "            proxy_set_header Host " +
         (origin.isWeb() ? "$edge_host" : host + (tls || port == "80" ? "" : ":" + port)) + ";\n" +

@@ -35,6 +35,11 @@ class Expired(Scene):
     def start_edge(self, rules: list[dict] = RULES, spec: dict | None = None, edit=str, **cdn: object) -> None:
         self.start({"cdn": {"paths": rules, "staleWhileRevalidateSeconds": self.while_revalidating, **cdn}, **(spec or {})}, edit=edit)
 
+    def start_with_second_origin(self) -> Origin:
+        second = self.enterContext(Origin())
+        self.start_edge(origins=[{"name": "web"}, {"name": "second", "host": "127.0.0.1", "port": second.server_port}])
+        return second
+
     def publish(self, headers: Headers | None = None) -> None:
         self.sends({"Cache-Control": f"max-age=1, stale-while-revalidate={self.while_revalidating}", "ETag": '"1"', **(headers or {})}, OLD)
 
@@ -153,6 +158,66 @@ class Withdrawals(Expired):
             self.fail_origin()
             self.assertEqual(bodies(), {b"sorry"})
 
+    def test_a_missing_page_ends_both_encodings_and_is_then_cached(self) -> None:
+        self.start_edge([{"match": "/*", "ttlSeconds": 1, "compress": True, "negativeTTLSeconds": 600}])
+        encodings = [{"Accept-Encoding": "gzip"}, {}]
+        cases = {f"/{number}": case for number, case in enumerate(itertools.product((404, 410), itertools.permutations(encodings)))}
+        self.publish()
+        for path, encoding in itertools.product(cases, encodings):
+            self.visit(path, encoding)
+        self.let_expire()
+        for path, (status, (first, other)) in cases.items():
+            self.refuse(status, {})
+            self.visit(path, first)
+            self.assertEqual([self.visit(path, first).cache for _ in range(2)], ["MISS", "HIT"], path)
+        # A mark would keep the visitors of the whole rule from waiting for each other.
+        self.assertEqual(list((self.proxy.folder / "tmp/unkept").iterdir()), [])
+        self.fail_origin()
+        self.assertEqual({self.visit(path, other).body for path, (_, (_, other)) in cases.items()}, {b"sorry"})
+
+    def test_a_variant_with_a_key_of_its_own_is_withdrawn_alone(self) -> None:
+        self.start_edge([{"match": "/*", "ttlFromOrigin": True, "cacheKey": {"headers": ["Accept-Language"]}}])
+        german, french, vary = {"Accept-Language": "de"}, {"Accept-Language": "fr"}, {"Vary": "Accept-Language"}
+        self.publish({**vary, "Cache-Control": "max-age=600"})
+        self.visit("/", german)
+        self.publish(vary)
+        self.visit("/", french)
+        self.let_expire()
+        self.refuse(403, vary)
+        self.visit("/", french)
+        self.assertEqual([self.visit("/", language).status for language in (german, french) * 2], [200, 403] * 2)
+
+    def test_no_header_of_a_visitor_misleads_the_eraser(self) -> None:
+        self.start_edge(edit=lambda text: re.sub(r"worker_connections \d+", "worker_connections 300", text))
+        names = [gap.join(("X", "Edge", name)) for name in ("Step", "Rule", "Cache", "Withheld") for gap in ("-", "_", "")]
+        # The last one is part of the key.
+        cases = {f"{prefix}{name}": {name: "x"} for prefix in ("/fixed/", "/site/") for name in (*names, "X_Forwarded_Proto")}
+        self.publish()
+        for path, headers in cases.items():
+            self.visit(path, headers)
+        self.let_expire()
+        for path, headers in cases.items():
+            self.refuse(403, {})
+            self.assertEqual(self.visit(path, headers).status, 403, path)
+            self.assertNotIn("worker_connections are not enough", (self.proxy.folder / "log").read_text(), path)
+            self.fail_origin()
+            self.assertEqual(self.visit(path, headers).body, b"sorry", path)
+
+    def test_a_second_origin_withdraws_nothing(self) -> None:
+        second = self.start_with_second_origin()
+        cases = {f"{prefix}{status}": status for prefix in PREFIXES for status in (200, 404)}
+        self.publish()
+        for path in cases:
+            self.visit(path)
+        self.let_expire()
+        self.fail_origin()
+        for path, status in cases.items():
+            second.respond = lambda request: request.reply({"Cache-Control": "no-store"}, b"back soon", status)
+            self.assertEqual(self.visit(path).body, b"back soon", path)
+        self.await_next_renewal()
+        second.respond = self.origin.respond
+        self.assertEqual({self.visit(path).body for path in cases}, {OLD})
+
     def test_the_copy_leaves_the_disk_and_the_page_can_return_at_once(self) -> None:
         self.start_edge([{**rule, "ttlSeconds": 2} if "ttlSeconds" in rule else rule for rule in RULES])
         self.publish()
@@ -176,6 +241,7 @@ class WithdrawalsInTheBackground(Expired):
 
     test_no_refusal_leaves_the_old_copy = Withdrawals.test_no_refusal_leaves_the_old_copy
     test_one_refusal_ends_every_variant = Withdrawals.test_one_refusal_ends_every_variant
+    test_a_missing_page_ends_both_encodings = Withdrawals.test_a_missing_page_ends_both_encodings_and_is_then_cached
     test_the_copy_leaves_the_disk = Withdrawals.test_the_copy_leaves_the_disk_and_the_page_can_return_at_once
 
     def test_a_refresh_that_fails_is_not_repeated(self) -> None:
@@ -231,13 +297,20 @@ class Failures(Expired):
             self.assertNotIn("X-Edge", str(stale.headers))
             self.assertEqual([self.visit(path, {"Range": "bytes=" + part}).body for part in ("0-2", "-4")], [b"the", b"text"])
 
-    def test_nobody_waits_for_a_timeout_twice(self) -> None:
-        self.start_edge()
-        self.publish({"Cache-Control": "s-maxage=1"})
-        self.visit("/site/")
-        self.let_expire()
-        self.origin.requests, self.origin.respond = [], lambda request: time.sleep(2.1) or request.reply(status=504)
-        self.assertEqual((self.visit("/site/").status, len(self.origin.requests)), (504, 1))
+    def test_nobody_waits_for_a_slow_failure_twice(self) -> None:
+        self.start_edge(staleIfErrorSeconds=1)
+        cases = {f"{prefix}{status}": status for prefix in ("/fixed/", "/site/") for status in (500, 502, 503, 504)}
+        self.publish()
+        for path in (*cases, "/site/shared/503"):
+            self.visit(path)
+        self.let_expire(2)
+        self.origin.requests, self.origin.respond = [], lambda request: time.sleep(3) or request.reply(status=int(request.path[-3:]))
+        with concurrent.futures.ThreadPoolExecutor(len(cases)) as pool:
+            self.assertEqual([response.status for response in pool.map(self.visit, cases)], list(cases.values()))
+            self.assertEqual(len(self.origin.requests), len(cases))
+            # Those who share a renewal have waited as long. A request that is passed on would have the origin's body.
+            shared = list(pool.map(self.visit, ["/site/shared/503"] * 4))
+        self.assertEqual({(response.status, response.body == b"ok") for response in shared}, {(503, False)})
 
     def test_the_limit_on_fetches_holds(self) -> None:
         self.start_edge(edit=lambda text: re.sub(r"\n    limit_conn fetches \d+;", "\n    limit_conn fetches 1;", text))
@@ -254,20 +327,22 @@ class Failures(Expired):
             done.set()
         self.assertEqual(seen, (503, OLD, 1))
 
-    def test_a_second_origin_is_obeyed_too(self) -> None:
-        second = self.enterContext(Origin())
-        self.start_edge(origins=[{"name": "web"}, {"name": "second", "host": "127.0.0.1", "port": second.server_port}])
-        for path, lifetime in (("/site/strict", "s-maxage=1"), ("/site/withdrawn", "max-age=1")):
-            self.publish({"Cache-Control": lifetime})
+    def test_the_error_of_a_second_origin_arrives_even_through_a_leaving_edge(self) -> None:
+        second = self.start_with_second_origin()
+        cases = {f"/site/{leaving}-{method}": (leaving, method) for leaving in (False, True) for method in ("HEAD", "GET")}
+        self.publish({"Cache-Control": "s-maxage=1"})
+        for path in cases:
             self.visit(path)
         self.let_expire()
         self.origin.__exit__()
-        second.respond = lambda request: request.reply(status=404)
-        self.assertEqual(self.visit("/site/withdrawn").status, 404)
         second.respond = lambda request: request.reply({"Retry-After": "9"}, status=503)
-        # HEAD needs the most of nginx's ten internal redirects.
-        for path, method in itertools.product(("/site/strict", "/site/withdrawn"), ("HEAD", "GET")):
-            self.assertEqual(self.visit(path, method=method).getheader("Retry-After"), "9", (path, method))
+        # HEAD on a leaving edge needs all of nginx's ten internal redirects.
+        for path, (leaving, method) in cases.items():
+            if leaving:
+                (self.proxy.folder / "tmp/leaving").touch()
+                self.let_expire()  # nginx remembers for a second that the file was missing
+            response = self.ask(path, method=method)
+            self.assertEqual((response.status, response.getheader("Retry-After"), response.will_close), (503, "9", leaving), path)
 
     def test_a_static_response_of_the_load_balancer_is_no_withdrawal(self) -> None:
         static = {"statusCode": 200, "body": "later", "retryAfterSeconds": 0}
