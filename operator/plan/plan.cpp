@@ -72,7 +72,7 @@ Json identityOf(const Scale& scale) {
             {"metadata", {{"name", scale.name}}}};
 }
 
-std::string nameOf(const Json& object) {
+std::string kindAndName(const Json& object) {
     return textAt(object, "/kind") + " \"" + textAt(object, "/metadata/name") + "\"";
 }
 
@@ -93,17 +93,17 @@ std::string notApplied(const TierIntents& wanted, const Observed& observed,
         }
         const auto* there = find(observed, object);
         if (there == nullptr) {
-            return nameOf(object) + " is missing";
+            return kindAndName(object) + " is missing";
         }
         if (differs(object, *there) && !differsOnlyByLoad(object, *there)) {
-            return nameOf(object) + " differs from the spec";
+            return kindAndName(object) + " differs from the spec";
         }
     }
     for (const auto& scale : wanted.scales) {
         const auto* there = find(observed, identityOf(scale));
         if (there == nullptr ||
             (!hasLoadCount(*there) && base::intAt(*there, "/spec/replicas") != scale.replicas)) {
-            return nameOf(identityOf(scale)) + " does not have the " +
+            return kindAndName(identityOf(scale)) + " does not have the " +
                    std::to_string(scale.replicas) + " replicas of the spec";
         }
     }

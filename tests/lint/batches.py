@@ -78,6 +78,16 @@ def headers_of(tree: pathlib.Path, file: pathlib.Path) -> frozenset[pathlib.Path
     return frozenset(direct).union(*(headers_of(tree, header) for header in direct))
 
 
+@functools.cache
+def enums_of(file: pathlib.Path) -> frozenset[str]:
+    return frozenset(re.findall(r"\benum (?:class )?(\w+)", code_of(file)))
+
+
+def could_take(other: list[str], intended: list[str], enums: frozenset[str]) -> bool:
+    """An enum converts to JSON, but not to another enum."""
+    return len(other) == len(intended) and all(one == two or (one == "Json" and two in enums) for one, two in zip(other, intended))
+
+
 def defects_of(tree: pathlib.Path, batch: pathlib.Path) -> Iterator[str]:
     earlier: dict[str, list[Function]] = {}
     seen: set[pathlib.Path] = set()
@@ -85,12 +95,14 @@ def defects_of(tree: pathlib.Path, batch: pathlib.Path) -> Iterator[str]:
         code, headers = code_of(source), headers_of(tree, source)
         own = [function for file in (source, *headers) for function in functions_of(file)]
         namespaces = {function.namespace for function in functions_of(source)}
+        enums = enums_of(source).union(*map(enums_of, headers))
         for call in UNQUALIFIED.finditer(code):
             for other in earlier.get(call[1], []):
                 if other.file in headers or not any(name.startswith(other.namespace) for name in namespaces):
                     continue
                 count = len(arguments_at(code, call.end()))
-                if other.takes(count) and any(one.name == other.name and one.types[:count] == other.types[:count] for one in own):
+                if other.takes(count) and any(one.name == other.name and could_take(other.types[:count], one.types[:count], enums)
+                                              for one in own):
                     yield f"{source.relative_to(tree)}: {other.name}() could be that of {other.file.relative_to(tree)}: rename one"
         for file in {source, *headers} - seen:
             seen.add(file)

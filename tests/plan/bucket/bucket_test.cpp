@@ -17,12 +17,12 @@ constexpr const char* kExternal = R"({"bucket":{"external":{"secretName":"files"
 constexpr const char* kPublic = R"({"bucket":{},"loadBalancer":{"algorithm":"RoundRobin",
     "exposure":"Ingress","host":"shop.example","tlsSecretName":"tls"}})";
 
-api::ScalableApp shopWith(const std::string& spec) {
+api::ScalableApp shopWithBucket(const std::string& spec) {
     return plan_test::app(R"({"image":"shop:1"})", spec);
 }
 
 plan::Plan firstBucketPlan(const std::string& spec) {
-    return plan::planApp(shopWith(spec), {.children = {}, .now = plan_test::clockStart()});
+    return plan::planApp(shopWithBucket(spec), {.children = {}, .now = plan_test::clockStart()});
 }
 
 Json intentOf(const plan::Plan& plan, const std::string& kind, const std::string& name) {
@@ -100,7 +100,7 @@ TEST(BucketBinding, CanHaveThePublicEndpointWithTheTlsOfThePlatform) {
 
 class OwnBucket : public testing::Test {
   protected:
-    OwnBucket() : app_(shopWith(kOwn)), seen_(plan_test::seenAfter(app_)) {
+    OwnBucket() : app_(shopWithBucket(kOwn)), seen_(plan_test::seenAfter(app_)) {
         auto& set = *plan_test::find(seen_, "StatefulSet", "shop-bucket");
         set["metadata"]["generation"] = 1;
         set["status"] = {{"observedGeneration", 1}, {"replicas", 1},
@@ -200,7 +200,7 @@ TEST_F(OwnBucket, ServesWithAFailingSidecarButNotOnALostNode) {
 
 TEST_F(OwnBucket, ANewHostGetsANewSecretAndRestartsNoGateway) {
     const auto before = textAt(reconcile().status, "/bucket/secretName");
-    app_ = shopWith(kPublic);
+    app_ = shopWithBucket(kPublic);
     const auto plan = reconcile();
     ASSERT_EQ(plan.secrets.size(), 1U);
     EXPECT_NE(textAt(plan.secrets[0].object, "/metadata/name"), before);
@@ -208,7 +208,7 @@ TEST_F(OwnBucket, ANewHostGetsANewSecretAndRestartsNoGateway) {
 }
 
 TEST_F(OwnBucket, ANewPathReplacesThePodAndKeepsTheVolume) {
-    app_ = shopWith(R"({"bucket":{"path":"/media"}})");
+    app_ = shopWithBucket(R"({"bucket":{"path":"/media"}})");
     const auto plan = reconcile();
     EXPECT_EQ(variablesOf(plan)["BUCKET_NAME"], "media");
     EXPECT_THAT(base::dumpJson(templateIn(plan)), HasSubstr("\"media\""));
@@ -224,14 +224,14 @@ TEST_F(OwnBucket, ANewImageWaitsForARestartUnlessThePodNeverRan) {
     const auto plan = reconcile();
     EXPECT_EQ(templateIn(plan), runningTemplate());
     EXPECT_THAT(plan_test::condition(plan, "RestartPending")->message, HasSubstr("--tier bucket"));
-    app_ = shopWith(kOwn);
+    app_ = shopWithBucket(kOwn);
     (*plan_test::find(seen_, "StatefulSet", "shop-bucket"))["status"]["readyReplicas"] = 0;
     EXPECT_EQ(textAt(templateIn(reconcile("")), "/spec/containers/0/image"),
               "scalableapp-bucket:next");
 }
 
 TEST_F(OwnBucket, PublicPrefixesReachARunningPod) {
-    app_ = shopWith(R"({"bucket":{"publicPrefixes":["media/"]}})");
+    app_ = shopWithBucket(R"({"bucket":{"publicPrefixes":["media/"]}})");
     EXPECT_EQ(textAt(templateIn(reconcile()), "/spec/containers/0/env/0/value"), R"(["media/"])");
 }
 
@@ -245,7 +245,7 @@ TEST_F(OwnBucket, ItsVolumeGrows) {
         "metadata":{"name":"data-shop-bucket-0","namespace":"ns","uid":"claim-uid",
           "labels":{"scalableapp.dev/app":"shop","scalableapp.dev/tier":"bucket"}},
         "spec":{"resources":{"requests":{"storage":"10Gi"}}},"status":{"phase":"Bound"}})"));
-    app_ = shopWith(R"({"bucket":{"storage":{"sizeGiB":20}}})");
+    app_ = shopWithBucket(R"({"bucket":{"storage":{"sizeGiB":20}}})");
     const auto plan = reconcile();
     ASSERT_EQ(plan.patches.size(), 1U);
     EXPECT_THAT(base::dumpJson(plan.patches[0].operations), HasSubstr("20Gi"));
@@ -270,7 +270,7 @@ TEST(ExternalBucket, IsOnlyBound) {
 }
 
 TEST(ExternalBucket, NamesWhatItsSecretLacks) {
-    const auto app = shopWith(kExternal);
+    const auto app = shopWithBucket(kExternal);
     const auto causeWith = [&](const std::string& waiting, const std::string& event) {
         auto seen = plan_test::seenAfter(app, 0);
         auto& pod = *plan_test::find(seen, "Pod");
