@@ -374,7 +374,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: 73da08c2628bfd82
-    scalableapp.dev/template-hash: 91e3644130d5c6fe
+    scalableapp.dev/template-hash: 59d11450a11bbe1a
 spec:
   selector:
     matchLabels:
@@ -595,7 +595,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: 71330a1cd13e25fe
-    scalableapp.dev/template-hash: 881bf157a6828515
+    scalableapp.dev/template-hash: 484dba322dddabf9
 spec:
   selector:
     matchLabels:
@@ -780,7 +780,7 @@ metadata:
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
     scalableapp.dev/template-inputs: 71330a1cd13e25fe
-    scalableapp.dev/template-hash: 1f88164c9bb39441
+    scalableapp.dev/template-hash: ab1ac2cb658ee895
 spec:
   selector:
     matchLabels:
