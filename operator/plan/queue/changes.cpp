@@ -15,6 +15,10 @@ using api::ScalableApp;
 using base::Json;
 using base::textAt;
 
+namespace {
+
+// No broker becomes ready alone. So the correction of a template that lets none start has to reach
+// all of them at once.
 std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& observed) {
     if (!readyBrokers(observed).empty()) {
         return {};
@@ -25,6 +29,35 @@ std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& obser
         return cause && !cause->starting;
     });
     return broken ? outdated : std::vector<const Json*>();
+}
+
+// `availableReplicas` counts a broker only after the StatefulSet's `minReadySeconds`.
+bool areAllBrokersAvailable(const MemberSet& set, const SetView& view, const Observed& observed) {
+    return view.statefulSet != nullptr && std::ssize(readyBrokers(observed)) >= set.size &&
+           base::intAt(*view.statefulSet, "/status/availableReplicas").value_or(0) >= set.size;
+}
+
+}  // namespace
+
+std::vector<const Json*> brokersToReplace(const MemberSet& set, const SetView& view,
+                                          const Observed& observed) {
+    if (auto stuck = stuckBrokers(view, observed); !stuck.empty()) {
+        return stuck;
+    }
+    // The new template may be the broken one, so no further broker gets it until it has worked.
+    const auto outdated = outdatedMembers(view);
+    const bool updatedAreReady = std::ranges::all_of(view.pods, [&](const Json* pod) {
+        return api::isReadyPod(*pod) || std::ranges::count(outdated, pod) > 0;
+    });
+    const auto* next = nextOutdated(
+        view, {.healthy = areAllBrokersAvailable(set, view, observed),
+               .rank = [](const Json& pod) { return '0' - textAt(pod, "/metadata/name").back(); },
+               .losesNothing =
+                   [&](const Json& pod) {
+                       return updatedAreReady && std::ssize(view.pods) >= set.size &&
+                              !api::isReadyPod(pod);
+                   }});
+    return next == nullptr ? std::vector<const Json*>() : std::vector{next};
 }
 
 bool hasMember(const Json& claim) {

@@ -1,6 +1,6 @@
-// The few changes to brokers that the operator makes itself; the StatefulSet rolls them otherwise.
+// Which brokers restart with a new pod template, and which may form a cluster.
 //
-//   intents.replaced = plan::stuckBrokers(view, observed);
+//   intents.replaced = plan::brokersToReplace(set, view, observed);
 //
 // Thread safety: pure functions.
 #pragma once
@@ -12,9 +12,11 @@
 
 namespace plan {
 
-// A rolling update waits until the last broker is ready, and that one waits for the first. So the
-// correction of a template that lets no broker start would never reach the others.
-std::vector<const base::Json*> stuckBrokers(const SetView& view, const Observed& observed);
+// The outdated brokers to delete now: unready ones first, then the others from the highest ordinal
+// down, each only while all are available. A StatefulSet's own rolling update ignores the lower
+// ordinals, so it would take the majority away while the first broker is down.
+std::vector<const base::Json*> brokersToReplace(const MemberSet& set, const SetView& view,
+                                                const Observed& observed);
 
 // Whether this PVC has the data of a cluster member.
 bool hasMember(const base::Json& claim);

@@ -34,7 +34,6 @@ Json brokersOf(const ScalableApp& app, const MemberSet& set, const SetView& view
     Json out = statefulSet(
         app, set, view,
         {.replicas = set.size, .pod = std::move(pod), .inputs = brokerPodInputs(app, observed)});
-    out["spec"]["updateStrategy"] = {{"type", "RollingUpdate"}};
     out["spec"]["minReadySeconds"] = kBetweenRestarts;
     return out;
 }
@@ -105,7 +104,7 @@ TierIntents queueIntents(const ScalableApp& app, const Observed& observed) {
                                     .metrics = {kBrokerMetricsPort}},
                                    observed.environment));
     out.objects.push_back(brokersOf(app, set, view, observed, std::move(pod).value()));
-    out.replaced = stuckBrokers(view, observed);
+    out.replaced = brokersToReplace(set, view, observed);
     growVolumes(set, view, observed, out);
     append(relaxSpread(observed), out.patches);
     keepOneCluster(app, observed, out);

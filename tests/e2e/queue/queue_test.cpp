@@ -184,6 +184,46 @@ TEST_F(Queue, KeepsItsQuorumInARollingRestart) {
     expectLedgerComplete(240s);
 }
 
+TEST_F(Queue, RestartsNoReadyBrokerWhileAnotherIsDown) {
+    const std::string secondCannotStart = R"(  queue:
+    overrides:
+      podTemplatePatch:
+        spec:
+          initContainers:
+            - name: not-the-second
+              image: base:1
+              command: [bash, -c, '[ "$HOSTNAME" != shop-rabbitmq-1 ]']
+              securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+)";
+    apply(with(with(kQueueApp, "$SHOP", shopImage()), "  queue:\n", secondCannotStart));
+    auto readyUids = [&] {
+        std::vector<std::string> out;
+        for (const auto& pod : readyPods("shop", "queue")) {
+            out.push_back(base::textAt(pod, "/metadata/uid"));
+        }
+        return out;
+    };
+    auto hasNewLimit = [&](const std::string& pod) {
+        return field("pod", pod, "/spec/containers/0/resources/limits/memory") == "600Mi";
+    };
+    ASSERT_TRUE(eventually(240s, "two brokers are available", [&] {
+        return base::intAt(get("statefulset", "shop-rabbitmq").value_or(base::Json()),
+                           "/status/availableReplicas") == 2;
+    }));
+    const auto majority = readyUids();
+
+    change(R"({"spec":{"queue":{"resources":{"limits":{"memory":"600Mi"}}}}})");
+    ASSERT_TRUE(eventually(60s, "the broker that is down has failed with the new limit", [&] {
+        return hasNewLimit("shop-rabbitmq-1") &&
+               kubectl({"get", "pod", "shop-rabbitmq-1"}).out.find("Init:CrashLoopBackOff") !=
+                   std::string::npos;
+    }));
+    EXPECT_EQ(readyUids(), majority);
+
+    becomes(R"({"spec":{"queue":{"overrides":null}}})", 400s);
+    EXPECT_TRUE(hasNewLimit("shop-rabbitmq-0") && hasNewLimit("shop-rabbitmq-2"));
+}
+
 TEST_F(Queue, GrowsToThreeBrokersOfWhichOnlyAMajorityIsReady) {
     apply(with(with(kQueueApp, "$SHOP", shopImage()), "  queue:\n", "  queue:\n    replicas: 1\n"));
     ASSERT_TRUE(becomesReady("shop", 240s));

@@ -177,8 +177,48 @@ TEST(Queue, ACorrectionReachesAllBrokersAtOnceOnlyWhenNoneCanStart) {
         return plan::planApp(queued(), seen).removals.size();
     };
     EXPECT_EQ(replaced(0, "ImagePullBackOff"), 3U);
-    EXPECT_EQ(replaced(0, "ContainerCreating"), 0U);
-    EXPECT_EQ(replaced(2, "ImagePullBackOff"), 0U);
+    EXPECT_EQ(replaced(0, "ContainerCreating"), 1U);
+    EXPECT_EQ(replaced(2, "ImagePullBackOff"), 1U);
+}
+
+// A letter for each broker: `o` is outdated, `n` is new, and a capital is ready. `-` has no pod.
+std::string brokersDeletedOf(const std::string& brokers, int available) {
+    auto seen = seenWith(queued(), 3);
+    (*find(seen, "StatefulSet"))["status"].update(
+        {{"updateRevision", "new"}, {"availableReplicas", available}});
+    std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Pod"; });
+    int number = 0;
+    for (const char state : brokers) {
+        auto pod = broker(number++, state == 'O' || state == 'N');
+        pod["metadata"]["labels"]["controller-revision-hash"] =
+            state == 'N' || state == 'n' ? "new" : "old";
+        if (state != '-') {
+            seen.children.push_back(std::move(pod));
+        }
+    }
+    std::string out;
+    for (const auto& removal : plan::planApp(queued(), seen).removals) {
+        out += removal.name.back();
+    }
+    return out;
+}
+
+TEST(Queue, AReadyBrokerRestartsOnlyWhileAllAreAvailable) {
+    EXPECT_EQ(object(plan::planApp(queued(), {}), "StatefulSet")["spec"]["updateStrategy"]["type"],
+              "OnDelete");
+    EXPECT_EQ(brokersDeletedOf("OOO", 3), "2");
+    EXPECT_EQ(brokersDeletedOf("OON", 2), "") << "it has only just become ready";
+    EXPECT_EQ(brokersDeletedOf("OON", 3), "1");
+    EXPECT_EQ(brokersDeletedOf("nOO", 3), "") << "the StatefulSet's status is late";
+    EXPECT_EQ(brokersDeletedOf("-OO", 3), "");
+    EXPECT_EQ(brokersDeletedOf("NNN", 3), "");
+}
+
+TEST(Queue, AnUnreadyBrokerGetsANewTemplateFirstUnlessThatHasNotWorked) {
+    EXPECT_EQ(brokersDeletedOf("oOO", 2), "0");
+    EXPECT_EQ(brokersDeletedOf("oON", 2), "0");
+    EXPECT_EQ(brokersDeletedOf("oOn", 1), "");
+    EXPECT_EQ(brokersDeletedOf("oO-", 1), "");
 }
 
 // --- one cluster
