@@ -37,6 +37,20 @@ bool areAllBrokersAvailable(const MemberSet& set, const SetView& view, const Obs
            base::intAt(*view.statefulSet, "/status/availableReplicas").value_or(0) >= set.size;
 }
 
+// There are at most three brokers.
+int ordinalOfBroker(const Json& pod) {
+    return textAt(pod, "/metadata/name").back() - '0';
+}
+
+// Keeps a new template that does not work from reaching every broker that is unready for a moment.
+bool isHighestUnready(const Json& pod, const MemberSet& set, const SetView& view) {
+    const int ordinal = ordinalOfBroker(pod);
+    const auto readyAbove = std::ranges::count_if(view.pods, [&](const Json* other) {
+        return ordinalOfBroker(*other) > ordinal && api::isReadyPod(*other);
+    });
+    return !api::isReadyPod(pod) && ordinal + 1 + readyAbove >= set.size;
+}
+
 }  // namespace
 
 std::vector<const Json*> brokersToReplace(const MemberSet& set, const SetView& view,
@@ -44,19 +58,10 @@ std::vector<const Json*> brokersToReplace(const MemberSet& set, const SetView& v
     if (auto stuck = stuckBrokers(view, observed); !stuck.empty()) {
         return stuck;
     }
-    // The new template may be the broken one, so no further broker gets it until it has worked.
-    const auto outdated = outdatedMembers(view);
-    const bool updatedAreReady = std::ranges::all_of(view.pods, [&](const Json* pod) {
-        return api::isReadyPod(*pod) || std::ranges::count(outdated, pod) > 0;
-    });
     const auto* next = nextOutdated(
         view, {.healthy = areAllBrokersAvailable(set, view, observed),
-               .rank = [](const Json& pod) { return '0' - textAt(pod, "/metadata/name").back(); },
-               .losesNothing =
-                   [&](const Json& pod) {
-                       return updatedAreReady && std::ssize(view.pods) >= set.size &&
-                              !api::isReadyPod(pod);
-                   }});
+               .rank = [](const Json& pod) { return -ordinalOfBroker(pod); },
+               .losesNothing = [&](const Json& pod) { return isHighestUnready(pod, set, view); }});
     return next == nullptr ? std::vector<const Json*>() : std::vector{next};
 }
 

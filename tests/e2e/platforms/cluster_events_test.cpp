@@ -190,8 +190,10 @@ class ClusterEvents : public ClusterTest {
     }
 
     void changeBrokersPassword() const {
-        ASSERT_TRUE(
-            here({"rollout", "status", "statefulset/shop-rabbitmq", "--timeout=300s"}).ok());
+        const auto brokers = valueOf("scalableapp/shop", ".spec.queue.replicas");
+        ASSERT_TRUE(here({"wait", "statefulset/shop-rabbitmq", "--timeout=300s",
+                          "--for=jsonpath={.status.readyReplicas}=" + brokers})
+                        .ok());
         RunResult changed;
         ASSERT_TRUE(eventually(240s, "the broker takes the password", [&] {
             changed = inBroker(std::string("cut -d: -f2 /etc/rabbitmq/login | ") + kRabbitmqctl +

@@ -219,6 +219,8 @@ TEST(Queue, AnUnreadyBrokerGetsANewTemplateFirstUnlessThatHasNotWorked) {
     EXPECT_EQ(brokersDeletedOf("oON", 2), "0");
     EXPECT_EQ(brokersDeletedOf("oOn", 1), "");
     EXPECT_EQ(brokersDeletedOf("oO-", 1), "");
+    EXPECT_EQ(brokersDeletedOf("oon", 0), "");
+    EXPECT_EQ(brokersDeletedOf("ono", 0), "2") << "a revert, and no broker is ready alone";
 }
 
 // --- one cluster
