@@ -33,6 +33,34 @@ std::string endpointForBrowsers(const api::ScalableApp& app) {
     return url.empty() || bucketLacksBalancer(app) ? bucketEndpoint(app) : url;
 }
 
+// A worker's route can decide whether there is a load balancer, and so the bucket's URL. A held
+// release, or one that drops that worker, then has another binding than the one that is planned.
+std::map<std::string, const api::ScalableApp*> releasesByBinding(const api::ScalableApp& app) {
+    std::map<std::string, const api::ScalableApp*> out;
+    for (const auto* release : {&app, &app.bound(), &app.candidate()}) {
+        if (hasOwnBucket(*release)) {
+            out.try_emplace(bucketBindingName(*release), release);
+        }
+    }
+    return out;
+}
+
+std::map<std::string, std::string> bucketKeys() {
+    return {{"access-key-id", "application"}, {"secret-access-key", "${password:bucket}"}};
+}
+
+SecretIntent bucketBindingSecret(const api::ScalableApp& app) {
+    auto values = bucketKeys();
+    values.insert(
+        {{"type", "s3"},
+         {"provider", "scalableapp"},
+         {"endpoint", app.bucket->publicEndpoint ? endpointForBrowsers(app) : bucketEndpoint(app)},
+         {"name", app.bucket->bucketName()},
+         {"region", kBucketRegion},
+         {"url", bucketUrl(app)}});
+    return secretOf(app, bucketBindingName(app), kBucketTier, values);
+}
+
 }  // namespace
 
 bool bucketLacksBalancer(const api::ScalableApp& app) {
@@ -79,27 +107,28 @@ std::vector<Binding> bucketBindings(const api::ScalableApp& app) {
     return {out};
 }
 
+std::string bucketBindingNames(const api::ScalableApp& app) {
+    std::string out;
+    for (const auto& [binding, release] : releasesByBinding(app)) {
+        out += (out.empty() ? "" : ",") + binding;
+    }
+    return out;
+}
+
 std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed) {
     const auto server = bucketServiceName(app);
-    const auto binding = bucketBindingName(app);
-    std::map<std::string, std::string> values{{"access-key-id", "application"},
-                                              {"secret-access-key", "${password:bucket}"}};
     std::vector<SecretIntent> out;
     // The gateway has a Secret of its own, so that a new host name does not restart it.
     if (secretMayBeMissing(observed, "StatefulSet", server, server)) {
-        out.push_back(secretOf(app, server, kBucketTier, values));
+        out.push_back(secretOf(app, server, kBucketTier, bucketKeys()));
     }
     const auto* service = findChild(observed, "Service", server);
-    if (service == nullptr || annotationOf(*service, kBucketBindingAnnotation) != binding ||
-        secretMayBeMissing(observed, "StatefulSet", server, binding)) {
-        values.insert({{"type", "s3"},
-                       {"provider", "scalableapp"},
-                       {"endpoint", app.bucket->publicEndpoint ? endpointForBrowsers(app)
-                                                               : bucketEndpoint(app)},
-                       {"name", app.bucket->bucketName()},
-                       {"region", kBucketRegion},
-                       {"url", bucketUrl(app)}});
-        out.push_back(secretOf(app, binding, kBucketTier, values));
+    const auto created = service == nullptr ? "" : annotationOf(*service, kBucketBindingAnnotation);
+    for (const auto& [binding, release] : releasesByBinding(app)) {
+        if (created.find(binding) == std::string::npos ||
+            secretMayBeMissing(observed, "StatefulSet", server, binding)) {
+            out.push_back(bucketBindingSecret(*release));
+        }
     }
     return out;
 }

@@ -14,7 +14,7 @@ namespace plan {
 // that versitygw does not accept.
 inline constexpr const char* kBucketRegion = "auto";
 
-// On the Service: the binding's Secret, which was created before it.
+// On the Service: the bindings' Secrets, which were created before it.
 inline constexpr const char* kBucketBindingAnnotation = "scalableapp.dev/binding";
 
 // The application has a host name, and no load balancer that would serve the bucket on it.
@@ -25,6 +25,8 @@ std::string bucketUrl(const api::ScalableApp& app);
 
 // The operator cannot change a Secret, so another URL gives another name.
 std::string bucketBindingName(const api::ScalableApp& app);
+// Those of all releases that may start pods, with commas between them.
+std::string bucketBindingNames(const api::ScalableApp& app);
 // With any URL.
 bool isBindingOfOwnBucket(const api::ScalableApp& app, const std::string& secret);
 

@@ -25,7 +25,7 @@ bool wantsBucket(const api::ScalableApp& app) {
 // There is no other pod to send requests to, and a failing sidecar must not take this one out.
 Json gatewayService(const api::ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", bucketServiceName(app), kBucketTier);
-    out["metadata"]["annotations"][kBucketBindingAnnotation] = bucketBindingName(app);
+    out["metadata"]["annotations"][kBucketBindingAnnotation] = bucketBindingNames(app);
     out["spec"] = {{"selector", selectorFor(app, kBucketTier)},
                    {"publishNotReadyAddresses", true},
                    {"ports", Json::array({{{"name", "s3"},

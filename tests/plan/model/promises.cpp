@@ -294,6 +294,18 @@ void Promises::checkData() {
     if (secrets_.size() != cluster_.secrets().size()) {
         throw Violation(rule::kData, "a Secret was deleted");
     }
+    checkBindings();
+}
+
+void Promises::checkBindings() {
+    // Redis gets its Services one plan before its members. Until then, a removal takes nothing away.
+    for (const std::string set : {"shop-redis", "shop-sessions"}) {
+        if (cluster_.find("StatefulSet", set) != nullptr) {
+            servicesWithoutMembers_.erase(set + "-rw");
+        } else if (cluster_.find("Service", set + "-rw") != nullptr) {
+            servicesWithoutMembers_.insert(set + "-rw");
+        }
+    }
     std::set<std::string> revisions;
     for (const auto& [name, pod] : cluster_.all("Pod")) {
         if (!pod.isReady() || !(runsUsersProgram(pod) || pod.tier() == "migration") ||
@@ -304,7 +316,8 @@ void Promises::checkData() {
             const auto made = cluster_.secrets().find(secret);
             const auto service =
                 made == cluster_.secrets().end() ? "" : serviceBoundBy(made->second);
-            if (!service.empty() && cluster_.find("Service", service) == nullptr) {
+            if (!service.empty() && cluster_.find("Service", service) == nullptr &&
+                !servicesWithoutMembers_.contains(service)) {
                 throw Violation(rule::kData, "a pod of " + pod.workload + " is bound to " +
                                                  service + ", which does not exist");
             }

@@ -82,6 +82,7 @@ class Promises {
     void checkServices();
     void checkVisitors();
     void checkData();
+    void checkBindings();
     void checkOverlap() const;
     void checkReleases();
     void checkReady();
@@ -93,6 +94,7 @@ class Promises {
 
     ModelCluster& cluster_;
     SinceRest since_;
+    std::set<std::string> servicesWithoutMembers_;
     std::string storedRelease_;
     std::optional<Holds> holdsAtCrash_;  // from storing that release until a plan completes
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it

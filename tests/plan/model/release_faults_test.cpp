@@ -230,5 +230,28 @@ TEST(FaultsOfWalks, AnImageThatWasOnlyAskedForInAPauseEndsNoRelease) {
     }
 }
 
+// A worker's route brings a load balancer, and with it another URL and Secret of the bucket.
+constexpr const char* kBucketOnHost =
+    R"({"bucket": {}, "loadBalancer": {"exposure": "Ingress", "host": "a"}})";
+
+TEST(FaultsOfWalks, AHeldReleaseGetsItsOwnBindingOfTheBucket) {
+    expectEveryPromiseKept({stepOf(kBucketOnHost), stepOf(R"({"migration": {"command": ["a"]},
+        "workers": [{"name": "a", "http": {"port": 1, "path": "/b"}}]})")});
+}
+
+TEST(FaultsOfWalks, AReleaseThatDropsTheLastRouteGetsItsBindingOfTheBucket) {
+    expectEveryPromiseKept(
+        {stepOf(R"({"workers": [{"name": "a", "http": {"port": 1, "path": "/b"}}]})"),
+         stepOf(kBucketOnHost), stepOf(R"({"workers": null})")});
+}
+
+TEST(FaultsOfWalks, ACacheThatHasOnlyItsServicesYetMayGoAtOnce) {
+    for (const int rounds : {1, 2, 3}) {
+        expectEveryPromiseKept(
+            {stepOf(R"({"cache": {"purpose": "Session"}})", rounds), stepOf(R"({"cache": null})")},
+            12);
+    }
+}
+
 }  // namespace
 }  // namespace model_test
