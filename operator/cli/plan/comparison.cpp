@@ -24,7 +24,6 @@
 #include "plan/default_images.h"
 #include "plan/plan.h"
 #include "plan/proxy_policies.h"
-#include "plan/recreate/programs.h"
 #include "plan/routing.h"
 #include "reconcile/environment.h"
 #include "reconcile/host_claims.h"
@@ -343,7 +342,7 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
             untried);
     }
     noteSharedHosts(client, manifest, before, out.notes);
-    if (plan::interruptsServingRelease(manifest.app, seen)) {
+    if (steps.interrupts) {
         out.notes.push_back(noteOnInterruption(manifest.app));
     }
     if (auto note = noteOnKeptSecrets(manifest.app, before); !note.empty()) {

@@ -146,6 +146,7 @@ std::string identityOf(const Json& object) {
 Steps stepsOf(const api::ScalableApp& app, plan::Observed seen) {
     Steps out;
     out.now = plan::planApp(app, seen);
+    out.interrupts = plan::interruptsServingRelease(app, seen);
     seen.assumeServing = true;
     out.end = plan::planApp(app, seen);
     return out;
@@ -157,7 +158,6 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
     for (const auto& refusal : steps.now.refusals) {
         out.push_back(refusalOf(app.name, refusal));
     }
-    const bool interrupts = plan::interruptsServingRelease(app, seen);
     for (const auto& intent : steps.end.intents) {
         if (isRefused(steps.now, plan::tierOf(intent.object))) {
             continue;
@@ -172,7 +172,7 @@ std::vector<Change> changesOf(const api::ScalableApp& app, const Steps& steps,
         if (there != nullptr) {
             addClaimsOfLeavingMembers(steps, seen, there->object, change);
         }
-        if (there != nullptr && interrupts) {
+        if (there != nullptr && steps.interrupts) {
             describeAsRecreated(change, there->object);
         }
         out.push_back(std::move(change));

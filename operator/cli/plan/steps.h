@@ -25,6 +25,7 @@ inline constexpr const char* kFailedMigrationStays =
 struct Steps {
     plan::Plan now;
     plan::Plan end;
+    bool interrupts = false;  // the serving release stops before the new one starts
 
     // What to look up in the cluster before they can be compared with it.
     std::vector<const base::Json*> objects() const;
