@@ -101,7 +101,8 @@ class OnCall:
         self.await_pending("slow Slow", "quiet JobFailing", "shop Warning")
         wait_for("no critical alert is pending", 150, lambda: not self.alerts('severity="critical"'))
         assert (fired := self.alerts('alertstate="firing"', "1h")) == {"shop ReleaseWithdrawn"}, fired
-        assert not (missing := self._server.query(f'scalableapp:missing_metrics{{namespace="{NAMESPACE}"}}')), missing
+        # A kubelet measures volumes every one to two minutes, and is scraped once a minute.
+        wait_for("no metric is missing", 210, lambda: not self._server.query(f'scalableapp:missing_metrics{{namespace="{NAMESPACE}"}}'))
         assert "does not test `web.ports`" in plugin("status", "shop")
         assert "failing" in plugin("status", "quiet")
         plugin("advise", "slow")
