@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "plan/balancing.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/objects.h"
 
@@ -57,9 +58,11 @@ TEST_F(Balancing, WithRecreateThePageIsSentOnlyDuringAnInterruption) {
     EXPECT_EQ(balancer.get("/", "POST").header("retry-after"), "120");
     EXPECT_EQ(balancer.get("/").body, plan::maintenancePage({}));
     EXPECT_EQ(balancer.get("/healthz").status, 200);
+    EXPECT_TRUE(plan::proxyUsageIn(balancer.admin("/usage").body).value().interrupted);
     // Without the operator's last word, a pod that passes its checks ends it.
     balancer.tell("interrupted starting\n");
     EXPECT_TRUE(plan_test::soon([&] { return balancer.get("/").status == 200; }));
+    EXPECT_FALSE(plan::proxyUsageIn(balancer.admin("/usage").body).value().interrupted);
     EXPECT_THAT(balancer.log(), testing::Not(HasSubstr("ALERT")));
 }
 

@@ -42,6 +42,7 @@ std::string proxyUsageDigest(const PodAnswer& answer) {
     const auto usage = proxyUsageIn(answer.body).value_or(ProxyUsage());
     const auto hung = usage.outcomes ? usage.outcomes->hung : std::nullopt;
     return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "") +
+           (usage.interrupted ? " interrupted" : "") +
            (hung ? " hung " + std::to_string(hung->weight) : "") +
            (usage.version.empty() ? "" : " " + usage.version);
 }
@@ -67,6 +68,7 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
                    .refused = figure("/refused"),
                    .abandoned = figure("/abandoned"),
                    .shed = figure("/shed"),
+                   .interrupted = figure("/interrupted") > 0,
                    .version = base::textAt(*report, "/version")};
     if (base::intAt(*report, "/timed")) {
         out.judged = JudgedResponses{

@@ -69,7 +69,8 @@ struct ProxyUsage {
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
     std::optional<JudgedResponses> judged = {};    // from 0.7 on
     std::optional<RequestOutcomes> outcomes = {};  // from 0.8 on
-    std::string version = {};                      // of an edge's nginx, from 0.8 on
+    bool interrupted = false;  // it sends the maintenance page for `web.rollout: Recreate`
+    std::string version = {};  // of an edge's nginx, from 0.8 on
 };
 
 // Empty: the text is not such a report.

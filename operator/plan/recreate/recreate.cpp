@@ -102,6 +102,9 @@ TierState recreateState(const ScalableApp& app, const Observed& observed) {
         out.doing = "WaitingForEarlierMigration";
         out.progress = "waiting for " + base::textAt(*other, "/metadata/name") + " to end";
         out.hasOwnTimeout = true;
+    } else if (const auto balancer = balancerWithInterruptionPage(observed);
+               !balancer.empty() && !isInterrupted(app, observed)) {
+        out.progress = "waiting for " + balancer + " to end the maintenance page";
     } else {
         out.progress = "the previous release has stopped";
     }

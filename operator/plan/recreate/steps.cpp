@@ -160,7 +160,8 @@ RecreateProgress recreateProgress(const ScalableApp& candidate, const Observed& 
             next.step = RecreateStep::Starting;
         }
     } else if (step == RecreateStep::Starting && releaseHasEnded(candidate) &&
-               !isInterrupted(candidate, observed)) {
+               !isInterrupted(candidate, observed) &&
+               balancerWithInterruptionPage(observed).empty()) {
         next = {};
     }
     return out;

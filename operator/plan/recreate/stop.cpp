@@ -10,6 +10,8 @@
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/proxy_usage.h"
 #include "plan/common/rollout.h"
 #include "plan/common/worker_routes.h"
 #include "plan/diff.h"
@@ -95,6 +97,15 @@ bool isInterrupted(const ScalableApp& app, const Observed& observed) {
     return recreateStopsWeb(app) ||
            (app.hold.recreateStep == RecreateStep::Starting && app.web.leastReplicas() > 0 &&
             readyPodsOf(childrenOf(observed, kWebTier)).empty());
+}
+
+std::string balancerWithInterruptionPage(const Observed& observed) {
+    for (const auto& [pod, usage] : proxyUsageByPod(observed, kBalancerTier)) {
+        if (usage.interrupted) {
+            return pod;
+        }
+    }
+    return "";
 }
 
 std::vector<const Json*> stillRunning(RecreateStep step, const Observed& observed) {

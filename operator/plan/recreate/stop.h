@@ -19,6 +19,10 @@ bool recreateStopsWeb(const api::ScalableApp& app);
 // From the stop of the web pods until a new one is ready.
 bool isInterrupted(const api::ScalableApp& app, const Observed& observed);
 
+// A load balancer that still sends the maintenance page, or empty. Each ends the page only after its
+// own health check of a new pod, which can come seconds after the kubelet's.
+std::string balancerWithInterruptionPage(const Observed& observed);
+
 // Pods, and objects that may still start one, of the programs that are to be stopped at `step`.
 // A pod on a lost node counts until it is deleted, because its process may still run.
 std::vector<const base::Json*> stillRunning(api::RecreateStep step, const Observed& observed);

@@ -128,6 +128,8 @@ class ModelCluster {
 
     // Autoscalers keep any count within their bounds. Otherwise they ask for their minimum.
     bool loadNeedsEveryPod = false;
+    // The load balancers report that they send the page of an interruption.
+    bool balancersSendPage = false;
     Obstacles obstacles;
     std::function<void()> afterEachPlan = [] {};
     std::function<void()> afterPodsChange = [] {};

@@ -96,6 +96,21 @@ TEST_F(Recreate, PullsStopsMigratesAndStarts) {
     EXPECT_NE(cluster_.find("Deployment", "shop-worker-keda"), nullptr);
 }
 
+TEST_F(Recreate, IsNotReadyWhileALoadBalancerSendsThePage) {
+    cluster_.edit(kSecondImage);
+    ASSERT_TRUE(reaches("Migrating"));
+    cluster_.balancersSendPage = true;
+    cluster_.settle();
+    EXPECT_TRUE(cluster_.isTrue("WebReady"));
+    EXPECT_FALSE(cluster_.isReady());
+    EXPECT_THAT(messageOf("Ready"), HasSubstr("to end the maintenance page"));
+
+    cluster_.balancersSendPage = false;
+    cluster_.reconcileAfter(std::chrono::seconds(1));
+    cluster_.settle();
+    EXPECT_TRUE(cluster_.isReady()) << cluster_.status();
+}
+
 TEST_F(Recreate, StopsNothingForAnImageThatCannotBePulled) {
     cluster_.edit(R"({"web": {"image": "broken:1"}})");
     cluster_.settle();

@@ -74,6 +74,9 @@ std::optional<plan::PodAnswer> ModelCluster::answer(const plan::PodRequest& poll
         return plan::PodAnswer{.status = 200,
                                .body = plan::annotationOf(pod.object, plan::kEpochAnnotation)};
     }
+    if (tier == "loadBalancer" && path == "/usage" && balancersSendPage) {
+        return answerWith({{"maxConnections", 1000}, {"interrupted", 1}});
+    }
     if (tier == "loadBalancer" && path == "/release") {
         return answerWith(canaryReport(pod));
     }

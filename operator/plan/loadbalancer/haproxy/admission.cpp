@@ -5,6 +5,7 @@
 #include "plan/loadbalancer/haproxy/breaker.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
 #include "plan/loadbalancer/haproxy/fair.h"
+#include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/loadbalancer/haproxy/retry.h"
 
 namespace plan {
@@ -100,7 +101,8 @@ std::string usageReportRules(const HaproxyModel& model) {
     const int64_t requests = admissionLimits(model).requests;
     return filled(kLoadbalancerHaproxyUsageCfg,
                   {{"requests", std::to_string(requests)},
-                   {"crowded", std::to_string(nearlyFullAt(requests))}});
+                   {"crowded", std::to_string(nearlyFullAt(requests))},
+                   {"interruption", interruptionUsageField(model)}});
 }
 
 }  // namespace plan

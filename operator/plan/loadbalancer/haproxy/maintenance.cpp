@@ -42,6 +42,10 @@ std::string interruptionReadinessRule(const HaproxyModel& model, const std::stri
                                         : "";
 }
 
+std::string interruptionUsageField(const HaproxyModel& model) {
+    return model.interruptionRetryAfter ? R"("interrupted":%[nbsrv(interruption),sub(1)],)" : "";
+}
+
 std::string interruptionBackend(const HaproxyModel& model) {
     return model.interruptionRetryAfter
                ? withoutComments(kLoadbalancerHaproxyInterruptionCfg) + "\n"

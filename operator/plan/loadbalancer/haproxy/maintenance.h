@@ -20,6 +20,7 @@ std::string maintenanceRules(const HaproxyModel& model);
 
 // Each is empty without `Recreate`. The rule makes a balancer ready that starts in an interruption.
 std::string interruptionReadinessRule(const HaproxyModel& model, const std::string& path);
+std::string interruptionUsageField(const HaproxyModel& model);
 std::string interruptionBackend(const HaproxyModel& model);
 std::string interruptionScript(const HaproxyModel& model);
 
