@@ -8,7 +8,7 @@ namespace shop {
 namespace {
 
 constexpr Number kErrors{.name = "errors", .most = 100};
-constexpr Number kDelay{.name = "delay", .most = 60000};
+constexpr Number kDelay{.name = "delay", .most = 600000};
 
 }  // namespace
 

@@ -15,6 +15,10 @@ tests:
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="older", tier="loadBalancer", proxy="public", code="5xx"}', values: '0x5 600+600x14'}
       - {series: 'scalableapp_requests_total{namespace="ns", name="failover", result="answered"}', values: '0+600x5 3200+600x14'}
       - {series: 'scalableapp_requests_total{namespace="ns", name="failover", result="failed"}', values: '0x5 400x14'}
+      # Somebody cancels an export twice on an idle site.
+      - {series: 'scalableapp_requests_total{namespace="ns", name="exports", result="answered"}', values: '0x20'}
+      - {series: 'scalableapp_requests_total{namespace="ns", name="exports", result="failed"}', values: '0x5 1 2x13'}
+      - {series: 'scalableapp_abandoned_requests_total{namespace="ns", name="exports"}', values: '0x5 1 2x13'}
       # The counter of a balancer that is gone ends with errors.
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="replaced", tier="loadBalancer", proxy="public", code="5xx", pod="a"}', values: '0x5 600 stale'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="replaced", tier="loadBalancer", proxy="public", code="2xx", pod="b"}', values: '0+6x20'}

@@ -213,6 +213,42 @@ TEST(Hang, IsAnOutageOnlyIfNothingHarmlessExplainsIt) {
     EXPECT_FALSE(hangIsOutage({usageWithHang(999, 900, 700, 690)})) << "nobody has come since";
 }
 
+// The ages are in seconds: of the visitor, of the last check, and of the last that was served.
+plan::PodAnswer withHomeChecks(plan::PodAnswer usage, int64_t checks, int64_t visitor,
+                               int64_t checked, int64_t served = 9000) {
+    auto report = base::parseJson(usage.body).value();
+    const auto at = [now = report["now"].get<int64_t>()](int64_t age) { return now - 1000 * age; };
+    report["home"] = {{"waiterAt", at(visitor)},
+                      {"checks", checks},
+                      {"checkedAt", at(checked)},
+                      {"servedAt", at(served)}};
+    usage.body = base::dumpJson(report);
+    return usage;
+}
+
+TEST(Hang, OneVisitorWhoStillWaitsIsEnoughIfTheHomePageHangsToo) {
+    const auto idle = usageWithHang(900, 0, 0, 0, 0);
+    EXPECT_TRUE(hangIsOutage({withHomeChecks(idle, 3, 75, 15)}));
+    EXPECT_TRUE(hangIsOutage({withHomeChecks(idle, 40, 850, 1)})) << "and nobody has come since";
+    EXPECT_TRUE(hangIsOutage({withHomeChecks(idle, 4, 80, 5), withHomeChecks(idle, 1, 15, 5)}));
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 3, 74, 15)}));
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 3, 300, 1)})) << "the third may be answered";
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 0, 300, 400)})) << "nothing was checked";
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 5, 800, 600)})) << "the checks are old";
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 5, 950, 15)})) << "a pod has answered since";
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 5, 99, 15), usageWithHang(30, 0, 0, 0, 0)}))
+        << "another balancer got an answer";
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(idle, 5, 99, 15), withHomeChecks(idle, 0, 1, 9, 9)}))
+        << "another balancer got the home page";
+}
+
+TEST(Hang, TwoCancelledExportsAreNoneWhileTheHomePageIsServed) {
+    EXPECT_FALSE(hangIsOutage({withHomeChecks(usageWithHang(99, 90, 30, 0), 1, 9000, 20, 20)}));
+    EXPECT_TRUE(hangIsOutage({withHomeChecks(usageWithHang(99, 90, 30, 0, 15), 1, 9000, 20, 20)}));
+    EXPECT_TRUE(hangIsOutage({withHomeChecks(usageWithHang(99, 90, 30, 0), 1, 9000, 95, 95)}))
+        << "it was served before";
+}
+
 TEST_F(ErrorRate, SlowResponsesAreNoErrors) {
     seen_.countedLately["lb/usage"] = {{"timed", 100}, {"slow", 100}};
     EXPECT_EQ(during(45s, 0, 100), "");

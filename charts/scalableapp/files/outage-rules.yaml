@@ -60,6 +60,11 @@
             unless scalableapp:requests_are_judged)
         unless on (namespace, name) scalableapp:errors_expected
         unless on (namespace, name) scalableapp:errors_of_canary))
+# With one scrape a minute, two cancelled exports look like two minutes of failures.
+- record: scalableapp:few_abandoned_requests
+  expr: >-
+    scalableapp:errors:rate1m <= 0.05 and sum by (namespace, name) (increase(scalableapp_abandoned_requests_total[5m])) < 2.9
+    unless on (namespace, name) last_over_time(scalableapp:down[15m]) == 1
 # A failover that heals takes at most 40 s, so the signs have to last 90 s. That is not the alert's `for`, because the operator reports
 # a hang only after it has waited itself.
 - alert: ScalableAppDown
@@ -67,6 +72,7 @@
     group by (namespace, name) (
       scalableapp:signs_of_outage and scalableapp:signs_of_outage offset 25s
         and scalableapp:signs_of_outage offset 55s and scalableapp:signs_of_outage offset 85s
+        unless scalableapp:few_abandoned_requests
       or ((last_over_time(scalableapp:hanging[1m]) == 1
           or last_over_time(scalableapp:hanging[15m]) == 1 unless on () leader_election_master_status{name="scalableapp-operator"} == 1)
         unless on (namespace, name) scalableapp:errors_expected

@@ -26,7 +26,8 @@ RequestOutcomes requestOutcomesIn(const base::Json& report) {
                         .leftLate = usageFigure(report, "/leftLate"),
                         .bucketAnswered = usageFigure(report, "/bucketAnswered"),
                         .bucketFailed = usageFigure(report, "/bucketFailed"),
-                        .sinceAnswer = age("/answeredAt")};
+                        .sinceAnswer = age("/answeredAt"),
+                        .sinceHomeServed = age("/home/servedAt")};
     const HungRequests hung{.weight = usageFigure(report, "/hung/weight"),
                             .sinceFirstArrival = age("/hung/first"),
                             .sinceLastArrival = age("/hung/last"),
@@ -34,6 +35,12 @@ RequestOutcomes requestOutcomesIn(const base::Json& report) {
     if (hung.weight > 0 && hung.sinceLastArrival < out.sinceAnswer &&
         hung.sinceLastEnd < kHungRequestsKept) {
         out.hung = hung;
+    }
+    const HungHomePage home{.checks = usageFigure(report, "/home/checks"),
+                            .sinceVisitor = age("/home/waiterAt"),
+                            .sinceLastCheck = age("/home/checkedAt")};
+    if (home.checks > 0 && home.sinceVisitor < out.sinceAnswer) {
+        out.hungHome = home;
     }
     return out;
 }
@@ -44,6 +51,7 @@ std::string proxyUsageDigest(const PodAnswer& answer) {
     return std::to_string(usage.refused) + (usage.nearlyFull ? " nearly full" : "") +
            (usage.interrupted ? " interrupted" : "") +
            (hung ? " hung " + std::to_string(hung->weight) : "") +
+           (usage.outcomes && usage.outcomes->hungHome ? " home hung" : "") +
            (usage.version.empty() ? "" : " " + usage.version);
 }
 

@@ -45,6 +45,14 @@ struct HungRequests {
     std::chrono::milliseconds sinceLastEnd{};
 };
 
+// A visitor has waited in vain since the last answer, and so have the load balancer's own requests
+// for the home page.
+struct HungHomePage {
+    int64_t checks = 0;  // the last of which may have only just been sent
+    std::chrono::milliseconds sinceVisitor{};
+    std::chrono::milliseconds sinceLastCheck{};
+};
+
 // A request is one of the first three, unless its client left early.
 struct RequestOutcomes {
     int64_t answered = 0;
@@ -55,6 +63,8 @@ struct RequestOutcomes {
     int64_t bucketFailed = 0;
     std::chrono::milliseconds sinceAnswer{};  // of a web pod
     std::optional<HungRequests> hung = {};
+    std::optional<HungHomePage> hungHome = {};
+    std::chrono::milliseconds sinceHomeServed{};  // to such a check, with 2xx
 };
 
 struct ProxyUsage {

@@ -1,6 +1,8 @@
 #include "plan/loadbalancer/hang.h"
 
 #include <algorithm>
+#include <map>
+#include <string>
 #include <vector>
 
 #include "plan/common/names.h"
@@ -18,16 +20,44 @@ constexpr Age kLongestFailover = 40s;
 // The files of one page, or long polls that follow the last answer, arrive together.
 constexpr Age kSeparateVisits = 15s;
 
-}  // namespace
+// They are 20 s apart, so three in a row outlast a failover.
+constexpr int64_t kFewestHomeChecks = 3;
+constexpr Age kHomeCheckHungAfter = 10s;
+constexpr Age kHomeCheckKept = 60s;
 
-std::optional<Hang> hangOf(const Observed& observed) {
-    const auto usages = proxyUsageByPod(observed, kBalancerTier);
-    Age lastAnswer = Age::max();
+using Usages = std::map<std::string, ProxyUsage>;
+
+Age youngest(const Usages& usages, Age RequestOutcomes::*age) {
+    Age out = Age::max();
     for (const auto& [pod, usage] : usages) {
         if (usage.outcomes) {
-            lastAnswer = std::min(lastAnswer, usage.outcomes->sinceAnswer);
+            out = std::min(out, (*usage.outcomes).*age);
         }
     }
+    return out;
+}
+
+std::optional<Hang> hangOfHomePage(const Usages& usages) {
+    const Age lastAnswer = std::min(youngest(usages, &RequestOutcomes::sinceAnswer),
+                                    youngest(usages, &RequestOutcomes::sinceHomeServed));
+    std::optional<Hang> out;
+    for (const auto& [pod, usage] : usages) {
+        const auto home = usage.outcomes ? usage.outcomes->hungHome : std::nullopt;
+        if (!home || home->sinceLastCheck >= kHomeCheckKept) {
+            continue;
+        }
+        const Age lasted = std::min(home->sinceVisitor, lastAnswer);
+        const int64_t hung = home->checks - (home->sinceLastCheck < kHomeCheckHungAfter ? 1 : 0);
+        if (!out || !out->isOutage) {
+            out = Hang{.lasted = lasted,
+                       .isOutage = hung >= kFewestHomeChecks && lasted >= kHangIsOutageAfter};
+        }
+    }
+    return out;
+}
+
+std::optional<Hang> hangOfEndedRequests(const Usages& usages) {
+    const Age lastAnswer = youngest(usages, &RequestOutcomes::sinceAnswer);
     std::vector<Age> arrivals;
     Age lastEnd = Age::max();
     int64_t weight = 0;
@@ -53,9 +83,20 @@ std::optional<Hang> hangOf(const Observed& observed) {
     const bool outlastsFailover =
         first - last > kLongestFailover ||
         (first - last >= kSeparateVisits && first - lastEnd >= kHangIsOutageAfter);
+    // On a site whose home page works, somebody may just have cancelled an export and tried again.
+    const int64_t failures = youngest(usages, &RequestOutcomes::sinceHomeServed) < first ? 3 : 2;
     return Hang{.lasted = first,
-                .isOutage = weight >= 2 * kWeightOfHungFailure && outlastsFailover &&
+                .isOutage = weight >= failures * kWeightOfHungFailure && outlastsFailover &&
                             first >= kHangIsOutageAfter};
+}
+
+}  // namespace
+
+std::optional<Hang> hangOf(const Observed& observed) {
+    const auto usages = proxyUsageByPod(observed, kBalancerTier);
+    const auto ofRequests = hangOfEndedRequests(usages);
+    const auto ofHome = hangOfHomePage(usages);
+    return ofRequests && (ofRequests->isOutage || !ofHome) ? ofRequests : ofHome;
 }
 
 }  // namespace plan

@@ -1,5 +1,5 @@
 // Whether the application hangs: visitors wait in vain, and no load balancer has had an answer from
-// a web pod since. It needs no rate, so it also works for a site with a visitor a minute.
+// a web pod since. It needs no rate, so it also works for a site with a single visitor.
 //
 //   if (const auto hang = plan::hangOf(observed); hang && hang->isOutage) { ... }
 //

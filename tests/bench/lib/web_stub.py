@@ -1,7 +1,8 @@
 """Web pods for the proxies' benchmark and tests. It prints its port on loopback, and runs until its input ends.
 
 A path that ends in /stall is answered only after a request for /release, and one that ends in /large has 8 MB. /stalled counts those that
-wait. After /busy the health path is slow. /status/404 has that status. A WebSocket echoes.
+wait. After /stall-home, / waits too, and /home has the last request for it. After /busy the health path is slow.
+/status/404 has that status. A WebSocket echoes.
 """
 import asyncio
 import socket
@@ -15,6 +16,7 @@ SWITCHED = (b"HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade
 class Connection(asyncio.Protocol):
     stalled = set()
     health_seconds = 0
+    stalls_home, home_request = False, b""
 
     def connection_made(self, transport):
         self.transport, self.head, self.echoes, self.left, self.paused = transport, b"", False, 0, False
@@ -41,13 +43,15 @@ class Connection(asyncio.Protocol):
         self.head += data
         if self.head.endswith(b"\r\n\r\n"):
             head, self.head = self.head, b""
+            if head.startswith(b"GET / "):
+                Connection.home_request = head
             self.serve(head.split(b" ", 2)[1], b"websocket" in head)
 
     def serve(self, path, upgrades):
         if upgrades:
             self.echoes = True
             self.transport.write(SWITCHED)
-        elif path.endswith((b"/stall", b"/stall.png")):
+        elif path.endswith((b"/stall", b"/stall.png")) or (path == b"/" and self.stalls_home):
             self.stalled.add(self)
         elif path.startswith(b"/status/"):
             self.transport.write(b"HTTP/1.1 %s As asked\r\nContent-Length: 0\r\n\r\n" % path[-3:])
@@ -58,11 +62,15 @@ class Connection(asyncio.Protocol):
             self.resume_writing()
         elif path == b"/stalled":
             self.respond(b"%d" % len(self.stalled))
+        elif path == b"/home":
+            self.respond(self.home_request)
         elif path == b"/healthz":
             asyncio.get_running_loop().call_later(self.health_seconds, self.respond)
         else:
             if path == b"/busy":
                 Connection.health_seconds = 3
+            if path in (b"/stall-home", b"/release"):
+                Connection.stalls_home = path == b"/stall-home"
             while path == b"/release" and self.stalled:
                 self.stalled.pop().respond()
             self.respond()

@@ -1,12 +1,14 @@
-"""on_call.py PLUGIN: a real Prometheus with the chart's rules beside four shops, in real time. It prints how long each page took."""
+"""on_call.py PLUGIN: a real Prometheus with the chart's rules beside five shops, in real time. It prints how long each page took."""
 import contextlib
 import json
 import os
 import re
+import socket
 import subprocess
 import sys
 import threading
 import time
+import urllib.parse
 import urllib.request
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -25,6 +27,8 @@ SPECS = {
                           "parameters": [{"name": "log_min_duration_statement", "value": "250ms"}]}},
     "quiet": {"web": WEB, **BALANCED, "jobs": [{"name": "failing", "schedule": "* * * * *", "args": ["--no-such-flag"], "retries": 0}]},
     "hanging": {"web": WEB, **BALANCED},
+    # Its one visitor stays, so no request ends.
+    "patient": {"web": WEB, **BALANCED, "resilience": {"timeoutSeconds": 600}},
     "slow": {"web": WEB, **BALANCED,
              "resilience": {"timeoutSeconds": 3, "degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}}}
 SECONDS_BETWEEN_VISITS = {"shop": 0.1, "quiet": 5, "slow": 0.5, "hanging": 20}
@@ -76,6 +80,13 @@ def visitors(app: str) -> Iterator[None]:
         thread.join()
 
 
+def visitor_who_stays(app: str) -> socket.socket:
+    address = urllib.parse.urlsplit(address_of(app, "loadBalancer"))
+    client = socket.create_connection((address.hostname, 8080), timeout=30)
+    client.sendall(b"GET / HTTP/1.1\r\nHost: shop\r\nAccept: text/html\r\n\r\n")
+    return client
+
+
 class OnCall:
     def __init__(self, server: prometheus.Prometheus) -> None:
         self._server = server
@@ -111,8 +122,10 @@ class OnCall:
         trouble("quiet", "errors=100")
         trouble("slow", "delay=5000")
         trouble("hanging", "delay=60000")
+        trouble("patient", "delay=600000")
         kube("create", "quota", "no-pods", "--hard=pods=0")
         began = time.monotonic()
+        visitor = visitor_who_stays("patient")
         kube("delete", "pods", "-l", "scalableapp.dev/tier=database", "--grace-period=1", "--wait=false")
         waiting = {f"{app} Down" for app in SPECS}
 
@@ -122,7 +135,8 @@ class OnCall:
                 waiting.remove(alert)
             return not waiting
 
-        wait_for("four pages", 180, all_have_paged)
+        with visitor:
+            wait_for("five pages", 180, all_have_paged)
         assert (paged := self.alerts('alertstate="firing", severity="critical"', "1h")) == {f"{app} Down" for app in SPECS}, paged
         assert re.search("DatabaseReady +False", plugin("status", "shop"))
         plugin("status", "slow")
@@ -146,7 +160,7 @@ def main() -> None:
         kube("wait", "scalableapps", "--all", "--for=condition=Ready", "--timeout=300s")
         server = at_end.enter_context(prometheus.running(NAMESPACE, speed=1))
         at_end.callback(lambda: print("alerts:", *sorted(OnCall(server).alerts('alertstate=~".+"', "1h")), sep="\n  "))
-        for name in SPECS:
+        for name in SECONDS_BETWEEN_VISITS:
             at_end.enter_context(visitors(name))
         check_database_log()
         OnCall(server).harmless_changes()

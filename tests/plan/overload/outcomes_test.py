@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 import unittest
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -31,6 +32,14 @@ class Site(contextlib.ExitStack):
     def counts(self, *names: str) -> list[int]:
         usage = self.proxy.usage()
         return [usage[name]["weight"] if name == "hung" else usage[name] for name in names]
+
+    def home(self) -> dict[str, int]:
+        return dict(self.proxy.usage()["home"])
+
+    def poll_for(self, seconds: int) -> None:
+        for _ in range(seconds):
+            time.sleep(1)
+            self.proxy.usage()
 
     def status_for(self, agent: str, path: str) -> int:
         client = self.proxy.connect(1)[0]
@@ -89,7 +98,16 @@ class Counts(unittest.TestCase):
                 self.assertEqual(site.counts("answered", "failed", "hung"), [1, 3, 5])
 
 
-class Leaving(unittest.TestCase):
+class Scenes(unittest.TestCase):
+    def side_by_side(self, scenes: list[tuple[Callable[[Site], None], dict[str, Any]]]) -> None:
+        sites = [self.enterContext(Site(balancer_spec(**more))) for _, more in scenes]
+        with ThreadPoolExecutor(len(scenes)) as pool:
+            for name, result in [(scene.__name__, pool.submit(scene, site)) for (scene, _), site in zip(scenes, sites)]:
+                with self.subTest(name):
+                    result.result()
+
+
+class Leaving(Scenes):
     def all_hang(self, site: Site) -> None:
         site.leave(site.wait(2))
         self.assertEqual(site.counts("answered", "failed"), [0, 0], "clients that leave early")
@@ -162,11 +180,61 @@ class Leaving(unittest.TestCase):
                   (self.polls_are_cancelled_beside_pages, {}), (self.little_but_long_polls, {}), (self.streams_are_closed, {}),
                   (self.only_files_and_refusals_are_answered, {}), (self.slow_files_are_cancelled_beside_quick_ones, {}),
                   (self.callers_are_impatient, {})]
-        sites = [self.enterContext(Site(balancer_spec(**more))) for _, more in scenes]
-        with ThreadPoolExecutor(len(scenes)) as pool:
-            for name, result in [(scene.__name__, pool.submit(scene, site)) for (scene, _), site in zip(scenes, sites)]:
-                with self.subTest(name):
-                    result.result()
+        self.side_by_side(scenes)
+
+
+class HomeChecks(Scenes):
+    """Reading the report stands in for the operator's poll, which starts the checks."""
+
+    def await_checks(self, site: Site, count: int) -> None:
+        wait_for(f"{count} checks", lambda: site.home()["checks"] == count)
+
+    def every_page_hangs_and_one_visitor_stays(self, site: Site) -> None:
+        get(site.web, "/stall-home")
+        site.wait(1, "X-Forwarded-Proto: https\r\n")
+        self.await_checks(site, 2)
+        self.assertGreater(site.home()["waiterAt"], 0)
+        self.assertEqual(site.home()["servedAt"], 0)
+        for line in (b"host: shop\r\n", b"x-forwarded-proto: https\r\n"):
+            self.assertIn(line, get(site.web, "/home")[1])
+        self.assertEqual(site.counts("answered", "failed", "hung"), [0, 0, 0], "a check counts neither way")
+
+    def the_hang_ends_without_a_visitor(self, site: Site) -> None:
+        get(site.web, "/stall-home")
+        site.status_for("browser", "/stall")
+        self.await_checks(site, 1)
+        wait_for("the check's timeout", lambda: site.counts("probes") == [1])
+        self.assertGreater(site.home()["waiterAt"], 0, "the static response is no answer")
+        get(site.web, "/release")
+        wait_for("a served check", lambda: site.home()["servedAt"] > 0)
+        self.assertEqual(site.home()["waiterAt"], 0)
+
+    def an_export_is_slow(self, site: Site) -> None:
+        site.wait(1)
+        wait_for("a served check", lambda: site.home()["servedAt"] > 0)
+        site.poll_for(22)
+        self.assertEqual([site.home()["waiterAt"], site.home()["checks"]], [0, 1])
+
+    def nobody_waits_for_a_page(self, site: Site) -> None:
+        site.visit("/status/404", 404)
+        site.visit("/status/500", 500)
+        site.wait(1, "Accept: text/event-stream\r\n")
+        site.wait(1, path="/stall.png")
+        site.poll_for(12)
+        self.assertEqual(get(site.web, "/home")[1], b"")
+
+    def others_are_answered(self, site: Site) -> None:
+        site.wait(1)
+        site.visit("/page")
+        site.poll_for(12)
+        self.assertEqual(get(site.web, "/home")[1], b"")
+
+    def test_the_home_page_tells_a_hang_from_a_slow_request(self) -> None:
+        patient = {"resilience": {"timeoutSeconds": 600}}
+        static = {"resilience": {"timeoutSeconds": 1, "degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}}
+        self.side_by_side([(self.every_page_hangs_and_one_visitor_stays, patient), (self.the_hang_ends_without_a_visitor, static),
+                           (self.every_page_hangs_and_one_visitor_stays, {"resilience": {"timeoutSeconds": 600, "retry": {}}}),
+                           (self.an_export_is_slow, patient), (self.nobody_waits_for_a_page, {}), (self.others_are_answered, {})])
 
 
 def haproxy_series() -> list[int]:

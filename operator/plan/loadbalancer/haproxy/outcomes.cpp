@@ -1,6 +1,7 @@
 #include "plan/loadbalancer/haproxy/outcomes.h"
 
 #include <chrono>
+#include <string_view>
 
 #include "plan/common/filled.h"
 #include "plan/common/proxy_usage.h"
@@ -22,13 +23,19 @@ constexpr const char* kBucketOutcomeRules =
     "    http-after-response set-var(proc.bucket_answered) var(proc.bucket_answered),add(1) if "
     "for_bucket !failed_request !own_probe !client_left\n";
 
+std::string withHomeCheckSettings(std::string_view text) {
+    return filled(text, {{"agent", "scalableapp-probe/home"},
+                         {"longWait", std::to_string(kLongWait.count())}});
+}
+
 }  // namespace
 
 std::string outcomeGlobals() {
     std::string out;
-    for (const char* name : {"answered", "failed", "own_probes", "left_late", "bucket_answered",
-                             "bucket_failed", "answered_at", "polls_until", "leaving", "left_file",
-                             "hung", "hung_first", "hung_last", "hung_end"}) {
+    for (const char* name :
+         {"answered", "failed", "own_probes", "left_late", "bucket_answered", "bucket_failed",
+          "answered_at", "polls_until", "leaving", "left_file", "hung", "hung_first", "hung_last",
+          "hung_end", "waiter_at", "home_checks", "home_check_at", "home_served_at"}) {
         out += std::string("    set-var proc.") + name + " int(0)\n";
     }
     return out;
@@ -55,7 +62,12 @@ std::string outcomeRules(const HaproxyModel& model) {
                    {"memory", std::to_string(kHungRequestsKept.count())},
                    {"middle", std::to_string(kLeadOfLeavers)},
                    {"most", std::to_string(2 * kLeadOfLeavers)},
-                   {"bucket", model.bucket ? kBucketOutcomeRules : ""}});
+                   {"bucket", model.bucket ? kBucketOutcomeRules : ""}}) +
+           withHomeCheckSettings(withoutComments(kLoadbalancerHaproxyHomeCheckCfg));
+}
+
+std::string homeCheckScript() {
+    return withHomeCheckSettings(kLoadbalancerHaproxyHomeCheckLua);
 }
 
 }  // namespace plan

@@ -18,4 +18,7 @@ std::string probeRules(const HaproxyModel& model);
 // After slowResponseRules(), and before a rule that changes the status.
 std::string outcomeRules(const HaproxyModel& model);
 
+// Continues pods.lua.
+std::string homeCheckScript();
+
 }  // namespace plan

@@ -9,6 +9,7 @@
 #include "plan/common/web_groups.h"
 #include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/loadbalancer/haproxy/embedded.h"
+#include "plan/loadbalancer/haproxy/outcomes.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
 
@@ -147,7 +148,7 @@ std::string podsScript() {
     return filled(kLoadbalancerHaproxyPodsLua,
                   {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
            std::string(kLoadbalancerHaproxyOutliersLua) +
-           std::string(kLoadbalancerHaproxyOverloadLua) +
+           std::string(kLoadbalancerHaproxyOverloadLua) + homeCheckScript() +
            std::string(kLoadbalancerHaproxyWarmUpLua);
 }
 
