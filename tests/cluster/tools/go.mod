@@ -1,8 +1,8 @@
 module scalableapp.dev/tests/cluster/tools
 
-go 1.26.4
+go 1.27
 
-godebug default=go1.26
+godebug default=go1.27
 
 require (
 	github.com/coredns/coredns v1.14.7
