@@ -21,7 +21,7 @@ jobs:
       - run: kubectl scalableapp init shop --image shop:1 --with database,cache,queue | sed 's/jobs/orders/g' >shop.yaml
       - run: kubectl scalableapp deploy -f shop.yaml --timeout 900
       - run: >-
-          kubectl run visitors --image python:3.13-slim --restart Never --stdin --rm --pod-running-timeout 5m
+          kubectl run visitors --image python:3.15-slim --restart Never --stdin --rm --pod-running-timeout 5m
           -- python - shop --seconds 120 <tests/cluster/test/traffic.py
       - if: ${{ failure() }}
         run: kubectl get pods,events --all-namespaces && kubectl scalableapp status shop

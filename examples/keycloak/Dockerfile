@@ -1,5 +1,5 @@
-ARG BUILDER=maven:3-eclipse-temurin-21
-ARG BASE=eclipse-temurin:21-jre
+ARG BUILDER=maven:3.10-eclipse-temurin-25
+ARG BASE=eclipse-temurin:25-jre
 FROM ${BUILDER} AS download
 ARG KEYCLOAK=26.5.6
 RUN mvn -B -q dependency:unpack -Dartifact="org.keycloak:keycloak-quarkus-dist:${KEYCLOAK}:tar.gz" -DoutputDirectory=/opt \

@@ -1,4 +1,5 @@
-ARG BASE=python:3.13-slim
+# NetBox 4.7 supports Python up to 3.14.
+ARG BASE=python:3.14-slim
 FROM ${BASE}
 ARG NETBOX=4.7.0
 RUN useradd --uid 1000 --create-home netbox

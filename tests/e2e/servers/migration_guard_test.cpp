@@ -36,6 +36,9 @@ class MigrationGuard : public VisitedTest {
             GTEST_SKIP() << "needs the local cluster, into which the example's image is loaded";
         }
         const auto built = run({E2E_EXAMPLES "/../tests/e2e/examples/image", "django"}, "", 480s);
+        if (constexpr int kSkip = 77; built.exitCode == kSkip) {
+            GTEST_SKIP() << built.err;
+        }
         ASSERT_TRUE(built.ok()) << built.err;
         const auto loaded = power({"load-image", built.out.substr(0, built.out.find('\n'))}, 240s);
         ASSERT_TRUE(loaded.ok()) << loaded.err;
