@@ -1,10 +1,17 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(scalableapp VERSION 0.8.0 LANGUAGES CXX
         DESCRIPTION "One resource for an application that grows from one server to millions of users")
 
-set(CMAKE_CXX_STANDARD 20)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is version ${CMAKE_CXX_COMPILER_VERSION}, and the build needs GCC 16 or newer: "
+                      "remove ${PROJECT_BINARY_DIR}, and run: PATH=$(tests/setup/toolchain)")
+endif()
+
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+# No source is a module, and the scan would preprocess each once more.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 option(SCALABLEAPP_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
 option(SCALABLEAPP_BATCHES "Compile sources in batches, with precompiled headers (g++ only)" ON)
@@ -21,7 +28,7 @@ endif()
 
 find_package(Threads REQUIRED)
 find_package(OpenSSL 3 REQUIRED)
-find_package(Boost 1.74 REQUIRED)
+find_package(Boost 1.74 CONFIG REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(PkgConfig REQUIRED)
@@ -42,12 +49,13 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # The compiler's garbage collection costs a tenth of its time, so it starts only at 1.4 GB. tests/setup/compile-jobs relies on that.
   add_compile_options("SHELL:--param ggc-min-expand=40" "SHELL:--param ggc-min-heapsize=1000000")
-  if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    # Wrong of std::string's own operator+ (GCC bug 105651) and of std::optional (80635), when they optimise.
-    add_compile_options(-Wno-restrict -Wno-error=maybe-uninitialized)
-  endif()
 else()
   set(SCALABLEAPP_BATCHES OFF)
+  # By itself clang would take the standard library of Debian's older GCC.
+  execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  add_compile_options(--gcc-install-dir=${gcc_folder})
+  add_link_options(--gcc-install-dir=${gcc_folder})
 endif()
 
 # Unoptimised objects have many sections, which gold links in half the time.

@@ -10,10 +10,14 @@
 #   docker build -t scalableapp-test --target test .   the sources and what tests/run needs; `docker run scalableapp-test` runs it
 # Options, each as --build-arg NAME=VALUE:
 #   DEBIAN    a newer Debian 12, or one from a registry of yours
-#   SNAPSHOT  URL of a dated snapshot of Debian's archive: every package comes from it, so the build is repeatable
+#   SNAPSHOT  URL of a dated snapshot of Debian's archive: every Debian package comes from it, so the build is repeatable
+#   MAMBA     an image with /bin/micromamba, which installs GCC, CMake and Python from conda-forge
 #   JOBS      compilers at a time. Default: one for each CPU and 2 GB of memory
 #   CXXFLAGS  further compiler flags
 ARG DEBIAN=debian:bookworm-20261123@sha256:1d04200c2ece1d4d75a2a6f8e11ebce7d86a2ae28b34bb2c9cbb3ee9f4953e75
+ARG MAMBA=mambaorg/micromamba:2.9.0
+FROM ${MAMBA} AS mamba
+
 FROM ${DEBIAN} AS base
 ARG SNAPSHOT
 COPY tests/setup/use-snapshot /usr/local/bin/
@@ -23,6 +27,11 @@ FROM base AS compiler
 WORKDIR /source
 COPY tests/setup tests/setup
 RUN tests/setup/install build
+COPY --from=mamba /bin/micromamba /usr/local/bin/
+COPY tests/cluster/lib/common.sh tests/cluster/lib/conda.sh tests/cluster/lib/
+ENV SCALABLEAPP_TOOLCHAIN=/opt/toolchain
+RUN tests/setup/toolchain
+ENV PATH=/opt/toolchain/gcc/bin:/opt/toolchain/cmake/bin:/opt/toolchain/python/bin:$PATH
 
 FROM compiler AS configured
 COPY . .
@@ -38,6 +47,7 @@ RUN mkdir -p /image/usr/share && cp -a /usr/share/zoneinfo /image/usr/share/ && 
         local folder=$1; shift; \
         mkdir -p "$folder/usr/bin" && cp "$@" "$folder/usr/bin/" && \
         ldd "$folder"/usr/bin/* | grep -oE '/[^ :]+\.so[^ ]*' | sort -u | xargs cp --parents -L -t "$folder" && \
+        strip --strip-debug "$folder"/opt/toolchain/gcc/runtime/* && \
         charts/release.d/packages "$folder"; \
     }; \
     bundle /image build/release/operator/scalableapp-operator build/release/chaos/scalableapp-chaos \

@@ -13,11 +13,12 @@ sa_layer(NAME kube DIR operator/kube DEPENDS base
          GROUPS "/(cpprest_)?transport.cpp" beast_transport)
 sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp
             plan/diff.cpp plan/common/children.cpp)
-# Time zones come from the system's own database, through Howard Hinnant's library: what C++20 has in <chrono>, and this
-# compiler's library does not yet.
+# Howard Hinnant's library reads one zone of the system's database. libstdc++'s <chrono> would parse all of them.
 find_package(date REQUIRED)
 sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 date::date-tz
          GROUPS "/(metrics|time_zones|process|http_server).cpp")
+# Debian's Abseil includes <ciso646>, which has a #warning.
+set_property(SOURCE runtime/object_table.cpp APPEND PROPERTY COMPILE_OPTIONS -Wno-cpp)
 sa_layer(NAME api DIR operator/api DEPENDS base PRECOMPILED sa_precompiled)
 sa_layer(NAME plan DIR operator/plan DEPENDS api PRECOMPILED sa_precompiled_plan
          GROUPS "/(database|pooler)/" "/(backup|bucket|cache|queue)/" "/(exposure|loadbalancer|maintenance)/" "/(canary|release)/"
@@ -37,7 +38,7 @@ sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConf
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
                 "/(advice|chaos|load|page|status)/" "/everyday/" "/(database|pods|queue|regions|release|servers)/")
 sa_embed(operator/cli)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # It warns of any function that takes a temporary, such as a JSON pointer, and returns a reference.
   target_compile_options(sa_cli PRIVATE -Wno-error=dangling-reference)
 endif()

@@ -1,7 +1,7 @@
 # Mirrors the tree above; each folder that has tests has a CMakeLists.txt.
 if(SCALABLEAPP_FUZZ)
   add_subdirectory(fuzz)
-  return()  # the others run programs that clang 14 does not build: examples/shop
+  return()  # the others run examples/shop, which this build leaves out
 endif()
 set(unit_folders support apiserver base kube runtime simulation api plan reconcile cli charts gitops chaos examples docs lint servers sieve fuzz)
 foreach(folder ${unit_folders} cluster component bundle e2e soak)

@@ -24,9 +24,6 @@ jobs:
       - name: Free disk space  # GitHub promises 14 GB, and the tests need 20
         if: ${{ runner.environment == 'github-hosted' }}
         run: sudo rm -rf /usr/local/lib/android /usr/share/dotnet /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
       - run: sudo modprobe --all overlay nf_tables veth bridge br_netfilter
       - if: ${{ !inputs.long-stage }}
         run: .ci/in-container --privileged --copy build/dev/test-logs .ci/run

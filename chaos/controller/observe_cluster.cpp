@@ -136,9 +136,8 @@ ApiResult<void> Observer::lookAtPolicy(const run::Run& run, run::Seen& seen,
     }
     // Without the right there is none of ours, unless it was made while there was a right.
     const auto& effects = run.status.effects;
-    bool made = std::any_of(effects.begin(), effects.end(), [](const run::Effect& effect) {
-        return effect.kind == effects::kIsolation;
-    });
+    bool made = std::ranges::any_of(
+        effects, [](const run::Effect& effect) { return effect.kind == effects::kIsolation; });
     if (got.error().is(ErrorKind::NotFound) || (got.error().is(ErrorKind::Forbidden) && !made)) {
         return {};
     }

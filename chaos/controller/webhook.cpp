@@ -62,8 +62,8 @@ base::Result<Receiver> receiverIn(const std::string& folder) {
     out.connection.basicAuth = kube::userOf(origin);
     out.connection.certificateAuthority.data = kube::readFile(folder + "/ca.crt").valueOr("");
     const auto host = kube::hostOf(origin);
-    out.connection.ignoresProxyVariables = host.find_first_of(".:") == std::string::npos ||
-                                           (host + ".").find(".svc.") != std::string::npos;
+    out.connection.ignoresProxyVariables =
+        host.find_first_of(".:") == std::string::npos || (host + ".").contains(".svc.");
     out.connection.transport = kube::TransportKind::Beast;
     return out;
 }

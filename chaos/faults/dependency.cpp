@@ -1,6 +1,7 @@
 // Dependency: the run's requests go to a copy of a web pod (pods/twin.h), whose connections to one
 // server are delayed, silenced or reset. The application's own pods are not touched.
 #include <set>
+#include <utility>
 
 #include "api/pod.h"
 #include "chaos/faults/faults.h"
@@ -48,7 +49,7 @@ std::string portConflict(const Scene& scene, const api::ChaosDependency& depende
         }
     }
     const auto port = probes::serversOf(dependency, app.name, app.namespace_, "").front().port;
-    if (port == probe::kRelayControlPort || own.contains(probe::kRelayControlPort)) {
+    if (std::cmp_equal(port, probe::kRelayControlPort) || own.contains(probe::kRelayControlPort)) {
         return "the relay needs port " + std::to_string(probe::kRelayControlPort) +
                " for itself: give the application or its server another one";
     }

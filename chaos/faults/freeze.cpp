@@ -134,7 +134,7 @@ class ProcessFreeze final : public Fault {
                                 [](const run::Effect& one) { return one.appliedAt.has_value(); })) {
             return "";
         }
-        const bool refused = status.aborted.find(freeze::kNoPtrace) != std::string::npos;
+        const bool refused = status.aborted.contains(freeze::kNoPtrace);
         return refused ? "FaultNotSupported" : "TargetMissed";
     }
 };

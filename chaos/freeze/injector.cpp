@@ -30,9 +30,7 @@ bool joinedAContainer() {
 
 bool isWanted(const Process& process, const InjectorOptions& options) {
     const auto program = process.program();
-    const auto mentions = [&](const char* text) {
-        return process.command.find(text) != std::string::npos;
-    };
+    const auto mentions = [&](const char* text) { return process.command.contains(text); };
     if (options.part == "Replication" || options.part == "Replay") {
         return program == "postgres:" &&
                mentions(options.part == "Replay" ? ": startup " : ": walreceiver ");
@@ -65,7 +63,7 @@ std::vector<Process> findTargets(const InjectorOptions& options) {
             return shared || kInits.contains(process.program());
         }
         // Without a parent here, it is an exec probe or a debugging session.
-        return shared ? procFile(process.pid, "cgroup").find(options.container) == std::string::npos
+        return shared ? !procFile(process.pid, "cgroup").contains(options.container)
                       : process.parent == 0;
     });
     return out;

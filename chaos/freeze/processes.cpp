@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <charconv>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
@@ -27,7 +28,10 @@ std::set<pid_t> pidsIn(const char* directory) {
     std::error_code error;
     for (std::filesystem::directory_iterator entry(directory, error), end; !error && entry != end;
          entry.increment(error)) {
-        if (const pid_t pid = std::atoi(entry->path().filename().c_str()); pid > 0) {
+        const std::string name = entry->path().filename();
+        pid_t pid = 0;
+        std::from_chars(name.data(), name.data() + name.size(), pid);
+        if (pid > 0) {
             out.insert(pid);
         }
     }

@@ -121,12 +121,12 @@ void judgeRequests(const probe::Series& series, base::WallTime from,
 }
 
 void judgePrograms(const Seen& seen, const Status& status, bool withBacklogs, Health& out) {
-    const auto add = [&](HarmKind kind, const std::string& worker, std::string message) {
+    const auto add = [&](HarmKind kind, const std::string& worker, const std::string& message) {
         out.proven = false;
         if (std::ranges::none_of(out.harm, [&](const Harm& known) {
                 return known.kind == kind && known.worker == worker;
             })) {
-            out.harm.push_back({kind, worker, std::move(message)});
+            out.harm.push_back({kind, worker, message});
         }
     };
     const auto pods = programsOf(seen, status);

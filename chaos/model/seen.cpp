@@ -7,7 +7,7 @@
 namespace chaos::run {
 
 bool Run::held() const {
-    return std::find(finalizers.begin(), finalizers.end(), kHeldFinalizer) != finalizers.end();
+    return std::ranges::find(finalizers, kHeldFinalizer) != finalizers.end();
 }
 
 std::vector<std::string> ledgersOf(const api::ChaosExperimentSpec& spec) {

@@ -21,9 +21,9 @@ uint32_t codePointOfEntity(std::string_view name) {
     const bool hexadecimal = name.starts_with("#x") || name.starts_with("#X");
     name.remove_prefix(hexadecimal ? 2 : 1);
     uint32_t code = 0;
-    const auto* end = name.data() + name.size();
-    const bool whole = std::from_chars(name.data(), end, code, hexadecimal ? 16 : 10).ptr == end;
-    return whole && code <= 0x10FFFF ? code : 0;
+    const auto read =
+        std::from_chars(name.data(), name.data() + name.size(), code, hexadecimal ? 16 : 10);
+    return read.ptr == name.data() + name.size() && code <= 0x10FFFF ? code : 0;
 }
 
 void appendUtf8(std::string& out, uint32_t code) {

@@ -47,7 +47,7 @@ Escape escapeForBody(const std::string& contentType) {
     if (type.starts_with(kFormType)) {
         return base::percentEncode;
     }
-    return type.find("json") == std::string::npos ? unescaped : inJsonString;
+    return !type.contains("json") ? unescaped : inJsonString;
 }
 
 std::optional<std::string> valueInJson(const std::string& body, const std::string& pointer) {
@@ -111,7 +111,7 @@ std::optional<std::string> capturedValue(const api::JourneyCapture& capture, con
     }
     const auto type = base::lowerCase(valueInHeaders(reply, "content-type").value_or("text/html"));
     const auto text = valueInText(reply.body, capture).value_or("");
-    return type.find("html") == std::string::npos ? text : decodeEntities(text);
+    return !type.contains("html") ? text : decodeEntities(text);
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ void SearchedBody::add(std::string_view bytes) {
         return;
     }
     tail += bytes;
-    if (tail.find(missing) != std::string::npos) {
+    if (tail.contains(missing)) {
         missing = {};
     }
     tail.erase(0, tail.size() - std::min(tail.size(), missing.size()));

@@ -136,7 +136,7 @@ class Turn {
 
 // Whether the run was ended early because too many requests failed.
 inline bool hasSuffered(const Status& status) {
-    return status.aborted.find("abortErrorPercent") != std::string::npos;
+    return status.aborted.contains("abortErrorPercent");
 }
 
 // A fault moves fast: what is observed by looking is stamped no later than this.

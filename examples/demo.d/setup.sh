@@ -4,7 +4,7 @@
 
 prepare() {
     step "$actTitle: machine check" "$cluster" preflight --before-packages &&
-        step "$actTitle" tests/setup/install build cluster && tests/setup/system-files repair-advice
+        step "$actTitle" tests/setup/install build cluster && useToolchain && tests/setup/system-files repair-advice
 }
 
 checkMachine() {

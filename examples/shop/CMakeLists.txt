@@ -1,7 +1,7 @@
 # The demonstration application: what a ScalableApp runs. It knows nothing of the operator and uses none of its
 # layers; only the build is shared.
 if(SCALABLEAPP_FUZZ)
-  return()  # built by clang, whose version 14 cannot read Boost 1.74's coroutines
+  return()  # no fuzzer uses it
 endif()
 pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET GLOBAL libpq)
 pkg_check_modules(HIREDIS REQUIRED IMPORTED_TARGET GLOBAL hiredis)

@@ -63,7 +63,7 @@ void readAzure(Fields& from, Bucket& out) {
 
 // pgBackRest takes the 404 with which Google answers the deletion of a missing object as an error.
 void refuseGoogleAsS3(Fields& from, const Bucket& bucket) {
-    from.rule(bucket.endpoint.find("storage.googleapis.com") == std::string::npos,
+    from.rule(!bucket.endpoint.contains("storage.googleapis.com"),
               "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`",
               {"!self.contains('storage.googleapis.com')", "endpoint"});
 }

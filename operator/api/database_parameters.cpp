@@ -9,7 +9,7 @@ namespace api {
 bool looksLikeTimeZone(const std::string& value) {
     return std::ranges::all_of(value, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-               std::string_view("/_+:,.<>-").find(c) != std::string_view::npos;
+               std::string_view("/_+:,.<>-").contains(c);
     });
 }
 

@@ -10,8 +10,7 @@ namespace {
 // The C library's, because std::regex adds much code to the operator.
 bool matches(const std::string& value, const char* pattern) {
     regex_t compiled;
-    if (value.find('\0') != std::string::npos ||
-        regcomp(&compiled, pattern, REG_EXTENDED | REG_NOSUB) != 0) {
+    if (value.contains('\0') || regcomp(&compiled, pattern, REG_EXTENDED | REG_NOSUB) != 0) {
         return false;
     }
     const bool found = regexec(&compiled, value.c_str(), 0, nullptr, 0) == 0;

@@ -152,8 +152,8 @@ void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
               "Long-running processes beside the web tier. Each runs as a fixed number of pods "
               "or as a singleton, or scales with the backlog of a queue or of Redis lists.",
               [&](Fields& item) { readWorker(item, out.emplace_back()); });
-    spec.rule(hasCache || std::all_of(out.begin(), out.end(),
-                                      [](const Worker& one) { return one.redisLists.empty(); }),
+    spec.rule(hasCache || std::ranges::all_of(
+                              out, [](const Worker& one) { return one.redisLists.empty(); }),
               "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`",
               {"has(self.cache) || !has(self.workers) || self.workers.all(worker, "
                "!has(worker.redis))"});

@@ -44,8 +44,8 @@ constexpr std::array<Macro, 7> kMacros{
     Macro{"@hourly", "0 * * * *"}};
 
 std::string upper(std::string text) {
-    std::transform(text.begin(), text.end(), text.begin(),
-                   [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+    std::ranges::transform(text, text.begin(),
+                           [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
     return text;
 }
 
@@ -169,7 +169,7 @@ Result<Cron> Cron::parse(const std::string& line) {
     while (in >> word && words.size() <= kFields.size()) {
         words.push_back(word);
     }
-    if (!words.empty() && words[0].find("TZ=") != std::string::npos) {
+    if (!words.empty() && words[0].contains("TZ=")) {
         return fail("a time zone does not belong here: use `timeZone`");
     }
     if (!words.empty() && words[0][0] == '@') {

@@ -17,7 +17,7 @@
 
 namespace base {
 
-// g++ 12 takes a scoped enumerator for one that hides base::Json.
+// g++ takes a scoped enumerator for one that hides base::Json.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wshadow"
 enum class LogFormat { Text, Json };

@@ -87,7 +87,7 @@ std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std
 std::string withoutRefusedValues(std::string message, const TypedCommands& typed) {
     message += ' ';
     for (const auto* option : typed.back()->get_options()) {
-        if (message.find(option->get_name()) == std::string::npos) {
+        if (!message.contains(option->get_name())) {
             continue;
         }
         for (const auto& value : option->results()) {

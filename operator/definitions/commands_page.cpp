@@ -93,8 +93,8 @@ std::string commandsPage() {
     std::string sections;
     std::string group;
     auto commands = app.get_subcommands({});
-    std::stable_partition(commands.begin(), commands.end(),
-                          [](const CLI::App* one) { return !one->get_group().empty(); });
+    std::ranges::stable_partition(commands,
+                                  [](const CLI::App* one) { return !one->get_group().empty(); });
     for (const auto* command : commands) {
         const auto own = command->get_group().empty()
                              ? "Older commands, which `--help` does not list"

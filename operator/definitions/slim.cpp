@@ -63,7 +63,7 @@ void forEachSchema(Json& schema, void (*change)(Json&)) {
 
 bool enumImpliesLengths(const Json& schema) {
     const auto& values = base::arrayAt(schema, "/enum");
-    return !values.empty() && std::all_of(values.begin(), values.end(), [&](const Json& value) {
+    return !values.empty() && std::ranges::all_of(values, [&](const Json& value) {
         const size_t length = value.is_string() ? value.get<std::string>().size() : 0;
         return length >= schema.value("minLength", length) &&
                length <= schema.value("maxLength", length);
@@ -107,8 +107,8 @@ size_t endOfSentence(const std::string& text, size_t begin) {
 bool isEssential(const std::string& sentence) {
     constexpr std::array kPhrases{"Default",           "Same fields as", "Cannot be changed",
                                   "cannot be changed", " deletes ",      " can lose "};
-    return std::ranges::any_of(
-        kPhrases, [&](const char* phrase) { return sentence.find(phrase) != std::string::npos; });
+    return std::ranges::any_of(kPhrases,
+                               [&](const char* phrase) { return sentence.contains(phrase); });
 }
 
 void shortenDescription(Json& schema) {

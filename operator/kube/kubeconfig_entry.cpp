@@ -179,7 +179,7 @@ void readServer(Reader& cluster, ClusterConfig& out) {
     }
     if (out.server.empty()) {
         cluster.fail("server", "is missing: want a URL like https://10.0.0.1:6443");
-    } else if (out.server.find("://") != std::string::npos && !out.server.starts_with("https://") &&
+    } else if (out.server.contains("://") && !out.server.starts_with("https://") &&
                !out.server.starts_with("http://")) {
         cluster.fail("server", inQuotes(out.server) + " is no HTTP URL: want https://HOST:PORT");
     }
@@ -250,8 +250,7 @@ void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
                                          " is not supported: use client.authentication.k8s.io/v1");
     }
     // A bare name is looked up in PATH; anything with a slash belongs to the file it stands in.
-    if (out.exec.command.find('/') != std::string::npos &&
-        fs::path(out.exec.command).is_relative()) {
+    if (out.exec.command.contains('/') && fs::path(out.exec.command).is_relative()) {
         out.exec.command =
             (fs::path(origin.directory) / out.exec.command).lexically_normal().string();
     }

@@ -74,7 +74,7 @@ size_t takeVarint(std::string_view& from) {
 }
 
 bool differsInDigitsOnly(std::string_view old, std::string_view word) {
-    return std::equal(old.begin(), old.end(), word.begin(), word.end(), [](char a, char b) {
+    return std::ranges::equal(old, word, [](char a, char b) {
         return a == b || (byteIs(kHexDigit, a) && byteIs(kHexDigit, b));
     });
 }
@@ -130,8 +130,7 @@ std::string deltaOf(std::string_view base, std::string_view text) {
     std::string out;
     std::vector<std::string_view> words;
     while (base != text) {
-        const auto same = static_cast<size_t>(
-            std::mismatch(base.begin(), base.end(), text.begin(), text.end()).first - base.begin());
+        const auto same = static_cast<size_t>(std::ranges::mismatch(base, text).in1 - base.begin());
         auto start = [&](Edit edit) { putVarint(same * kEdits + static_cast<size_t>(edit), out); };
         base.remove_prefix(same);
         text.remove_prefix(same);

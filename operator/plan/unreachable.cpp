@@ -124,8 +124,7 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
     }
     // Patches are sent one at a time. A lost proxy gets a large share of all connections, and must
     // not wait behind hundreds of web pods.
-    std::stable_partition(out.begin(), out.end(),
-                          [](const Probe& probe) { return !probe.runsApplication; });
+    std::ranges::stable_partition(out, [](const Probe& probe) { return !probe.runsApplication; });
     return out;
 }
 

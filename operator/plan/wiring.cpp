@@ -58,8 +58,7 @@ struct VariableScope {
     }
 
     bool maySupply(const std::string& name) const {
-        return patches.find(name) != std::string::npos ||
-               patches.find("envFrom") != std::string::npos ||
+        return patches.contains(name) || patches.contains("envFrom") ||
                std::ranges::any_of(prefixes,
                                    [&](const std::string& one) { return name.starts_with(one); });
     }
@@ -254,7 +253,7 @@ class WiringCheck {
             const bool isRedis = name == "SESSION_URL" || name == "CACHE_URL";
             const bool isPostgres = name.starts_with("DATABASE_") && name.ends_with("_URL");
             if ((isRedis || isPostgres) && !redefined_.contains(name) &&
-                text.find("$(" + name + ")/") != std::string::npos) {
+                text.contains("$(" + name + ")/")) {
                 warn(field,
                      "appends a path to $(" + name + "), which already ends in " +
                          (isRedis ? "/0" : "the database's name") +
@@ -285,7 +284,7 @@ class WiringCheck {
     void checkVariables(const std::string& list, const std::vector<api::EnvVar>& variables,
                         VariableScope& scope) {
         for (const auto& variable : variables) {
-            if (variable.value.value_or("").find("$(") != std::string::npos) {
+            if (variable.value.value_or("").contains("$(")) {
                 scope.names.erase(variable.name);
             }
         }
@@ -320,14 +319,13 @@ class WiringCheck {
             const bool isPort = use.name == "PORT";
             if (use.bracket == '(') {
                 // In a script, $(NF) may belong to awk.
-                if (isMissing(use.name, scope) &&
-                    (!isScript || isPort || use.name.find('_') != std::string::npos)) {
+                if (isMissing(use.name, scope) && (!isScript || isPort || use.name.contains('_'))) {
                     warnOfMissing(field, use.name, scope);
                 }
             } else if (!isScript) {
                 warnOfShellSyntax(field, use, scope);
-            } else if (isPort && scope.lacks(use.name) && word.find("PORT=") == std::string::npos &&
-                       word.find("{PORT:") == std::string::npos) {
+            } else if (isPort && scope.lacks(use.name) && !word.contains("PORT=") &&
+                       !word.contains("{PORT:")) {
                 warn(field,
                      "uses $PORT, which the operator does not set: " + remedyForMissing(use.name));
             }
@@ -393,9 +391,7 @@ class WiringCheck {
 
     // Migrations and jobs have the web pods' volumes, but not their patch.
     void checkVolumeGroup(const std::string& field, const std::string& patch) {
-        const auto setsGroup = [](const std::string& text) {
-            return text.find("\"fsGroup\"") != std::string::npos;
-        };
+        const auto setsGroup = [](const std::string& text) { return text.contains("\"fsGroup\""); };
         if (app_.fsGroup || !setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {
             return;
         }

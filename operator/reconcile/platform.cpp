@@ -34,11 +34,11 @@ bool isClusterDomain(const std::string& text) {
         return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
     };
     return text.size() <= kLongest && std::ranges::all_of(text, isAllowed) &&
-           ("." + text + ".").find("..") == std::string::npos;
+           !("." + text + ".").contains("..");
 }
 
 api::Platform detectPlatform(const std::string& resolvConf, const std::string& apiServer) {
-    api::Platform out{.ipv6 = apiServer.find(':') != std::string::npos};
+    api::Platform out{.ipv6 = apiServer.contains(':')};
     std::istringstream lines(apiServer.empty() ? "" : resolvConf);
     for (std::string line; std::getline(lines, line);) {
         if (auto domain = domainInSearchLine(line); isClusterDomain(domain)) {

@@ -74,7 +74,7 @@ std::optional<runtime::Outcome> Reconciler::recover(const kube::Object& object,
                                            .message = "cannot update a restored object: " + why,
                                            .tier = tier});
     }
-    const auto again = runtime::Outcome::after(step->requeueAfter.value_or(kRecoveryPoll));
+    auto again = runtime::Outcome::after(step->requeueAfter.value_or(kRecoveryPoll));
     if (problems.empty()) {
         for (const auto& event : step->events) {
             tell(object.meta(), event);

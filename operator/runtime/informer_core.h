@@ -64,7 +64,7 @@ class InformerCore {
         std::variant<std::monostate, Watcher::StartList, Watcher::StartWatch, Watcher::Pause>;
     // An open watch.
     struct Stream {
-        // Not by default: clang 14, which builds the fuzzers, would not let std::optional make one.
+        // Not by default: clang, which builds the fuzzers, would not let std::optional make one.
         Stream() {}  // NOLINT(modernize-use-equals-default)
         std::stop_source stop{};
         base::SteadyTime ends{};  // by the server's time limit

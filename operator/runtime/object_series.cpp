@@ -24,7 +24,7 @@ void appendSample(const kube::ObjectKey& object, const ObjectSeries::Id& id, dou
                   std::string& page) {
     std::array<std::pair<std::string_view, std::string_view>, 3> labels{
         {{"name", object.name}, {"namespace", object.namespace_}, {id.label, id.value}}};
-    std::sort(labels.begin(), labels.end());
+    std::ranges::sort(labels);
     page += id.metric;
     char separator = '{';
     for (const auto& [label, text] : labels) {
@@ -49,7 +49,7 @@ void ObjectSeries::define(const std::string& metric, const std::string& type,
 }
 
 double& ObjectSeries::valueOf(const kube::ObjectKey& object, const Id& id) {
-    const auto place = static_cast<size_t>(std::find(ids_.begin(), ids_.end(), id) - ids_.begin());
+    const auto place = static_cast<size_t>(std::ranges::find(ids_, id) - ids_.begin());
     if (place == ids_.size()) {
         ids_.push_back(id);
     }

@@ -121,8 +121,8 @@ struct ByIndexKey {
 };
 
 std::vector<kube::ObjectPtr> sortedByKey(std::vector<kube::ObjectPtr> objects) {
-    std::sort(objects.begin(), objects.end(),
-              [](const auto& a, const auto& b) { return a->meta().key < b->meta().key; });
+    std::ranges::sort(objects,
+                      [](const auto& a, const auto& b) { return a->meta().key < b->meta().key; });
     return objects;
 }
 

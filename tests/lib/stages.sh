@@ -31,6 +31,7 @@ prepare() {
     needsLocalCluster && wants e2e && groups+=(browser)
     [ -n "$list" ] || checkPrivileges || return
     must "Packages" tests/setup/install "${groups[@]}" || return
+    useToolchain || { lost "the compiler, CMake or Python is too old: see above"; return; }
     [ -n "$list" ] || checkMachine || return
     tests/setup/system-files repair-advice
     must "System files, before" tests/setup/system-files record "$LOGS/system-files" || return

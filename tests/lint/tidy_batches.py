@@ -14,14 +14,16 @@ import subprocess
 import sys
 import tempfile
 
+from clang_options import standard_library
+
 BATCH_SIZE = 40
 CHECKS = ["--checks=-clang-analyzer-*"] if os.environ.get("TIDY_ANALYZER") == "no" else []
 ONLY_COMPILE = "--checks=-*,misc-unused-alias-decls"  # clang-tidy refuses to run without any check
 
 
 def tidy(source: str, *options: str) -> "subprocess.CompletedProcess[str]":
-    return subprocess.run(["clang-tidy", "-p", "build/unbatched", "--quiet", "--extra-arg=-ferror-limit=0", *options, source],
-                          capture_output=True, text=True, errors="replace", check=False)
+    command = ["clang-tidy-22", "-p", "build/unbatched", "--quiet", "--extra-arg=-ferror-limit=0", f"--extra-arg={standard_library()}"]
+    return subprocess.run([*command, *options, source], capture_output=True, text=True, errors="replace", check=False)
 
 
 def suspects(sources: list[str], *options: str) -> list[str]:

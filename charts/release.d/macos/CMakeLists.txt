@@ -1,8 +1,8 @@
 # The kubectl plugin alone, for macOS. The main project also needs cpprestsdk and Linux.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(CMAKE_OSX_DEPLOYMENT_TARGET 14.0 CACHE STRING "The oldest macOS")
 project(kubectl-scalableapp CXX)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(LIBRARY_HEADERS "" CACHE PATH "For a check on another system: the libraries' headers. Their symbols stay undefined")
 get_filename_component(root ../../.. ABSOLUTE)

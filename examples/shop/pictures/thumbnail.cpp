@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace shop {
@@ -69,7 +70,8 @@ Decoded decodeJpeg(const std::string& file, Image& image) {
     }
     // The decoder can shrink by eight itself, which saves most of the memory and time.
     const tjscalingfactor scale{
-        .num = 1, .denom = std::max(width, height) >= static_cast<int>(8 * kThumbnailSide) ? 8 : 1};
+        .num = 1,
+        .denom = std::cmp_greater_equal(std::max(width, height), 8 * kThumbnailSide) ? 8 : 1};
     width = TJSCALED(width, scale);
     height = TJSCALED(height, scale);
     image.resize(static_cast<std::size_t>(width), static_cast<std::size_t>(height));

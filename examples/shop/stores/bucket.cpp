@@ -96,9 +96,9 @@ Bucket::Bucket(BucketAccess access) : access_(normalized(std::move(access))) {
 
 bool Bucket::understands(const std::string& url) {
     return (url.starts_with("http://") || url.starts_with("https://")) && !hostOf(url).empty() &&
-           std::all_of(url.begin(), url.end(), [](char c) {
+           std::ranges::all_of(url, [](char c) {
                return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-                      std::string_view("-._:/[]").find(c) != std::string_view::npos;
+                      std::string_view("-._:/[]").contains(c);
            });
 }
 

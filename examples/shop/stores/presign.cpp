@@ -28,8 +28,7 @@ std::string escaped(std::string_view text, std::string_view alsoKept = "") {
     std::string out;
     for (const char& c : text) {
         const bool kept = std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-                          std::string_view("-._~").find(c) != std::string_view::npos ||
-                          alsoKept.find(c) != std::string_view::npos;
+                          std::string_view("-._~").contains(c) || alsoKept.contains(c);
         out += kept ? std::string(1, c) : "%" + hex({&c, 1}, "0123456789ABCDEF");
     }
     return out;

@@ -160,19 +160,19 @@ std::vector<Check> controllerChecks(const std::vector<Json>& classes) {
         const bool isOfIngress = base::at(one, "/spec/controller") != nullptr;
         const auto name =
             base::viewAt(one, isOfIngress ? "/spec/controller" : "/spec/controllerName");
-        return name.find(addOn.part) != std::string_view::npos &&
+        return name.contains(addOn.part) &&
                (addOn.kind.empty() || (addOn.kind == "IngressClass") == isOfIngress);
     });
 }
 
 std::vector<Check> webhookChecks(const std::vector<Json>& configurations) {
-    return checksOfKnown(
-        kKnownWebhooks, configurations, [](const Json& one, const KnownAddOn& addOn) {
-            const auto& webhooks = base::arrayAt(one, "/webhooks");
-            return std::any_of(webhooks.begin(), webhooks.end(), [&](const Json& webhook) {
-                return base::viewAt(webhook, "/name").find(addOn.part) != std::string_view::npos;
-            });
-        });
+    return checksOfKnown(kKnownWebhooks, configurations,
+                         [](const Json& one, const KnownAddOn& addOn) {
+                             const auto& webhooks = base::arrayAt(one, "/webhooks");
+                             return std::ranges::any_of(webhooks, [&](const Json& webhook) {
+                                 return base::viewAt(webhook, "/name").contains(addOn.part);
+                             });
+                         });
 }
 
 }  // namespace cli

@@ -75,8 +75,8 @@ class Checklist {
 
     void checkWeb() {
         const auto name = app_.web.image.substr(app_.web.image.rfind('/') + 1);
-        item(name.find(':') != std::string::npos && !name.ends_with(":latest"),
-             "the image has a version", "the image has no version",
+        item(name.contains(':') && !name.ends_with(":latest"), "the image has a version",
+             "the image has no version",
              "give `web.image` a tag for each release, or a digest: migrations and rollbacks go "
              "by it");
         item(app_.web.resources.limits.contains("memory"), "web pods have a memory limit",

@@ -31,7 +31,7 @@ NameUse useBetween(std::string_view before, std::string_view after, std::string_
     const auto start = before.find_last_of(kAuthorityEnds);
     if (start != std::string_view::npos && before.substr(0, start + 1).ends_with("//")) {
         const auto rest = after.substr(0, after.find_first_of(kAuthorityEnds));
-        if (rest.find('@') != std::string_view::npos || endsWithAnyOf(before, {"s3://", "gs://"})) {
+        if (rest.contains('@') || endsWithAnyOf(before, {"s3://", "gs://"})) {
             return NameUse::Other;
         }
         if (endsWithAnyOf(before, {"/", "@", ","})) {

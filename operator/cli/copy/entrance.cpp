@@ -50,7 +50,7 @@ void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Jso
         const auto others =
             Addresses(source, {.name = "", .namespace_ = "", .host = "-"}).rewritten(value);
         const bool namesSource = std::ranges::any_of(hosts, [&](const std::string& host) {
-            return !host.empty() && (own == value ? value : others).find(host) != std::string::npos;
+            return !host.empty() && (own == value ? value : others).contains(host);
         });
         if (std::regex_search(name, kClaims) || (namesSource && !mayRestrictAccess(name))) {
             out.leaveOut("the annotation " + name +

@@ -28,7 +28,7 @@ base::Result<std::vector<std::string>> maskCommand(const std::string& text) {
         return base::fail("--mask is empty: name a command of the image, such as bin/mask");
     }
     if (text.find_first_of("\"'\\$`|&;<>()*?[]~#\n") == std::string::npos &&
-        words.front().find('=') == std::string::npos) {
+        !words.front().contains('=')) {
         return words;
     }
     // Kubernetes expands $(NAME) in a command, and reduces $$ to $.

@@ -156,7 +156,7 @@ class Separation {
         if (const auto own = ofCopy(value, name); own != value) {
             variable["value"] = own;
             out_.note("the variable " + name + " names the copy in place of the source");
-        } else if (value.find("://") != std::string::npos) {
+        } else if (value.contains("://")) {
             out_.note("the variable " + name + " has the same address as in the source: --env");
         } else if (!value.empty()) {
             kept_.insert(name);
@@ -172,7 +172,7 @@ class Separation {
         }
         const bool followsBinding = generated_.secrets.contains(secret) ||
                                     textAt(variable, "/value").starts_with("$(") ||
-                                    textAt(variable, "/value").find(":$(") != std::string::npos;
+                                    textAt(variable, "/value").contains(":$(");
         if (generated_.variables.contains(name) && !followsBinding) {
             out_.leaveOut("the variable " + name + ", which leads to the copy's own server: --env");
             return false;

@@ -52,7 +52,7 @@ bool Program::hasEnded() {
 
 bool Program::hasSaid(const std::string& text) {
     said_ += child_->output();
-    return said_.find(text) != std::string::npos;
+    return said_.contains(text);
 }
 
 bool Program::awaitEnd(base::SteadyTime deadline) {

@@ -28,7 +28,7 @@ const kube::ResourceType& jobType() {
 std::string whySourceEnded(const api::ScalableApp& source, const Json& pod) {
     const auto end = api::mainContainerStatus(pod).exit;
     const std::string message = end ? end->message : "";
-    if (message.find("No module named") != std::string::npos) {
+    if (message.contains("No module named")) {
         return "the database's pods are of an earlier operator: kubectl scalableapp restart " +
                source.name + " -n " + source.namespace_ + " --tier database";
     }

@@ -23,6 +23,7 @@ base::Result<base::Json> sourceJobOf(const api::ScalableApp& source, const base:
 class SourceJob {
   public:
     explicit SourceJob(const Target& source) : source_(source) {}
+    // NOLINTNEXTLINE(bugprone-exception-escape): error() is called only after a failure
     ~SourceJob() { remove(); }
     SourceJob(const SourceJob&) = delete;
     SourceJob& operator=(const SourceJob&) = delete;

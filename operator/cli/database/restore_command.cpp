@@ -452,8 +452,8 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
     }
     const auto& others = base::arrayAt(app.lastStatus, "/backup/otherRepositories");
     if (!others.empty() && others.size() < kMostInStatus &&
-        std::none_of(others.begin(), others.end(),
-                     [&](const Json& one) { return textAt(one, "/name") == uid; })) {
+        std::ranges::none_of(others,
+                             [&](const Json& one) { return textAt(one, "/name") == uid; })) {
         return base::fail("the status lists no repository " + uid + choices);
     }
     app.uid = uid;

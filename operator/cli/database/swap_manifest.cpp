@@ -82,9 +82,8 @@ class SwapRenaming {
 // With these, the tool that deployed the original would prune the new application.
 bool isLabelOfDeployTool(const std::string& label) {
     return label == "app.kubernetes.io/managed-by" || label == "app.kubernetes.io/instance" ||
-           label.find("helm.sh/") != std::string::npos ||
-           label.find("argoproj.io/") != std::string::npos ||
-           label.find("fluxcd.io/") != std::string::npos;
+           label.contains("helm.sh/") || label.contains("argoproj.io/") ||
+           label.contains("fluxcd.io/");
 }
 
 }  // namespace

@@ -115,9 +115,8 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
 }
 
 int applyDocuments(const Kubectl& kubectl, std::vector<Json> documents) {
-    std::stable_partition(documents.begin(), documents.end(), [](const Json& one) {
-        return base::viewAt(one, "/kind") == "Namespace";
-    });
+    std::ranges::stable_partition(
+        documents, [](const Json& one) { return base::viewAt(one, "/kind") == "Namespace"; });
     // kubectl refuses a document of another namespace than the one that it was given.
     for (auto begin = documents.begin(); begin != documents.end();) {
         const auto own = textAt(*begin, "/metadata/namespace");

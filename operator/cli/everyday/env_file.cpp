@@ -49,7 +49,7 @@ base::Result<EnvValue> takeUnquotedValue(std::string_view& rest) {
     const auto line = takeEnvLine(rest);
     const auto hash = line.find('#');
     const bool hasComment = hash != std::string_view::npos;
-    if (hasComment && (hash == 0 || kEnvBlanks.find(line[hash - 1]) == std::string_view::npos)) {
+    if (hasComment && (hash == 0 || !kEnvBlanks.contains(line[hash - 1]))) {
         return parsersDisagree("a # without a space before it",
                                "put the value in quotes, or a space before the comment");
     }
@@ -75,7 +75,7 @@ base::Result<EnvValue> takeQuotedValue(std::string_view& rest) {
     EnvValue out{.text = {}, .wasQuoted = true};
     for (size_t i = 1; i < end; ++i) {
         const char escaped = rest[i] == '\\' ? rest[i + 1] : '\0';
-        if (disputed.find(escaped) != std::string_view::npos) {
+        if (disputed.contains(escaped)) {
             return parsersDisagree("a backslash between quotes", kSetItAlone);
         }
         const bool isNewline = quote == '"' && escaped == 'n';

@@ -207,7 +207,7 @@ int reportRolloutFailure(const NamedApp& app, const RolloutFailure& failure) {
     if (advice.empty() && isRootCause) {
         advice = seen->view.whatToDo;
     }
-    const bool repeatsFix = !cause.fix.empty() && advice.find(cause.fix) != std::string::npos;
+    const bool repeatsFix = !cause.fix.empty() && advice.contains(cause.fix);
     auto text = replacesFix || repeatsFix ? cause.cause : failure.message;
     if (seen && failure.migrationLogWasShown) {
         text = withoutMigrationLog(std::move(text), seen->app);

@@ -45,7 +45,7 @@ void addUseInVolume(const Json& volume, const std::string& secret, const std::st
 bool extendsVariable(const Json& container, const std::string& name) {
     return std::ranges::any_of(base::arrayAt(container, "/env"), [&](const Json& variable) {
         return base::viewAt(variable, "/name") == name &&
-               base::viewAt(variable, "/value").find("$(" + name + ")") != std::string::npos;
+               base::viewAt(variable, "/value").contains("$(" + name + ")");
     });
 }
 

@@ -33,7 +33,7 @@ base::Result<std::string> readWithoutEcho(const std::string& prompt) {
 
 // Without the byte-order mark and the line end that editors and `echo` add.
 base::Result<std::string> typedValue(std::string text) {
-    if (text.find('\0') != std::string::npos) {
+    if (text.contains('\0')) {
         return base::fail(
             "the input is UTF-16 or binary: save it as UTF-8, or name a key and use --from-file");
     }

@@ -81,9 +81,7 @@ Values parseHaproxy(std::string_view text) {
     Values out;
     double backends = 0;
     for (const auto& [series, value] : numbersIn(text, ' ')) {
-        const auto has = [&name = series](const char* label) {
-            return name.find(label) != std::string::npos;
-        };
+        const auto has = [&name = series](const char* label) { return name.contains(label); };
         const double errors = has("code=\"5xx\"") ? value : 0;
         // These backends lead to another part of HAProxy, the other region or the bucket.
         if (has("proxy=\"retry\"") || has("proxy=\"release.") || has("proxy=\"region.") ||

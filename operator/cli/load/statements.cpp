@@ -106,7 +106,7 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
         if (!output) {
             // That is the first line of the output, which is the script's own if it got that far.
             const auto& why = output.error().message;
-            out.problem = why.find("{\"") == std::string::npos
+            out.problem = !why.contains("{\"")
                               ? base::withoutPasswords(why)
                               : pod + ": the connection ended during the measurement";
             continue;

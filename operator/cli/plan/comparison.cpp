@@ -126,10 +126,10 @@ bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& see
 // is not there, are the operator's to have.
 bool refuses(const kube::ApiError& error) {
     bool ofObject = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest) ||
-                    error.message.find("not declared in schema") != std::string::npos;
+                    error.message.contains("not declared in schema");
     // The operator recreates such an object.
-    bool replaced = error.message.find("immutable") != std::string::npos ||
-                    error.message.find("updates to statefulset spec") != std::string::npos;
+    bool replaced = error.message.contains("immutable") ||
+                    error.message.contains("updates to statefulset spec");
     bool nowhere = error.is(kube::ErrorKind::NotFound) && error.message.starts_with("namespaces ");
     return (ofObject && !replaced) || nowhere;
 }
@@ -170,9 +170,9 @@ kube::ApiResult<kube::ObjectPtr> tryApp(kube::Client& dryRun, const Manifest& ma
 // The API server's own words for a verb that RBAC does not grant. A quota or a policy says others.
 bool lacksPermission(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Forbidden) &&
-           (error.message.find(" cannot patch resource ") != std::string::npos ||
-            error.message.find(" cannot create resource ") != std::string::npos ||
-            error.message.find(" cannot update resource ") != std::string::npos);
+           (error.message.contains(" cannot patch resource ") ||
+            error.message.contains(" cannot create resource ") ||
+            error.message.contains(" cannot update resource "));
 }
 
 // The API server's schema and its admission know better than any plan what they take. Returns the

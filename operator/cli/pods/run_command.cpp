@@ -27,6 +27,7 @@ class OneOffPod {
           json_(created.json()) {}
     OneOffPod(const OneOffPod&) = delete;
     OneOffPod& operator=(const OneOffPod&) = delete;
+    // NOLINTNEXTLINE(bugprone-exception-escape): error() is called only after a failure
     ~OneOffPod() {
         auto removed = target_.client.remove(podType(), key_, uid_, {});
         if (!removed && !removed.error().is(kube::ErrorKind::NotFound)) {
@@ -237,7 +238,7 @@ int runInPod(const Target& target, const RunFlags& flags) {
     if (started && pod.state("running") != nullptr) {
         return explainedExit(pod, target.kubectl.exec(pod.name(), pod.container(), flags.words));
     }
-    if (pod.couldNotExecute() && pod.description().find(kIdleShell) != std::string::npos) {
+    if (pod.couldNotExecute() && pod.description().contains(kIdleShell)) {
         made->reset();
         return runWithoutShell(target, flags);
     }

@@ -80,7 +80,7 @@ base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const Los
         std::chrono::steady_clock::now() + std::chrono::seconds(flags.timeoutSeconds);
     std::string refusal;
     auto done = awaitRegion(app, deadline, [&](const Json& now) {
-        if (regionMessage(now).find("ForceRefused") != std::string::npos) {
+        if (regionMessage(now).contains("ForceRefused")) {
             refusal = regionMessage(now);
         }
         const bool follows = std::string_view(change.state) == "Following";

@@ -37,7 +37,7 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
     }
     // dumpJson replaces bytes that are not UTF-8.
     const auto again = base::parseJson(base::dumpJson(*page));
-    if (page->find('\0') != std::string::npos || !again || *again != *page) {
+    if (page->contains('\0') || !again || *again != *page) {
         return refuse("it is not UTF-8 text; save it as UTF-8");
     }
     return page;

@@ -267,8 +267,8 @@ base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session&
         return base::fail("there is no ScalableApp \"" + flags.name +
                           "\": see `kubectl get scalableapps -A`");
     }
-    std::sort(unfinished.begin(), unfinished.end());
-    std::sort(out.begin(), out.end());
+    std::ranges::sort(unfinished);
+    std::ranges::sort(out);
     out.insert(out.begin(), unfinished.begin(), unfinished.end());
     return out;
 }

@@ -106,7 +106,7 @@ int forwardCommand(const Globals& globals, const ForwardFlags& flags) {
         auto tunnel = Tunnel::open(target.kubectl, *endpoint,
                                    flags.port < 0 ? static_cast<int>(usual) : flags.port);
         if (!tunnel) {
-            const bool taken = tunnel.error().message.find("listen") != std::string::npos;
+            const bool taken = tunnel.error().message.contains("listen");
             return failWith({tunnel.error().message +
                              (taken ? ": choose another port with --port (0: any free one)" : "")});
         }

@@ -48,7 +48,7 @@ base::Result<std::string> stepIn(const Target& target, const FollowedSecret& sec
         return output;
     }
     for (const char* step : {kAdding, kSwitched}) {
-        if (output->find(step) != std::string::npos) {
+        if (output->contains(step)) {
             return std::string(step);
         }
     }

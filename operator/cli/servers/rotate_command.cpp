@@ -214,7 +214,7 @@ class Rotation {
         }
         const auto spec = base::dumpJson(pod.at("spec"));
         return std::ranges::any_of(region.secrets, [&](const FollowedSecret& secret) {
-            return spec.find("ame\":\"" + secret.name + "\"") != std::string::npos;
+            return spec.contains("ame\":\"" + secret.name + "\"");
         });
     }
 

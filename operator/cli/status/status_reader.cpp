@@ -26,6 +26,7 @@ constexpr std::chrono::seconds kOperatorCheckEvery{10};
 
 std::vector<base::Json> trees(const kube::ObjectList& list) {
     std::vector<base::Json> out;
+    out.reserve(list.items.size());
     for (const auto& object : list.items) {
         out.push_back(object->json());
     }

@@ -125,7 +125,7 @@ std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Obser
     const auto* service = findChild(observed, "Service", server);
     const auto created = service == nullptr ? "" : annotationOf(*service, kBucketBindingAnnotation);
     for (const auto& [binding, release] : releasesByBinding(app)) {
-        if (created.find(binding) == std::string::npos ||
+        if (!created.contains(binding) ||
             secretMayBeMissing(observed, "StatefulSet", server, binding)) {
             out.push_back(bucketBindingSecret(*release));
         }

@@ -110,7 +110,7 @@ bool restoreOutlivesSpec(const api::ScalableApp& app, const SetView& view) {
         return false;
     }
     const auto& planned = base::arrayAt(*view.statefulSet, "/spec/template/spec/initContainers");
-    if (std::none_of(planned.begin(), planned.end(), [](const Json& one) {
+    if (std::ranges::none_of(planned, [](const Json& one) {
             return base::viewAt(one, "/command/3") == kRestoreModule;
         })) {
         return false;

@@ -72,7 +72,7 @@ std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Ob
     for (const auto& variable : binding.environment) {
         const auto& key = variable.second;
         keys.append(keys.empty() ? "`" : ", `").append(key).append("`");
-        if (messages.find(("find key " + key).append(inSecret)) != std::string::npos) {
+        if (messages.contains(("find key " + key).append(inSecret))) {
             lacking = key;
         }
     }
@@ -80,7 +80,7 @@ std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Ob
         return bucketCause("SecretKeyMissing", binding.secret, "it has no key `" + lacking + "`",
                            "give the Secret the keys " + keys);
     }
-    if (messages.find("secret \"" + binding.secret + "\" not found") != std::string::npos) {
+    if (messages.contains("secret \"" + binding.secret + "\" not found")) {
         return bucketCause(
             "SecretMissing", binding.secret, "",
             "create it with the keys " + keys + ", or correct `bucket.external.secretName`");
@@ -118,8 +118,7 @@ bool gatewayIsReady(const Json* pod) {
         return base::boolAt(one, "/ready").value_or(false);
     };
     // All containers are ready in a pod that is not: its node is lost.
-    const bool lost =
-        !api::isReadyPod(*pod) && std::all_of(containers.begin(), containers.end(), isReady);
+    const bool lost = !api::isReadyPod(*pod) && std::ranges::all_of(containers, isReady);
     return !lost && !api::isDeleting(*pod) && api::containerStatus(*pod, kBucketContainer).ready;
 }
 

@@ -14,7 +14,7 @@ std::optional<int64_t> unevictablePercent(const PodAnswer& answer) {
     if (limit <= 0) {
         return std::nullopt;
     }
-    if (info.find("\nmaxmemory_policy:noeviction") == std::string::npos) {
+    if (!info.contains("\nmaxmemory_policy:noeviction")) {
         return 0;
     }
     return percentUsed(

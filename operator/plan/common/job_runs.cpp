@@ -16,7 +16,7 @@ using base::Json;
 using base::textAt;
 
 std::vector<const Json*> newestFirst(std::vector<const Json*> objects) {
-    std::stable_sort(objects.begin(), objects.end(), [](const Json* a, const Json* b) {
+    std::ranges::stable_sort(objects, [](const Json* a, const Json* b) {
         return textAt(*a, "/metadata/creationTimestamp") >
                textAt(*b, "/metadata/creationTimestamp");
     });
@@ -102,13 +102,11 @@ std::optional<Cause> whyNotStarted(const Json& job, const Observed& observed) {
     run.current = &job;
     run.upToDate = true;
     run.pods = allPodsOf(job, observed);
-    bool succeeded = std::any_of(run.pods.begin(), run.pods.end(), [](const Json* pod) {
-        return textAt(*pod, "/status/phase") == "Succeeded";
-    });
+    bool succeeded = std::ranges::any_of(
+        run.pods, [](const Json* pod) { return textAt(*pod, "/status/phase") == "Succeeded"; });
     std::erase_if(run.pods, [](const Json* pod) { return !isActivePod(*pod); });
     if (succeeded || isFinished(job) ||
-        std::any_of(run.pods.begin(), run.pods.end(),
-                    [](const Json* pod) { return programStarted(*pod); })) {
+        std::ranges::any_of(run.pods, [](const Json* pod) { return programStarted(*pod); })) {
         return std::nullopt;
     }
     return rootCause(run);
@@ -150,7 +148,7 @@ std::string exitOf(const std::vector<const Json*>& pods) {
 bool ranOutOfTime(const Json& job, const std::vector<const Json*>& pods) {
     const auto* failed = endedAs(job, "Failed");
     return (failed != nullptr && textAt(*failed, "/reason") == "DeadlineExceeded") ||
-           std::any_of(pods.begin(), pods.end(), [](const Json* pod) {
+           std::ranges::any_of(pods, [](const Json* pod) {
                return textAt(*pod, "/status/reason") == "DeadlineExceeded";
            });
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <ranges>
 #include <sstream>
 #include <string_view>
 
@@ -119,8 +120,7 @@ std::string withoutNamedValues(const std::string& line, const SecretVariables& s
         // A declared name may have dots, so it can begin before `name`.
         const auto isDeclared = [&](const std::string& declared) {
             const size_t from = begin - std::min(begin, declared.size() - 1);
-            return std::string_view(lower).substr(from, end - from).find(declared) !=
-                   std::string_view::npos;
+            return std::string_view(lower).substr(from, end - from).contains(declared);
         };
         if (!name.empty() &&
             (base::suggestsSecretInText(name) || std::ranges::any_of(secrets.names, isDeclared) ||
@@ -162,7 +162,7 @@ std::vector<std::string> excerptWithout(const SecretVariables& secrets, const st
     std::vector<std::string> out;
     while (std::getline(lines, line)) {
         line.erase(line.find_last_not_of(" \t\r") + 1);
-        std::replace(line.begin(), line.end(), '\t', ' ');
+        std::ranges::replace(line, '\t', ' ');
         if (!line.empty()) {
             line = withoutRandomWords(withoutNamedValues(base::withoutPasswords(line), secrets));
             out.push_back(truncated(base::oneLine(line)));
@@ -185,7 +185,7 @@ std::vector<std::string> logExcerptOfPod(const base::Json& pod, const std::strin
 }
 
 std::string mostTellingLine(const std::vector<std::string>& lines) {
-    auto found = std::find_if(lines.rbegin(), lines.rend(), [](const std::string& line) {
+    auto found = std::ranges::find_if(std::views::reverse(lines), [](const std::string& line) {
         return line.front() != ' ' && (contains(line, "error") || contains(line, "fatal"));
     });
     if (found != lines.rend()) {

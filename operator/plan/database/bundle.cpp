@@ -83,9 +83,8 @@ void followServiceAccount(const ScalableApp& app, Json& pod) {
 
 void signInInitContainer(Json& pod) {
     auto& mounts = pod["spec"]["containers"][0]["volumeMounts"];
-    const auto key = std::find_if(mounts.begin(), mounts.end(), [](const Json& one) {
-        return base::viewAt(one, "/name") == "secret-restore-ca";
-    });
+    const auto key = std::ranges::find_if(
+        mounts, [](const Json& one) { return base::viewAt(one, "/name") == "secret-restore-ca"; });
     if (key != mounts.end()) {
         auto& ofInstaller = pod["spec"]["initContainers"][0]["volumeMounts"];
         ofInstaller.push_back(*key);

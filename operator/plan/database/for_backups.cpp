@@ -46,7 +46,7 @@ void setBackupProcesses(int64_t count, const char* container, base::Json& pod) {
 
 bool hasBackupProcesses(const base::Json& container) {
     const auto& variables = base::arrayAt(container, "/env");
-    return std::any_of(variables.begin(), variables.end(), [](const base::Json& one) {
+    return std::ranges::any_of(variables, [](const base::Json& one) {
         return base::viewAt(one, "/name") == kBackupProcessesVariable;
     });
 }

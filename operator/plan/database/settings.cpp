@@ -128,9 +128,8 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
 
 bool hasTlsRule(const Json& settings) {
     const auto& rules = base::arrayAt(settings, "/postgresql/pg_hba");
-    return std::any_of(rules.begin(), rules.end(), [](const Json& rule) {
-        return base::viewAt(rule, "").starts_with("hostssl ");
-    });
+    return std::ranges::any_of(
+        rules, [](const Json& rule) { return base::viewAt(rule, "").starts_with("hostssl "); });
 }
 
 }  // namespace

@@ -278,8 +278,7 @@ bool jobHasVolume(const Cluster& db, const Observed& observed) {
     const auto claim = "data-" + firstMember(db);
     return std::ranges::any_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
         const auto& volumes = base::arrayAt(*child, "/spec/volumes");
-        return isActivePod(*child) &&
-               std::any_of(volumes.begin(), volumes.end(), [&](const Json& volume) {
+        return isActivePod(*child) && std::ranges::any_of(volumes, [&](const Json& volume) {
                    return base::viewAt(volume, "/persistentVolumeClaim/claimName") == claim;
                });
     });

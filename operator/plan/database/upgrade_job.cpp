@@ -131,7 +131,7 @@ std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observe
         const auto suffix = name.substr(name.rfind('-') + 1);
         const auto settings = base::parseJson(base::viewAt(*pod, "/spec/containers/0/command/4"));
         const auto& inits = base::arrayAt(*pod, "/spec/initContainers");
-        const auto old = std::find_if(inits.begin(), inits.end(), [](const Json& container) {
+        const auto old = std::ranges::find_if(inits, [](const Json& container) {
             return base::viewAt(container, "/name") == kOldPrograms;
         });
         const auto kind =

@@ -59,7 +59,7 @@ std::optional<Warning> lostRequestsWarning(const api::ScalableApp& app, const ba
                                            const Version& version) {
     const auto config = annotationOf(pod, kBalancerConfigAnnotation);
     for (const auto& bug : haproxyBugs()) {
-        if (affects(bug, version) && config.find(bug.lines) != std::string::npos) {
+        if (affects(bug, version) && config.contains(bug.lines)) {
             const auto patch = version.size() > 2 ? "." + std::to_string(version[2]) : "";
             return Warning{.reason = "BalancerLosesRequests",
                            .message = "with HAProxy " + seriesText(version) + patch +

@@ -93,7 +93,7 @@ std::vector<std::string> causesInLine(const std::string& line) {
 // A primary repeats its earlier causes when it adds one, and primaries may share some.
 void addUnenforced(GuardRecord& record, const std::string& causes) {
     for (const auto& cause : causesInLine(base::oneLine(causes))) {
-        if (record.unenforced.find(cause) == std::string::npos) {
+        if (!record.unenforced.contains(cause)) {
             record.unenforced.append(record.unenforced.empty() ? "" : "; ").append(cause);
         }
     }
@@ -130,7 +130,7 @@ void collectFindings(const Primaries& primaries, GuardRecord& record) {
             record.breaksPrevious =
                 record.breaksPrevious || (one.accepted && one.reason == kMigrationBreaksRelease);
             const auto ofRun = std::ranges::count(record.findings, record.run, &GuardFinding::run);
-            if (isReasonOfGuard(one.reason) && static_cast<size_t>(ofRun) < kMostGuardFindings &&
+            if (isReasonOfGuard(one.reason) && std::cmp_less(ofRun, kMostGuardFindings) &&
                 std::ranges::find(record.findings, finding) == record.findings.end()) {
                 record.findings.insert(record.findings.begin(), finding);
             }

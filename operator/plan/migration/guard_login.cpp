@@ -39,7 +39,7 @@ bool hasOwnDatabaseUrl(const ScalableApp& app) {
         if (found != variables->end()) {
             return found->secretKeyRef ? found->secretKeyRef->name != databaseBindingName(app) &&
                                              found->secretKeyRef->name != poolerName(app)
-                                       : found->value.value_or("").find("$(") == std::string::npos;
+                                       : !found->value.value_or("").contains("$(");
         }
     }
     return false;

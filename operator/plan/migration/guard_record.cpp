@@ -17,7 +17,7 @@ constexpr std::array kGuardSteps{"", "Arming", "Waiting", "Running", "Disarming"
 // A shard's Job works in one database, and the release's own may work in all.
 bool worksIn(const Json& job, const std::string& database) {
     const auto& variables = base::arrayAt(job, "/spec/template/spec/containers/0/env");
-    return std::none_of(variables.begin(), variables.end(), [&](const Json& variable) {
+    return std::ranges::none_of(variables, [&](const Json& variable) {
         return base::viewAt(variable, "/name") == "DATABASE_SHARD" &&
                std::string(kShardPrefix) + textAt(variable, "/value") != database;
     });

@@ -41,9 +41,9 @@ constexpr std::array kConnectionErrors{"connection refused",
                                        "against a read only replica"};
 
 bool logBlamesServer(const std::vector<std::string>& lines) {
-    return std::any_of(lines.begin(), lines.end(), [](const std::string& line) {
-        return std::any_of(kConnectionErrors.begin(), kConnectionErrors.end(),
-                           [&](const char* words) { return contains(line, words); });
+    return std::ranges::any_of(lines, [](const std::string& line) {
+        return std::ranges::any_of(kConnectionErrors,
+                                   [&](const char* words) { return contains(line, words); });
     });
 }
 

@@ -137,12 +137,13 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
                    {"ready", ready},
                    {"summary", std::to_string(ready) + "/" + std::to_string(replicas)},
                    {"bound", poolerIsBound(app) || ready > 0}};
-    out.singlePoints =
-        replicas > 1
-            ? sharedPlaces(kPoolerTier, workload.readyPods)
-            : std::vector<SinglePoint>{{kPoolerTier, "the only pod",
-                                        "no query reaches the database while it restarts or "
-                                        "moves; set `database.pooler.replicas` to 2 or more"}};
+    if (replicas > 1) {
+        out.singlePoints = sharedPlaces(kPoolerTier, workload.readyPods);
+    } else {
+        out.singlePoints.push_back({kPoolerTier, "the only pod",
+                                    "no query reaches the database while it restarts or "
+                                    "moves; set `database.pooler.replicas` to 2 or more"});
+    }
     out.endpoints = {{kPoolerTier, "postgresql://" + hostOf(app, poolerName(app)) + ":" +
                                        std::to_string(kPostgresPort) + "/app"}};
     addPoolerFindings(app, observed, out);

@@ -24,7 +24,7 @@ std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& obser
         return {};
     }
     auto outdated = outdatedMembers(view);
-    bool broken = std::any_of(outdated.begin(), outdated.end(), [](const Json* pod) {
+    bool broken = std::ranges::any_of(outdated, [](const Json* pod) {
         auto cause = causeOfPod(*pod);
         return cause && !cause->starting;
     });
@@ -71,11 +71,10 @@ bool hasMember(const Json& claim) {
 
 void keepOneCluster(const ScalableApp& app, const Observed& observed, TierIntents& out) {
     auto claims = volumesOf(observed, kQueueTier);
-    bool founded = std::any_of(claims.begin(), claims.end(),
-                               [](const Json* claim) { return hasMember(*claim); });
+    bool founded = std::ranges::any_of(claims, [](const Json* claim) { return hasMember(*claim); });
     for (const auto* broker : runningBrokers(observed)) {
         auto name = textAt(*broker, "/metadata/name");
-        auto claim = std::find_if(claims.begin(), claims.end(), [&](const Json* one) {
+        auto claim = std::ranges::find_if(claims, [&](const Json* one) {
             return textAt(*one, "/metadata/name") == "data-" + name;
         });
         if (api::isReadyPod(*broker) && claim != claims.end() && !hasMember(**claim)) {

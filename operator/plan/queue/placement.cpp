@@ -58,9 +58,9 @@ bool isKeptFromItsData(const Json& pod, const Observed& observed) {
         findChild(observed, "PersistentVolumeClaim", "data-" + textAt(pod, "/metadata/name"));
     const auto& conditions = base::arrayAt(pod, "/status/conditions");
     return claim != nullptr && !annotationOf(*claim, kMemberAnnotation).empty() &&
-           std::any_of(conditions.begin(), conditions.end(), [](const Json& one) {
+           std::ranges::any_of(conditions, [](const Json& one) {
                return textAt(one, "/type") == "PodScheduled" && textAt(one, "/status") == "False" &&
-                      textAt(one, "/message").find("topology spread") != std::string::npos;
+                      textAt(one, "/message").contains("topology spread");
            });
 }
 
@@ -77,8 +77,8 @@ std::vector<Patch> relaxSpread(const Observed& observed) {
     auto pods = childrenOf(observed, kQueueTier);
     std::erase_if(pods, [](const Json* child) { return textAt(*child, "/kind") != "Pod"; });
     std::vector<Patch> out;
-    if (std::none_of(pods.begin(), pods.end(),
-                     [&](const Json* pod) { return isKeptFromItsData(*pod, observed); })) {
+    if (std::ranges::none_of(pods,
+                             [&](const Json* pod) { return isKeptFromItsData(*pod, observed); })) {
         return out;
     }
     for (const auto* pod : pods) {

@@ -81,8 +81,7 @@ bool interruptsServingRelease(const ScalableApp& spec, const Observed& observed)
     const auto text = store == nullptr ? "" : annotationOf(*store, kServingAnnotation);
     const auto hashes = store == nullptr ? "" : annotationOf(*store, kProgramsAnnotation);
     // Parsing a spec takes long, and most applications never need it here.
-    if (!spec.web.recreates && hashes.empty() &&
-        text.find(R"("rollout":"Recreate")") == std::string::npos &&
+    if (!spec.web.recreates && hashes.empty() && !text.contains(R"("rollout":"Recreate")") &&
         recreateRecordIn(observed).step < api::RecreateStep::StoppingWeb) {
         return false;
     }

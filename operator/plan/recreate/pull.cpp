@@ -86,7 +86,7 @@ bool hasTriedToStart(const Json& pod, const std::string& container) {
     }
     const auto status = api::containerStatus(pod, container);
     return (status.exit && (status.exit->reason == "StartError" || !status.containerId.empty())) ||
-           base::viewAt(*entry, "/state/waiting/message").find(kPullCommand) != std::string::npos;
+           base::viewAt(*entry, "/state/waiting/message").contains(kPullCommand);
 }
 
 }  // namespace

@@ -116,7 +116,7 @@ Json tolerationAsInSpec(const api::Toleration& toleration) {
 Json overridesAsInSpec(const api::Overrides& overrides) {
     const auto patch = base::parseJson(overrides.podTemplatePatch);
     // In an object, a later `kubectl apply` would take a null for the removal of that member.
-    const bool asText = !patch || base::dumpJson(*patch).find(":null") != std::string::npos;
+    const bool asText = !patch || base::dumpJson(*patch).contains(":null");
     return withoutUnsetFields(
         {{"labels", listAsInSpec(overrides.labels, pairAsInSpec)},
          {"annotations", listAsInSpec(overrides.annotations, pairAsInSpec)},

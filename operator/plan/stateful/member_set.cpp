@@ -62,7 +62,7 @@ std::vector<const Json*> outdatedMembers(const SetView& view) {
 
 const Json* nextOutdated(const SetView& view, const ReplaceOrder& order) {
     const auto outdated = outdatedMembers(view);
-    if (outdated.empty() || std::any_of(outdated.begin(), outdated.end(), isTerminating)) {
+    if (outdated.empty() || std::ranges::any_of(outdated, isTerminating)) {
         return nullptr;
     }
     for (const auto* pod : outdated) {
@@ -71,7 +71,7 @@ const Json* nextOutdated(const SetView& view, const ReplaceOrder& order) {
         }
     }
     auto lower = [&](const Json* a, const Json* b) { return order.rank(*a) < order.rank(*b); };
-    return order.healthy ? *std::min_element(outdated.begin(), outdated.end(), lower) : nullptr;
+    return order.healthy ? *std::ranges::min_element(outdated, lower) : nullptr;
 }
 
 Json setStatus(const MemberSet& set, const SetView& view, const std::string& primary) {

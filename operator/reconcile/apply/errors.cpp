@@ -16,7 +16,7 @@ std::string nameOf(const base::Json& object) {
 // reason only, the text is the same since Kubernetes 1.5.
 bool namespaceLeaves(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Forbidden) &&
-           error.message.find("because it is being terminated") != std::string::npos;
+           error.message.contains("because it is being terminated");
 }
 
 bool oursAlone(const kube::ApiError& error) {

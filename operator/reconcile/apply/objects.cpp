@@ -29,8 +29,8 @@ std::string holderOf(const kube::Meta& object) {
 // Of what clients and visitors know by name: the rest can be made anew.
 bool canBeGiven(const kube::Meta& object) {
     bool known = object.kind == "Service" || object.kind == "Ingress";
-    return known && std::none_of(object.owners.begin(), object.owners.end(),
-                                 [](const auto& owner) { return owner.controller; });
+    return known &&
+           std::ranges::none_of(object.owners, [](const auto& owner) { return owner.controller; });
 }
 
 Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app,
@@ -64,8 +64,8 @@ void findRewrite(const base::Json& intent, const base::Json& before, const base:
 }
 
 void uphold(const base::Json& intent, const std::string& uid, bool written, Applied& applied) {
-    bool rewritten = std::any_of(applied.rewritten.begin(), applied.rewritten.end(),
-                                 [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
+    bool rewritten = std::ranges::any_of(
+        applied.rewritten, [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
     const auto* notes = base::at(intent, "/metadata/annotations");
     if (base::textAt(intent, "/kind") == "Deployment" && notes != nullptr && !rewritten) {
         // The annotation does not cover `commonMetadata`, whose change is no revert.
@@ -82,7 +82,7 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
 // For an object that the API server does not take: its schema knows better than ours. A tier has
 // the name of its clause in the spec.
 std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
-    if (error.message.find("denied") != std::string::npos) {
+    if (error.message.contains("denied")) {
         return "; an admission policy refuses it: if it requires labels or annotations, set them "
                "in "
                "`commonMetadata`, and otherwise see docs/platforms.md#admission-policies";
@@ -197,7 +197,7 @@ bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base
         applied.problems.push_back(conflict(intent, meta, app, seen));
         return true;
     }
-    bool planned = std::any_of(seen.begin(), seen.end(), [&](const base::Json& object) {
+    bool planned = std::ranges::any_of(seen, [&](const base::Json& object) {
         return base::textAt(object, "/metadata/uid") == meta.uid;
     });
     if (!planned) {

@@ -54,7 +54,7 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
     return std::ranges::any_of(observed.children, [&](const Json& child) {
         const auto& variables = base::arrayAt(api::mainContainer(child), "/env");
         return base::viewAt(child, "/kind") == "Pod" && isActivePod(child) &&
-               std::any_of(variables.begin(), variables.end(), [&](const Json& variable) {
+               std::ranges::any_of(variables, [&](const Json& variable) {
                    return base::viewAt(variable, "/name") == url && variable.contains("valueFrom");
                });
     });

@@ -110,17 +110,13 @@ Json haproxyInputs(const HaproxyModel& model) {
 }
 
 bool countsCanaryAsToday(const std::string& config, const HaproxyModel& model) {
-    const auto has = [&](const std::string& text) {
-        return config.find(text) != std::string::npos;
-    };
+    const auto has = [&](const std::string& text) { return config.contains(text); };
     return has(canaryVisitorRules(model.resilience, model.healthPath)) &&
            has(canaryResponseRules()) && has(canaryReportRules());
 }
 
 bool releasedConfigFits(const std::string& config, const HaproxyModel& model) {
-    const auto has = [&](const std::string& text) {
-        return config.find(text) != std::string::npos;
-    };
+    const auto has = [&](const std::string& text) { return config.contains(text); };
     const auto hasPool = [&](const HaproxyPool& pool) {
         return has("._tcp." + pool.service + ".");
     };
