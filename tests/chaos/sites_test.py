@@ -1,4 +1,4 @@
-#!/usr/bin/env -S python3 -B
+#!/usr/bin/python3 -B
 """sites_test.py PROBE django|rails [TEST]: the journeys of examples/chaos against the example application and PostgreSQL.
 The orders that the probe counts as successes must be the rows in the database. Everything runs in namespaces of the test."""
 import collections
