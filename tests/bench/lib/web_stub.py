@@ -2,7 +2,8 @@
 
 A path that ends in /stall is answered only after a request for /release, and one that ends in /large has 8 MB. /stalled counts those that
 wait. After /stall-home, / waits too, and /home has the last request for it. After /busy the health path is slow.
-/status/404 has that status. A WebSocket echoes.
+/status/404 has that status, and /to?TARGET redirects. After /home-to?TARGET, / redirects too. /late-404 takes 3 s.
+A WebSocket echoes.
 """
 import asyncio
 import socket
@@ -16,7 +17,7 @@ SWITCHED = (b"HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade
 class Connection(asyncio.Protocol):
     stalled = set()
     health_seconds = 0
-    stalls_home, home_request = False, b""
+    stalls_home, home_request, home_target = False, b"", b""
 
     def connection_made(self, transport):
         self.transport, self.head, self.echoes, self.left, self.paused = transport, b"", False, 0, False
@@ -51,8 +52,15 @@ class Connection(asyncio.Protocol):
         if upgrades:
             self.echoes = True
             self.transport.write(SWITCHED)
+        elif path.startswith(b"/home-to?"):
+            Connection.home_target = path.partition(b"?")[2]
+            self.respond()
         elif path.endswith((b"/stall", b"/stall.png")) or (path == b"/" and self.stalls_home):
             self.stalled.add(self)
+        elif path.startswith(b"/to?") or (path == b"/" and self.home_target):
+            self.transport.write(b"HTTP/1.1 302 Found\r\nLocation: %s\r\nContent-Length: 0\r\n\r\n" % (path[4:] or self.home_target))
+        elif path == b"/late-404":
+            asyncio.get_running_loop().call_later(3, self.serve, b"/status/404", False)
         elif path.startswith(b"/status/"):
             self.transport.write(b"HTTP/1.1 %s As asked\r\nContent-Length: 0\r\n\r\n" % path[-3:])
         elif path.endswith(b"/large"):

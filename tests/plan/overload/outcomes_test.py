@@ -84,6 +84,15 @@ class Counts(unittest.TestCase):
             site.visit("/status/504", 504)
             self.assertEqual(site.counts("failed", "hung"), [1, 0])
 
+    def test_a_redirect_within_the_site_does_not_show_that_pages_work(self) -> None:
+        with Site(balancer_spec()) as site:
+            for path in ("/to?/en/", "/to?en/", "/to?https://shop/login", "/to?/login?next=https://other/", "/robots.txt"):
+                site.status_for("browser", path)
+                self.assertEqual(site.counts("answeredAt"), [0], path)
+            site.status_for("browser", "/to?https://other/")
+            self.assertGreater(site.counts("answeredAt")[0], 0)
+            self.assertEqual(site.counts("answered", "failed"), [6, 0])
+
     def test_timeouts_hang_until_a_pod_answers_whatever_status_the_visitor_gets(self) -> None:
         static = {"degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}
         for more, status in (({}, 504), (static, 200), ({"retry": {}}, 504)):
@@ -198,6 +207,35 @@ class HomeChecks(Scenes):
         for line in (b"host: shop\r\n", b"x-forwarded-proto: https\r\n"):
             self.assertIn(line, get(site.web, "/home")[1])
         self.assertEqual(site.counts("answered", "failed", "hung"), [0, 0, 0], "a check counts neither way")
+        site.poll_for(2)
+        self.assertEqual(site.waiting(), 3, "the first check still waits, because the page may only be slow")
+
+    def the_home_page_redirects_to_one_that_hangs(self, site: Site) -> None:
+        get(site.web, "/home-to?https://shop/en/stall")
+        site.wait(1)
+        wait_for("two checks at the target", lambda: site.home()["waiterAt"] > 0 and site.waiting() == 3)
+        self.assertEqual(site.home()["checks"], 2)
+        self.assertIn(b'"inFlight":1,', get(site.proxy.admin, "/load")[1], "the autoscaler counts only the visitor")
+
+    def the_home_page_redirects_for_ever(self, site: Site) -> None:
+        get(site.web, "/home-to?/")
+        site.wait(1)
+        wait_for("the end of the checks", lambda: site.home()["waiterAt"] == 0)
+        self.assertEqual([site.home()["servedAt"], *site.counts("probes")], [0, 4])
+
+    def the_first_visitor_is_refused_while_another_waits(self, site: Site) -> None:
+        get(site.web, "/stall-home")
+        first = site.proxy.connect(1)[0]
+        send([first], "/late-404")
+        wait_for("the first visitor", lambda: site.home()["waiterAt"] > 0)
+        site.wait(1)
+        self.assertEqual(int(status_at(first)), 404)
+        self.await_checks(site, 1)
+
+    def hung_requests_fill_the_bulkhead(self, site: Site) -> None:
+        site.wait(1)
+        self.await_checks(site, 2)
+        self.assertEqual([get(site.web, "/home")[1], site.home()["servedAt"]], [b"", 0])
 
     def the_hang_ends_without_a_visitor(self, site: Site) -> None:
         get(site.web, "/stall-home")
@@ -205,6 +243,7 @@ class HomeChecks(Scenes):
         self.await_checks(site, 1)
         wait_for("the check's timeout", lambda: site.counts("probes") == [1])
         self.assertGreater(site.home()["waiterAt"], 0, "the static response is no answer")
+        self.assertEqual(site.counts("static"), [1], "only the visitor's")
         get(site.web, "/release")
         wait_for("a served check", lambda: site.home()["servedAt"] > 0)
         self.assertEqual(site.home()["waiterAt"], 0)
@@ -232,7 +271,11 @@ class HomeChecks(Scenes):
     def test_the_home_page_tells_a_hang_from_a_slow_request(self) -> None:
         patient = {"resilience": {"timeoutSeconds": 600}}
         static = {"resilience": {"timeoutSeconds": 1, "degradation": {"staticResponse": {"statusCode": 200, "body": "busy"}}}}
-        self.side_by_side([(self.every_page_hangs_and_one_visitor_stays, patient), (self.the_hang_ends_without_a_visitor, static),
+        scaled = {**patient, "web": {"autoscaling": {"minReplicas": 2, "maxReplicas": 9, "targetConcurrentRequests": 2}}}
+        narrow = {"resilience": {"timeoutSeconds": 600, "bulkhead": {"maxConcurrentRequests": 2, "maxWaitMilliseconds": 500}}}
+        self.side_by_side([(self.the_home_page_redirects_to_one_that_hangs, scaled), (self.the_home_page_redirects_for_ever, patient),
+                           (self.the_first_visitor_is_refused_while_another_waits, patient), (self.hung_requests_fill_the_bulkhead, narrow),
+                           (self.every_page_hangs_and_one_visitor_stays, patient), (self.the_hang_ends_without_a_visitor, static),
                            (self.every_page_hangs_and_one_visitor_stays, {"resilience": {"timeoutSeconds": 600, "retry": {}}}),
                            (self.an_export_is_slow, patient), (self.nobody_waits_for_a_page, {}), (self.others_are_answered, {})])
 

@@ -65,14 +65,15 @@ std::string ownErrors(const api::StaticResponse& answer) {
 }
 
 std::string staticResponseRules(const api::StaticResponse& answer) {
-    const auto marked = std::string(" if { res.hdr(") + kDegradedHeader + ") -m found }\n";
+    const auto marked = std::string(" if { res.hdr(") + kDegradedHeader + ") -m found }";
     // From 500 on, HAProxy's own counters have it as an error.
     const std::string count =
         answer.statusCode < 500
-            ? "    http-after-response set-var(proc.static) var(proc.static),add(1)" + marked
+            ? "    http-after-response set-var(proc.static) var(proc.static),add(1)" + marked +
+                  " !{ var(txn.home_check_at) -m found }\n"
             : "";
     return count + "    http-after-response set-status " + std::to_string(answer.statusCode) +
-           marked + "    http-after-response del-header " + kDegradedHeader + "\n";
+           marked + "\n    http-after-response del-header " + kDegradedHeader + "\n";
 }
 
 std::string breakerVariables() {

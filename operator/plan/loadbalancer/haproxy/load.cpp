@@ -9,7 +9,7 @@ namespace plan {
 std::string loadCountRule(const HaproxyModel& model) {
     const auto path = distinctHealthPath(model.healthPath);
     return "    http-request track-sc0 int(1) table load.requests if !{ req.hdr(upgrade) -i "
-           "websocket }" +
+           "websocket } !{ var(txn.home_check_at) -m found }" +
            (path.empty() ? "" : " !{ path " + asArgument(path) + " }") +
            "\n    http-response sc-inc-gpc0(0) if { status lt 500 } !{ res.hdr(" + kDegradedHeader +
            ") -m found }\n";

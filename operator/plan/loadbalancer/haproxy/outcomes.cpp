@@ -35,7 +35,7 @@ std::string outcomeGlobals() {
     for (const char* name :
          {"answered", "failed", "own_probes", "left_late", "bucket_answered", "bucket_failed",
           "answered_at", "polls_until", "leaving", "left_file", "hung", "hung_first", "hung_last",
-          "hung_end", "waiter_at", "home_checks", "home_check_at", "home_served_at"}) {
+          "hung_end", "waiter_at", "waiters", "home_checks", "home_check_at", "home_served_at"}) {
         out += std::string("    set-var proc.") + name + " int(0)\n";
     }
     return out;
