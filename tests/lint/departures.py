@@ -67,7 +67,7 @@ def test_names(tree: Path, build: Path) -> set[str]:
     """CMake computes some names, so those come from the configured build. GoogleTest's come from the sources, and need no compiler."""
     names = set(defined_tests(tree))
     for listing in build.glob("tests/**/CTestTestfile.cmake"):
-        names.update(re.findall(r"(?m)^add_test\((?:\[=*\[)?\w+\.([\w.-]+)", listing.read_text(encoding="utf-8")))
+        names.update(re.findall(r'(?m)^add_test\("\w+\.([\w.-]+)', listing.read_text(encoding="utf-8")))
     return names
 
 
