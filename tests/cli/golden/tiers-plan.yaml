@@ -374,7 +374,7 @@ metadata:
     scalableapp.dev/tier: loadBalancer
   annotations:
     scalableapp.dev/template-inputs: 73da08c2628bfd82
-    scalableapp.dev/template-hash: 21fb0b1df0747329
+    scalableapp.dev/template-hash: ba559c7cadfdb41d
 spec:
   selector:
     matchLabels:
