@@ -71,7 +71,7 @@ base::Result<int64_t> flushOver(int connection, const std::string& password) {
     if (!size) {
         return base::failWith(size.error());
     }
-    if (memory->find("maxmemory_policy:allkeys-") == std::string::npos) {
+    if (!memory->contains("maxmemory_policy:allkeys-")) {
         return base::fail(
             "the server's maxmemory-policy protects keys, so it may hold sessions or jobs");
     }
