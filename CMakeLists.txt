@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(scalableapp VERSION 0.8.0 LANGUAGES CXX
+project(scalableapp VERSION 0.9.0 LANGUAGES CXX
         DESCRIPTION "One resource for an application that grows from one server to millions of users")
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)

@@ -1,9 +1,9 @@
 # The images: their program files, the libraries these load, the names of the libraries' packages (for scanners), the time
 # zones of schedules and the certificate authorities, nothing else.
-#   docker build -t scalableapp-operator:0.8.0 .       the operator, the chaos controller and the probe
+#   docker build -t scalableapp-operator:0.9.0 .       the operator, the chaos controller and the probe
 #   docker build -t shop:1 --target shop .             the application of the examples
-#   docker build -t scalableapp-patroni:0.8.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
-#   docker build -t scalableapp-bucket:0.8.0 --target bucket .      the same with versitygw and restic, for `bucket`
+#   docker build -t scalableapp-patroni:0.9.0 --target patroni .    Patroni, pgBackRest, PgBouncer and the exporters
+#   docker build -t scalableapp-bucket:0.9.0 --target bucket .      the same with versitygw and restic, for `bucket`
 # And for a machine that is not Debian:
 #   docker build --target plugin --output . .          ./kubectl-scalableapp, a static program for any Linux
 #   docker build -t kubectl-scalableapp --target plugin .    the same as an image, for `docker run` on a Mac

@@ -19,7 +19,7 @@ constexpr const char* kMore =
     "Only ScalableApps labelled scalableapp.dev/chaos: allowed are ever touched.\n"
     "\n"
     "Try it on the cluster of your current kubeconfig context:\n"
-    "  scalableapp-chaos --leader-elect=false --log-format text --probe-image scalableapp:0.8.0\n";
+    "  scalableapp-chaos --leader-elect=false --log-format text --probe-image scalableapp:0.9.0\n";
 
 // Instead of the controller: the process ends with exit code 0 once nothing is held any more.
 class AbortAll {

@@ -20,7 +20,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   maxUnavailable: 1
@@ -40,7 +40,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -53,7 +53,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 automountServiceAccountToken: false
 ---
@@ -67,7 +67,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -88,7 +88,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -103,7 +103,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -149,7 +149,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -164,7 +164,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [scalableapp.dev]
@@ -254,7 +254,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -273,7 +273,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -292,7 +292,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -312,7 +312,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -332,7 +332,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [coordination.k8s.io]
@@ -352,7 +352,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 rules:
   - apiGroups: [""]
@@ -372,7 +372,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -392,7 +392,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -412,7 +412,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 roleRef:
   apiGroup: rbac.authorization.k8s.io
@@ -432,7 +432,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -451,7 +451,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   selector:
@@ -470,7 +470,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: chaos
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 1
@@ -486,10 +486,10 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: chaos
-        app.kubernetes.io/version: "0.8.0"
+        app.kubernetes.io/version: "0.9.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
-        scalableapp.dev/probe-image: scalableapp-operator:0.8.0
+        scalableapp.dev/probe-image: scalableapp-operator:0.9.0
         kubectl.kubernetes.io/default-container: chaos
     spec:
       serviceAccountName: scalableapp-chaos
@@ -503,7 +503,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: chaos
-          image: scalableapp-operator:0.8.0
+          image: scalableapp-operator:0.9.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-chaos]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -570,7 +570,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: operator
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   replicas: 2
@@ -586,11 +586,11 @@ spec:
         app.kubernetes.io/name: scalableapp
         app.kubernetes.io/instance: scalableapp
         app.kubernetes.io/component: operator
-        app.kubernetes.io/version: "0.8.0"
+        app.kubernetes.io/version: "0.9.0"
         app.kubernetes.io/part-of: scalableapp
       annotations:
-        scalableapp.dev/patroni-image: scalableapp-patroni:0.8.0
-        scalableapp.dev/bucket-image: scalableapp-bucket:0.8.0
+        scalableapp.dev/patroni-image: scalableapp-patroni:0.9.0
+        scalableapp.dev/bucket-image: scalableapp-bucket:0.9.0
         kubectl.kubernetes.io/default-container: operator
     spec:
       serviceAccountName: scalableapp-operator
@@ -604,7 +604,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: operator
-          image: scalableapp-operator:0.8.0
+          image: scalableapp-operator:0.9.0
           imagePullPolicy: IfNotPresent
           command: [/usr/bin/scalableapp-operator]
           terminationMessagePolicy: FallbackToLogsOnError
@@ -679,7 +679,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -772,7 +772,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -799,7 +799,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   failurePolicy: Fail
@@ -890,7 +890,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
@@ -904,7 +904,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-databases
@@ -918,7 +918,7 @@ metadata:
     app.kubernetes.io/name: scalableapp
     app.kubernetes.io/instance: scalableapp
     app.kubernetes.io/component: access
-    app.kubernetes.io/version: "0.8.0"
+    app.kubernetes.io/version: "0.9.0"
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-chaos

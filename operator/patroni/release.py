@@ -1,2 +1,2 @@
 """The bundle's version, which members report. A test keeps it equal to the project's."""
-VERSION = "0.8.0"
+VERSION = "0.9.0"
