@@ -282,9 +282,6 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
             from.text(
                 "image", cdn.image, {1, 512},
                 "Container image with nginx 1.22, 1.26 or 1.30, the standard modules and a shell.");
-            if (cdn.image == kFormerNginxImage) {
-                cdn.image = kNginxImage;
-            }
             from.integer("replicasPerZone", cdn.replicasPerZone, 1, 16,
                          "Number of nginx pods per zone, or in total if `zones` is not set.");
             from.integer("cacheSizeMiB", cdn.cacheSizeMiB, 64, 1048576,

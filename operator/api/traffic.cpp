@@ -236,9 +236,6 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
                 "image", out.image, {1, 512},
                 "Container image with HAProxy 2.6, 3.0, 3.2 or 3.4 and a shell. It must run as a "
                 "non-root user, on a port above 1023.");
-            if (out.image == kFormerHaproxyImage) {
-                out.image = kHaproxyImage;
-            }
             from.oneOf(
                 "algorithm", out.algorithm,
                 {{"RoundRobin", Algorithm::RoundRobin},

@@ -56,7 +56,7 @@ def problems(record: Record, default: str, for_release: bool) -> list[str]:
 
 
 def check(for_release: bool) -> int:
-    defaults = re.findall(r'\bk(?!Former)\w+Image = "([^"]+)"', DEFAULTS.read_text(encoding="utf-8"))
+    defaults = re.findall(r'\bk\w+Image = "([^"]+)"', DEFAULTS.read_text(encoding="utf-8"))
     found = [problem for default in defaults for problem in problems(read(), default, for_release)]
     for problem in found if defaults else [f"{DEFAULTS} names no default image"]:
         print(problem, file=sys.stderr)

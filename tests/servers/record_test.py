@@ -17,7 +17,7 @@ class Record(unittest.TestCase):
             (self.tree / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(SOURCE / name, self.tree / name)
         (self.tree / "operator/api").mkdir(parents=True)
-        (self.tree / "operator/api/default_images.h").write_text('kHaproxyImage = "haproxy:3.4.7";\nkFormerHaproxyImage = "haproxy:2";\n')
+        (self.tree / "operator/api/default_images.h").write_text('kHaproxyImage = "haproxy:3.4.7";\n')
         self.record = self.tree / "tests/tested-versions"
         self.record.write_text("# heading\n")
 

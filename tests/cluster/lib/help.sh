@@ -30,7 +30,7 @@ help_verbs() {
 	  cluster forward PORT ADDRESS:PORT  let this machine reach a Service
 	  cluster kubeconfig                 print the path of the kubeconfig (for use with exec)
 	  cluster netns NODE                 print the path of a node's network namespace
-	  cluster images                     print the images of the current servers, as "postgres postgres:17.12"
+	  cluster images                     print the images of the current servers, as "postgres postgres:18.6"
 	  cluster load-image FILE.tar        an OCI or docker archive into every node
 	  cluster load-oldest SERVER...      build and load the oldest supported version of a server
 	  cluster load-tools                 build and load base:1 and tools:1
