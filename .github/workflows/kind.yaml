@@ -12,7 +12,7 @@ jobs:
     runs-on: ubuntu-24.04  # has Docker, kind, kubectl and Helm
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: sudo sysctl fs.inotify.max_user_instances=512 fs.inotify.max_user_watches=524288

@@ -17,7 +17,7 @@ jobs:
   test:
     runs-on: ${{ !github.event.pull_request.head.repo.fork && vars.TEST_RUNNER || 'ubuntu-24.04' }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # the upgrade tests build earlier releases
           persist-credentials: false
@@ -34,7 +34,7 @@ jobs:
         env:
           STAGE: ${{ inputs.long-stage }}
       - if: ${{ failure() }}
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v7
         with:
           name: test-logs-${{ inputs.long-stage || 'default' }}-${{ github.run_attempt }}
           path: build/dev/test-logs
