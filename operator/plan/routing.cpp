@@ -34,7 +34,7 @@ const Tier& tierCalled(std::string_view name) {
 // A load balancer without the edges' key takes all visitors of an edge for one client.
 bool balancersKnowEdges(const Observed& observed) {
     const auto balancers = readyPodsOf(childrenOf(observed, kBalancerTier));
-    return !edgesHaveKey(observed) || std::ranges::all_of(balancers, [](const Json* pod) {
+    return std::ranges::all_of(balancers, [](const Json* pod) {
         return haveEdgeKey(base::arrayAt(*pod, "/spec/containers"));
     });
 }
@@ -101,13 +101,6 @@ std::string innerEntryOf(const ScalableApp& app, const Observed& observed) {
 
 bool leadsTo(const ScalableApp& app, const Observed& observed, const std::string& tier) {
     return entryOf(app, observed) == tier || entryAt(observed, originName(app)) == tier;
-}
-
-bool edgesHaveKey(const Observed& observed) {
-    auto edges = servingEdges(observed);
-    return std::all_of(edges.begin(), edges.end(), [](const Json* pod) {
-        return haveEdgeKey(base::arrayAt(*pod, "/spec/containers"));
-    });
 }
 
 bool concernsGateway(const ScalableApp& app, const Json& object) {

@@ -37,10 +37,6 @@ std::string innerEntryOf(const api::ScalableApp& app, const Observed& observed);
 // Whether any of the two Services leads to this tier's pods.
 bool leadsTo(const api::ScalableApp& app, const Observed& observed, const std::string& tier);
 
-// Whether every edge that may ask the load balancers has the key by which they know it: those that an
-// earlier operator made have none.
-bool edgesHaveKey(const Observed& observed);
-
 // The spec asks for a Gateway, or an earlier one did and its objects have to be found and removed.
 bool concernsGateway(const api::ScalableApp& app, const base::Json& object);
 

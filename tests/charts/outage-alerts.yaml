@@ -61,9 +61,6 @@ tests:
       - {series: 'scalableapp_requests_total{namespace="ns", name="unpolled", result="failed"}', values: '0x20'}
       - {series: 'scalableapp_requests_total{namespace="ns", name="unpolled", result="probe"}', values: '0x20'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="unpolled", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+15x20'}
-      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="of-0.7", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+60x20'}
-      - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="of-0.7", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+15x20'}
-      - {series: 'scalableapp_timed_responses_total{namespace="ns", name="of-0.7"}', values: '0+15x20'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="uploads", tier="loadBalancer", proxy="public", code="2xx"}', values: '0+3000x20'}
       - {series: 'haproxy_frontend_http_responses_total{namespace="ns", name="uploads", tier="loadBalancer", proxy="public", code="5xx"}', values: '0+30x20'}
       - {series: 'scalableapp_timed_responses_total{namespace="ns", name="uploads"}', values: '0+30x20'}
@@ -76,10 +73,10 @@ tests:
     promql_expr_test:
       - expr: 'count by (name) (ALERTS{alertname="ScalableAppDown", alertstate="firing"})'
         eval_time: 2m
-        exp_samples: [{labels: '{name="quiet"}', value: 1}, {labels: '{name="unpolled"}', value: 1}, {labels: '{name="of-0.7"}', value: 1}, {labels: '{name="given-up"}', value: 1}]
+        exp_samples: [{labels: '{name="quiet"}', value: 1}, {labels: '{name="unpolled"}', value: 1}, {labels: '{name="given-up"}', value: 1}]
       - expr: 'count by (name) (max_over_time(ALERTS{namespace="ns", severity="critical", alertstate="firing"}[10m]))'
         eval_time: 10m
-        exp_samples: [{labels: '{name="quiet"}', value: 1}, {labels: '{name="unpolled"}', value: 1}, {labels: '{name="of-0.7"}', value: 1}, {labels: '{name="given-up"}', value: 1}]
+        exp_samples: [{labels: '{name="quiet"}', value: 1}, {labels: '{name="unpolled"}', value: 1}, {labels: '{name="given-up"}', value: 1}]
   - name: a fifth of the requests fail, and one alert pages, whichever is first
     interval: 30s
     input_series:

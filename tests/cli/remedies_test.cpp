@@ -32,15 +32,14 @@ TEST(Remedies, NameTheCommandWithWhatItIsAbout) {
 
 TEST(Remedies, NameTheLostNodeWithoutAPod) {
     auto where = kShopsWeb;
-    where.told = plan::toldIn(
-        "web: NodeNotReady \"kn6\": the node does not answer (1 pod, since 13:47:28Z)");
+    where.told = {.tier = "web", .reason = "NodeNotReady", .node = "kn6"};
     EXPECT_EQ(cli::remedyFor("NodeNotReady", where), "see why: kubectl describe node kn6");
 }
 
 TEST(Remedies, NameTheFieldsOfTheTier) {
     cli::Where edges{.namespace_ = "ns", .app = "shop", .tier = "cdn"};
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", edges), HasSubstr("`cdn.image`"));
-    edges.told = plan::toldIn("cdn: ImagePullBackOff \"nginx:1\": access denied (1 pod)");
+    edges.told = {.tier = "cdn", .reason = "ImagePullBackOff", .cause = "access denied"};
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", edges),
                 HasSubstr("`cdn.overrides.imagePullSecrets`"));
     EXPECT_THAT(cli::remedyFor("ImagePullBackOff", {.namespace_ = "ns", .app = "shop"}),
@@ -59,11 +58,10 @@ TEST(Remedies, CommandsNameAPodAndItsContainer) {
                      {"containerStatuses", base::Json::array({{{"name", "web"}}})}}}};
     cli::Where where = kShopsWeb;
     where.pod = &pod;
-    where.told =
-        plan::toldIn("web: CrashLoopBackOff in container \"migrate\": exit code 3 (1 pod)");
+    where.told = {.reason = "CrashLoopBackOff", .container = "migrate", .cause = "exit code 3"};
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where),
               "see why: kubectl -n ns logs shop-web-1 -c migrate --previous");
-    where.told = plan::toldIn("web: CrashLoopBackOff: exit code 3 (1 pod)");
+    where.told.container.clear();
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "see why: kubectl -n ns logs shop-web-1");
     where.lastWords = "listen tcp :8080: bind: address already in use";
     EXPECT_EQ(cli::remedyFor("CrashLoopBackOff", where), "give each container its own port");
@@ -186,9 +184,6 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "ExpiryFailed",
                                 "EarlierDatabase",
                                 "EarlierRepository",
-                                "EdgeConfigOutdated",
-                                "BalancerConfigOutdated",
-                                "BalancerLosesRequests",
                                 "DefaultImageNotApplied",
                                 "BalancerNearlyFull",
                                 "RateLimitShadowed",

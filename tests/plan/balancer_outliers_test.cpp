@@ -15,8 +15,7 @@ using testing::IsEmpty;
 
 constexpr const char* kAllWell = "reaches some busy\n";
 constexpr const char* kFirstOut = "reaches some busy\nout 10.0.0.1:8080 failing\n";
-constexpr const char* kSecondOut =
-    "reaches some busy\nout [fd00::2]:8080 slow\nproven [fd00::2]:8080 slow\n";
+constexpr const char* kSecondOut = "reaches some busy\nout [fd00::2]:8080 slow\n";
 
 class BalancerOutliers : public testing::Test {
   protected:
@@ -92,17 +91,15 @@ TEST_F(BalancerOutliers, EveryBalancerWithTrafficHasToAgree) {
     EXPECT_THAT(deleted(kFirstOut, "reaches some idle\n"), ElementsAre("shop-web-1-0"));
 }
 
-TEST_F(BalancerOutliers, SlownessThatOnlyEarlierBalancersReportDeletesNoPod) {
-    const char* earlier = "reaches some busy out [fd00::2]:8080 slow";
-    EXPECT_THAT(deleted(earlier, earlier), IsEmpty());
-    EXPECT_THAT(deleted(earlier, "reaches some idle"), IsEmpty());
-    EXPECT_THAT(deleted(kSecondOut, earlier), ElementsAre("shop-web-1-1"));
-}
-
-TEST_F(BalancerOutliers, ASuspicionNamesNobody) {
+TEST_F(BalancerOutliers, ASuspectIsNamedAndNotReplaced) {
     const char* suspicion = "reaches some busy suspect 10.0.0.1:8080 failing";
     EXPECT_THAT(deleted(suspicion, suspicion), IsEmpty());
-    EXPECT_THAT(warnings(), testing::Not(HasSubstr("Outlier")));
+    EXPECT_THAT(warnings(), HasSubstr("shop-web-1-0 fails"));
+}
+
+TEST_F(BalancerOutliers, TheReportsOfThePreviousReleaseAreRead) {
+    const char* previous = "reaches some busy out [fd00::2]:8080 slow proven [fd00::2]:8080 slow ";
+    EXPECT_THAT(deleted(previous, kSecondOut), ElementsAre("shop-web-1-1"));
 }
 
 TEST_F(BalancerOutliers, ARolloutHoldsIt) {

@@ -252,17 +252,6 @@ TEST(Cdn, ScratchVolumesKeepNoNodeFromBeingRemoved) {
     cluster.settle();
     auto& pods = (*cluster.find("Deployment", "shop-edge"))["spec"]["template"];
     EXPECT_EQ(pods["metadata"]["annotations"][key], "cache,tmp");
-    for (const char* name : {"earlier", "overridden"}) {
-        auto& pod = cluster.seen.children.emplace_back(edgePod(name, epochIn(cluster.last)));
-        pod["metadata"]["annotations"]["scalableapp.dev/nginx.conf"] = "of 0.4";
-    }
-    cluster.seen.children.back()["metadata"]["annotations"][key] = "";
-    cluster.step();
-    std::erase_if(cluster.last.annotations,
-                  [&](const auto& note) { return note.annotation != key; });
-    ASSERT_EQ(cluster.last.annotations.size(), 1U);
-    EXPECT_EQ(cluster.last.annotations[0].name, "earlier");
-    EXPECT_EQ(cluster.last.annotations[0].value, "cache,tmp");
 }
 
 TEST(CdnEpoch, ATokenChangesItAtOnceAndNoPodRestarts) {

@@ -35,26 +35,26 @@ TEST_F(Balancing, ResponsesAndErrorsAreCountedOnce) {
         pod(0).status = status;
         ASSERT_EQ(balancer.get("/").status, status);
     }
-    plan::Observed seen{.children = {balancerPod()}, .now = {}};
-    const auto poll = plan::errorPolls(seen).at(0);
+    plan::Observed seen{.children = {}, .now = {}};
+    auto& report = seen.answers["loadBalancer/usage/lb"];
     EXPECT_TRUE(plan_test::soon([&] {
-        seen.answers[poll.id] = {200, balancer.admin(poll.path).body};
-        return plan::responseCounts(seen)["lb"] == plan::Counts{{"responses", 5}, {"errors", 2}};
-    })) << seen.answers[poll.id].body;
-    EXPECT_THAT(seen.answers[poll.id].body, HasSubstr(poll.expects));
-    EXPECT_LT(seen.answers[poll.id].body.size(), poll.mostBytes);
+        report = {200, balancer.admin("/usage").body};
+        auto counts = plan::responseCounts(seen)["lb"];
+        return counts["answered"] == 3 && counts["failed"] == 2;
+    })) << report.body;
 }
 
 class ErrorRate : public testing::Test {
   protected:
     ErrorRate() {
         seen_.children.push_back(balancerPod());
-        seen_.answers["loadBalancer/responses/lb"] = {200, ""};
+        seen_.answers["loadBalancer/usage/lb"] = {200, R"({"maxConnections":9})"};
     }
 
     // Plans every five seconds with these recent counts. Returns the condition's reason at the end.
     std::string during(std::chrono::seconds time, int64_t errors, int64_t responses) {
-        seen_.countedLately["lb"] = {{"responses", responses}, {"errors", errors}};
+        seen_.countedLately["lb"]["answered"] = responses - errors;
+        seen_.countedLately["lb"]["failed"] = errors;
         for (const auto end = seen_.now + time; seen_.now < end;) {
             seen_.now += 5s;
             last_ = plan::planApp(shop_, seen_);
@@ -117,7 +117,7 @@ TEST_F(ErrorRate, LastingErrorsAreAConditionUntilTheyEndAndLeaveReadyAlone) {
 TEST_F(ErrorRate, AbandonedRequestsAreErrorsOfAnOverload) {
     seen_.answers["loadBalancer/usage/lb"] = {200, R"({"maxConnections":9,"abandoned":74})"};
     seen_.countedLately = plan::responseCounts(seen_);
-    EXPECT_EQ(during(45s, 0, 100), "PodsOverloaded");
+    EXPECT_EQ(during(45s, 74, 100), "PodsOverloaded");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
                 HasSubstr("74 % of the requests get a 5xx status or are abandoned"));
 }
@@ -126,36 +126,35 @@ TEST_F(ErrorRate, StaticResponsesAreErrorsWhateverTheirStatus) {
     seen_.answers["loadBalancer/usage/lb"] = {
         200, R"({"maxConnections":9,"timed":100,"slow":100,"static":90})"};
     seen_.countedLately = plan::responseCounts(seen_);
-    EXPECT_EQ(during(45s, 0, 100), "ServerErrors");
+    EXPECT_EQ(during(45s, 90, 100), "ServerErrors");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message,
                 HasSubstr("90 % of the requests get a 5xx status or the static response"));
 }
 
 TEST_F(ErrorRate, AnOverloadIsBlamedOnlyForMostOfTheErrors) {
-    seen_.countedLately["lb/usage"] = {{"shed", 10}};
+    seen_.countedLately["lb"] = {{"shed", 10}};
     EXPECT_EQ(during(45s, 50, 100), "ServerErrors");
     EXPECT_EQ(during(5s, 12, 100), "PodsOverloaded");
 }
 
 TEST_F(ErrorRate, ProbesHideNoErrorsAndAreNone) {
-    seen_.countedLately["lb/usage"] = {{"failed", 3}, {"probes", 97}};
-    EXPECT_EQ(during(45s, 3, 100), "ServerErrors");
+    seen_.countedLately["lb"] = {{"probes", 97}};
+    EXPECT_EQ(during(45s, 3, 3), "ServerErrors");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message, HasSubstr("100 % of"));
-    seen_.countedLately["lb/usage"] = {{"answered", 1}, {"probes", 99}};
-    EXPECT_EQ(during(5s, 99, 100), "");
+    seen_.countedLately["lb"] = {{"probes", 99}};
+    EXPECT_EQ(during(5s, 0, 1), "");
 }
 
 TEST_F(ErrorRate, TheBucketHidesNoErrorsAndAddsNone) {
-    seen_.countedLately["lb/usage"] = {{"answered", 9}, {"failed", 50}, {"bucketFailed", 50}};
+    seen_.countedLately["lb"] = {{"bucketFailed", 50}};
     EXPECT_EQ(during(45s, 50, 59), "");
-    seen_.countedLately["lb/usage"] = {{"answered", 990}, {"failed", 9}, {"bucketAnswered", 990}};
+    seen_.countedLately["lb"] = {{"bucketAnswered", 990}};
     EXPECT_EQ(during(45s, 9, 999), "ServerErrors");
 }
 
 TEST_F(ErrorRate, ClientsThatLeaveAreNoOverloadWithoutItsSigns) {
-    seen_.countedLately["lb/usage"] = {
-        {"answered", 20}, {"failed", 80}, {"abandoned", 80}, {"leftLate", 80}};
-    EXPECT_EQ(during(45s, 0, 100), "RequestsHang");
+    seen_.countedLately["lb"] = {{"abandoned", 80}, {"leftLate", 80}};
+    EXPECT_EQ(during(45s, 80, 100), "RequestsHang");
     EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre()) << "some are answered";
 }
 
@@ -185,7 +184,6 @@ TEST_F(ErrorRate, AHangIsReportedWithoutARateUntilAPodAnswers) {
                 HasSubstr(base::formatTime(seen_.now - 75s)));
     EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre(testing::Pair("", 1)));
     seen_.answers["loadBalancer/usage/lb"] = usageWithHang(0, 80, 30, 15);
-    seen_.countedLately["lb/usage"] = {{"answered", 1}};
     EXPECT_EQ(during(5s, 0, 1), "");
     EXPECT_THAT(plan::hangMetric().values(last_.status), ElementsAre());
 }
@@ -250,7 +248,7 @@ TEST(Hang, TwoCancelledExportsAreNoneWhileTheHomePageIsServed) {
 }
 
 TEST_F(ErrorRate, SlowResponsesAreNoErrors) {
-    seen_.countedLately["lb/usage"] = {{"timed", 100}, {"slow", 100}};
+    seen_.countedLately["lb"] = {{"timed", 100}, {"slow", 100}};
     EXPECT_EQ(during(45s, 0, 100), "");
 }
 
@@ -267,19 +265,19 @@ TEST_F(ErrorRate, AnOldReleaseIsNotBlamed) {
 TEST_F(ErrorRate, OneFailingPodIsBlamedBeforeTheRelease) {
     released(60s);
     (*plan_test::find(seen_, "Pod", "shop-web-1-0"))["status"]["podIP"] = "10.0.0.1";
-    seen_.answers["loadBalancer/outliers/lb"] = {
-        200, "suspect 10.0.0.1:8080 failing proven 10.0.0.1:8080 failing"};
+    seen_.answers["loadBalancer/outliers/lb"] = {200, "suspect 10.0.0.1:8080 failing"};
     EXPECT_EQ(during(45s, 50, 100), "ErrorsFromPod");
     EXPECT_THAT(plan_test::condition(last_, "HighErrorRate")->message, HasSubstr("shop-web-1-0"));
 }
 
-TEST_F(ErrorRate, AnUnprovenFindingDoesNotExcuseTheRelease) {
-    released(60s);
-    (*plan_test::find(seen_, "Pod", "shop-web-1-0"))["status"]["podIP"] = "10.0.0.1";
-    for (const char* report : {"suspect 10.0.0.1:8080 failing", "out 10.0.0.1:8080 slow"}) {
-        seen_.answers["loadBalancer/outliers/lb"] = {200, report};
-        EXPECT_EQ(during(45s, 50, 100), "ErrorsAfterRelease") << report;
-    }
+TEST_F(ErrorRate, AMaintenancePageIsNoError) {
+    auto inMaintenance = shop_;
+    inMaintenance.maintenance.enabled = true;
+    auto planned = plan_test::seenAfter(inMaintenance);
+    const auto& pod = (*plan_test::find(planned, "Deployment", "shop-lb"))["spec"]["template"];
+    (*plan_test::find(seen_, "Pod", "lb"))["metadata"]["annotations"] =
+        pod["metadata"]["annotations"];
+    EXPECT_EQ(during(45s, 100, 100), "");
 }
 
 TEST_F(ErrorRate, AFailedDatabaseIsBlamedUnlessTheReleaseCameLater) {

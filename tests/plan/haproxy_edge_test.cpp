@@ -112,7 +112,7 @@ std::vector<std::string> addressesSeen(const Pod& pod) {
 TEST_F(BehindAnEdge, OnlyAnEdgeTellsWhereAVisitorIs) {
     auto web = pods(1);
     auto behind = model();
-    behind.addressFrom = plan::AddressFrom::HeaderOfEdges;
+    behind.behindEdges = true;
     Balancer balancer(behind, {{"web", web}});
     EdgeProcess edge(edgeOf(0), balancer.port());
     ask(edge.port(), {.from = "127.0.0.7", .headers = "X-Real-IP: 127.0.0.9\r\n"});
@@ -122,16 +122,6 @@ TEST_F(BehindAnEdge, OnlyAnEdgeTellsWhereAVisitorIs) {
     EXPECT_THAT(
         addressesSeen(pod(0)),
         testing::ElementsAre("127.0.0.7 127.0.0.7", "127.0.0.8 127.0.0.8", "127.0.0.8 127.0.0.8"));
-}
-
-TEST_F(BehindAnEdge, WhoeverAsksIsBelievedWhileEdgesHaveNoKey) {
-    auto web = pods(1);
-    auto behind = model();
-    behind.addressFrom = plan::AddressFrom::AnyHeader;
-    Balancer balancer(behind, {{"web", web}});
-    ask(balancer.port(),
-        {.from = "127.0.0.8", .headers = "X-Real-IP: 127.0.0.9\r\nX-Edge-Key: k\r\n"});
-    EXPECT_THAT(addressesSeen(pod(0)), testing::ElementsAre("127.0.0.9 127.0.0.9"));
 }
 
 TEST_F(BehindAnEdge, BothAnswerTheHealthPathOfACloudLoadBalancerThemselves) {

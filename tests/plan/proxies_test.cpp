@@ -6,6 +6,7 @@
 #include "plan/objects.h"
 #include "plan/proxy_policies.h"
 #include "plan/simulation.h"
+#include "plan/stateful/kept_template.h"
 
 namespace {
 
@@ -137,26 +138,75 @@ TEST(EdgeKey, IsMadeBeforeThePodsThatNeedIt) {
     }
     cluster.settle();
     EXPECT_THAT(cluster.last.secrets, IsEmpty());
-    // As an earlier operator has left it.
-    (*cluster.find("Deployment", "shop-edge"))["spec"]["template"]["spec"]["containers"][0].erase(
-        "env");
-    cluster.step();
-    EXPECT_EQ(cluster.last.secrets.size(), 1U);
 }
 
-TEST(EdgeKey, EdgesWithoutOneAreBelievedAsLongAsTheyServe) {
+TEST(EdgeKey, BalancersBelieveOnlyRequestsThatHaveIt) {
     Simulation cluster(app(kWeb, kBoth));
     cluster.settle();
-    const char* keyed = "set-src req.hdr(x-real-ip) if { req.hdr(x-edge-key) -m str";
-    EXPECT_THAT(balancerConfig(cluster), HasSubstr(keyed));
-    cluster.seen.children.push_back(edgePod("old"));
-    cluster.settle();
-    EXPECT_THAT(balancerConfig(cluster), HasSubstr("set-src req.hdr(x-real-ip)\n"));
-    EXPECT_THAT(balancerConfig(cluster), Not(HasSubstr(keyed)));
-    (*cluster.find("Pod", "old"))["spec"]["containers"] =
-        *base::parseJson(R"([{"name":"nginx","env":[{"name":"EDGE_KEY"}]}])");
-    cluster.settle();
-    EXPECT_THAT(balancerConfig(cluster), HasSubstr(keyed));
+    EXPECT_THAT(balancerConfig(cluster),
+                HasSubstr("set-src req.hdr(x-real-ip) if { req.hdr(x-edge-key) -m str"));
 }
+
+// The parameter is the name of a proxy's Deployment.
+class RunningProxies : public testing::TestWithParam<const char*> {
+  protected:
+    Json& running() { return *find(seen_, "Deployment", GetParam()); }
+
+    Json planned() const {
+        for (const auto& [object] : last_.intents) {
+            if (object["kind"] == "Deployment" && object["metadata"]["name"] == GetParam()) {
+                return object;
+            }
+        }
+        return nullptr;
+    }
+
+    // Applies a plan to the Deployment, and returns whether that replaces the pods.
+    bool rolls() {
+        const Json before = running()["spec"]["template"];
+        last_ = plan::planApp(shop_, seen_);
+        running()["spec"]["template"] = planned()["spec"]["template"];
+        return !base::sameJson(before, running()["spec"]["template"]);
+    }
+
+    api::ScalableApp shop_ = app(kWeb, kBoth);
+    plan::Observed seen_ = seenAfter(shop_);
+    plan::Plan last_;
+};
+
+TEST_P(RunningProxies, WithAnotherTemplateAreReplacedAndLeaveNoRestartPending) {
+    const Json current = running()["spec"]["template"];
+    for (const char* part : {"/spec/containers/0/image", "/spec/containers/0/command/2"}) {
+        running()["spec"]["template"][Json::json_pointer(part)] = "of the previous release";
+        // The previous release recorded these on a proxy's Deployment.
+        running()["metadata"]["annotations"].update({{"scalableapp.dev/template-hash", "other"},
+                                                     {"scalableapp.dev/restart-pending", "true"}});
+        EXPECT_TRUE(rolls()) << part;
+        EXPECT_TRUE(base::sameJson(running()["spec"]["template"], current)) << part;
+        EXPECT_EQ(condition(last_, "RestartPending"), nullptr) << part;
+        EXPECT_FALSE(plan::restartPending(planned())) << part;
+        EXPECT_EQ(base::intAt(planned(), "/spec/strategy/rollingUpdate/maxUnavailable"), 0);
+    }
+}
+
+TEST_P(RunningProxies, StayWhenTheyAreScaledOrPurged) {
+    ++shop_.loadBalancer.replicas;
+    ++shop_.cdn->replicasPerZone;
+    shop_.cdn->purgeToken = "again";
+    EXPECT_FALSE(rolls());
+}
+
+TEST_P(RunningProxies, RestartOnceForEachRequest) {
+    for (const char* request : {"true", "2027-01-01T00:00:00Z"}) {
+        running()["metadata"]["annotations"][plan::kRestartRequested] = request;
+        EXPECT_TRUE(rolls());
+        EXPECT_FALSE(rolls());
+    }
+    running()["metadata"]["annotations"].erase(plan::kRestartRequested);
+    EXPECT_FALSE(rolls());
+}
+
+INSTANTIATE_TEST_SUITE_P(Tiers, RunningProxies, testing::Values("shop-lb", "shop-edge"),
+                         [](const auto& one) { return one.index == 0 ? "loadBalancer" : "cdn"; });
 
 }  // namespace

@@ -46,7 +46,7 @@ void silence(test::World& world) {
 // An application with a load balancer that can be asked.
 void runBalanced(test::World& world, const Json& spec) {
     world.servePods();
-    world.answers["loadBalancer/responses/lb"] = {200, ""};
+    world.answers["loadBalancer/usage/lb"] = {200, R"({"maxConnections":9})"};
     world.answers["loadBalancer/servers/lb"] = {200, ""};
     world.answers["loadBalancer/version/lb"] = {200, ""};
     world.answers["loadBalancer/outliers/lb"] = {200, "reaches some idle"};

@@ -56,12 +56,10 @@ TEST_F(CountBook, WhatIsNewGoesIntoTheMetrics) {
 
 TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
     const auto counted = [&](std::chrono::seconds at, const std::string& pod, int good, int bad) {
-        const std::string series = "haproxy_frontend_http_responses_total{proxy=\"public\",code=";
+        const base::Json report{{"maxConnections", 9}, {"answered", good}, {"failed", bad}};
         return book.add(kCounted,
-                        {.id = "loadBalancer/responses/" + pod, .path = "", .tier = "loadBalancer"},
-                        {200, series + "\"2xx\"} " + std::to_string(good) + "\n" + series +
-                                  "\"5xx\"} " + std::to_string(bad) + "\n"},
-                        base::WallTime{} + at);
+                        {.id = "loadBalancer/usage/" + pod, .path = "", .tier = "loadBalancer"},
+                        {200, base::dumpJson(report)}, base::WallTime{} + at);
     };
     EXPECT_FALSE(counted(0s, "a", 0, 500)) << "errors from before the first reading";
     EXPECT_FALSE(counted(5s, "a", 1000, 504));
@@ -73,19 +71,16 @@ TEST_F(CountBook, OnlyTheStartAndTheEndOfManyErrorsNeedAReconcile) {
     EXPECT_TRUE(counted(60s, "a", 2000, 506)) << "b has not answered for long";
 }
 
-TEST_F(CountBook, ABalancerThatDoesNotTimeResponsesExportsNoZeros) {
+TEST_F(CountBook, TheTimedResponsesOfABalancerAreExported) {
     const auto reports = [&](const std::string& pod, const std::string& counts) {
         book.add(kCounted, {.id = "loadBalancer/usage/" + pod, .path = "", .tier = "loadBalancer"},
                  {200, R"({"maxConnections":9,"abandoned":0)" + counts + "}"}, {});
         return metrics.text();
     };
     const std::string labels = R"({name="shop",namespace="ns"} )";
-    auto text = reports("earlier", "");
+    reports("lb", R"(,"timed":5,"slow":1,"static":0)");
+    const auto text = reports("lb", R"(,"timed":9,"slow":3,"static":0)");
     EXPECT_THAT(text, HasSubstr("scalableapp_abandoned_requests_total" + labels + "0"));
-    EXPECT_THAT(text, Not(HasSubstr("_responses_total{")));
-    reports("current", R"(,"timed":5,"slow":1,"static":0)");
-    reports("earlier", "");
-    text = reports("current", R"(,"timed":9,"slow":3,"static":0)");
     EXPECT_THAT(text, HasSubstr("scalableapp_timed_responses_total" + labels + "9"));
     EXPECT_THAT(text, HasSubstr("scalableapp_slow_responses_total" + labels + "3"));
     EXPECT_THAT(text, HasSubstr("scalableapp_static_responses_total" + labels + "0"));

@@ -23,8 +23,5 @@
 - RestartOverdue
 - SequenceRunningOut
 - TransactionIdsRunningOut
-# Every application has them after an upgrade of the operator. RestartOverdue follows if they last.
-- BalancerConfigOutdated
-- EdgeConfigOutdated
 # It is advice about the manifest, which `check` gives.
 - NoResourceRequests

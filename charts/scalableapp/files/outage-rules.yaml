@@ -25,7 +25,7 @@
   expr: sum by (namespace, name, result) (recent_rate(scalableapp_requests_total))
 - record: scalableapp:requests_are_judged
   expr: sum by (namespace, name) (scalableapp:requests_by_result:rate1m) > 0
-# HAProxy's own counters stand in while no operator reports, and for load balancers before 0.8.
+# HAProxy's own counters stand in while no operator reports.
 # The operator's two older counters have the same labels, so `or` would drop the second without a label of its own.
 - record: scalableapp:errors:rate1m
   expr: >-
@@ -47,17 +47,12 @@
     scalableapp:errors:rate1m > 0.05
     or scalableapp:errors:rate1m and sum by (namespace, name) (recent_rate(scalableapp_abandoned_requests_total)) > 0
 # The last report stands during a change of the leader, because the node that took the site down may have had the operator too.
-# Load balancers of 0.7 count probes as successes, but do not time them: as many errors as timed requests mean that all pages fail,
-# if the other responses are few enough to be probes.
 - record: scalableapp:signs_of_outage
   expr: >-
     group by (namespace, name) (
       last_over_time(scalableapp:down[1m]) == 1
       or (last_over_time(scalableapp:down[15m]) == 1 unless on () leader_election_master_status{name="scalableapp-operator"} == 1)
-      or ((scalableapp:notable_errors:rate1m / scalableapp:requests:rate1m > 0.5
-          or abs(scalableapp:notable_errors:rate1m / sum by (namespace, name) (recent_rate(scalableapp_timed_responses_total)) - 1) < 0.2
-            and scalableapp:requests:rate1m - scalableapp:errors:rate1m < 10
-            unless scalableapp:requests_are_judged)
+      or (scalableapp:notable_errors:rate1m / scalableapp:requests:rate1m > 0.5
         unless on (namespace, name) scalableapp:errors_expected
         unless on (namespace, name) scalableapp:errors_of_canary))
 # With one scrape a minute, two cancelled exports look like two minutes of failures.

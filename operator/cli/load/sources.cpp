@@ -1,12 +1,12 @@
 #include "cli/load/sources.h"
 
-#include <charconv>
 #include <cmath>
 
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/pod.h"
 #include "base/json.h"
+#include "cli/common/decimal.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/redis_login.h"
 #include "cli/load/embedded.h"
@@ -41,11 +41,8 @@ Values numbersIn(std::string_view text, char separator) {
         if (at == std::string_view::npos || line.starts_with('#')) {
             continue;
         }
-        double value = 0;
-        const auto* last = line.data() + line.size();
-        const auto read = std::from_chars(line.data() + at + 1, last, value);
-        if (read.ec == std::errc() && read.ptr == last && std::isfinite(value)) {
-            out[std::string(line.substr(0, at))] = value;
+        if (const auto value = decimalNumber(line.substr(at + 1))) {
+            out[std::string(line.substr(0, at))] = *value;
         }
     }
     return out;
@@ -173,19 +170,18 @@ Values parseProxyUsage(const std::string& text) {
 }
 
 std::optional<Source> sourceOf(const base::Json& pod) {
-    const bool reportsUsage = !plan::annotationOf(pod, plan::kReportsUsageAnnotation).empty();
     const auto tier = labelOf(pod, api::kTierLabel);
     if (tier == plan::kEdgeTier) {
         return Source{.port = plan::kEdgeAdminPort,
                       .path = "/tally/",
                       .parse = parseEdge,
-                      .reportsUsage = reportsUsage};
+                      .reportsUsage = true};
     }
     if (tier == plan::kBalancerTier) {
         return Source{.port = plan::kBalancerAdminPort,
                       .path = "/metrics?scope=frontend&scope=backend",
                       .parse = parseHaproxy,
-                      .reportsUsage = reportsUsage};
+                      .reportsUsage = true};
     }
     if (tier == plan::kQueueTier) {
         return Source{

@@ -109,10 +109,6 @@ bool CanaryEvidence::allReachCanary() const {
            std::ranges::all_of(reports, [](const auto& report) { return report.servers > 0; });
 }
 
-bool CanaryEvidence::anyIsOutdated() const {
-    return std::ranges::any_of(reports, [](const auto& report) { return !report.draw; });
-}
-
 bool CanaryEvidence::allCount(int64_t draw) const {
     return allReport &&
            std::ranges::all_of(reports, [&](const auto& report) { return report.draw == draw; });
@@ -145,7 +141,7 @@ CanaryEvidence canaryEvidence(const api::ScalableApp& app, const Observed& obser
     out.reports = shareReports(observed);
     out.allReport = !out.reports.empty() && out.reports.size() >= sharePolls(observed).size() &&
                     innerEntryOf(app.serving(), observed) == kBalancerTier &&
-                    !out.anyIsOutdated() && !anyBalancerSendsMaintenancePage(observed);
+                    !anyBalancerSendsMaintenancePage(observed);
     out.deployment = findChild(observed, "Deployment", canaryName(app));
     if (out.deployment != nullptr) {
         out.request = applicableRequest(app, *out.deployment);

@@ -37,7 +37,6 @@ struct CanaryEvidence {
     bool shareInForce() const;
     bool anyReachesCanary() const;
     bool allReachCanary() const;
-    bool anyIsOutdated() const;  // it has the rules of operator 0.3
     bool allCount(int64_t draw) const;
     // Sums over the balancers. A balancer that ends takes its counts along.
     SideCounts countsOfTest(int64_t test) const;

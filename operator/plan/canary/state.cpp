@@ -38,9 +38,7 @@ void describeStart(const CanaryRecord& record, const CanaryEvidence& seen, base:
         out.progress = "waiting until the canary pods of an earlier release have stopped";
     } else {
         out.doing = kWaitingForBalancers;
-        out.progress = seen.anyIsOutdated()
-                           ? "waiting until the load balancers of an earlier operator are replaced"
-                           : kBalancersText;
+        out.progress = kBalancersText;
     }
     out.cause = seen.cause;
 }

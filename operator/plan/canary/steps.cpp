@@ -287,11 +287,10 @@ class CanarySteps {
         return false;
     }
 
-    // Outdated balancers are about to be replaced. Without the counts of replaced balancers, a
-    // failing release would look like an idle one.
+    // Without the counts of replaced balancers, a failing release would look like an idle one.
     bool losesCounts() const {
-        return seen_.anyIsOutdated() || (record_.doubt == kBadDraw && seen_.allReport &&
-                                         counted().ofNew.failed < record_.ofNew.failed);
+        return record_.doubt == kBadDraw && seen_.allReport &&
+               counted().ofNew.failed < record_.ofNew.failed;
     }
 
     void test() {

@@ -18,7 +18,6 @@
 #include "plan/common/served_bucket.h"
 #include "plan/common/timeouts.h"
 #include "plan/diff.h"
-#include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
 #include "plan/pod/web_health.h"
@@ -146,33 +145,8 @@ base::Result<Json> podTemplate(const ScalableApp& app, const NginxModel& model,
     auto done = withOverrides(std::move(out), app.cdn->overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kNginxConfigAnnotation] = nginxConfig(model);
-        (*done)["metadata"]["annotations"][kReportsUsageAnnotation] = "true";
     }
     return done;
-}
-
-// Edges up to 0.6 keep no connections, so that input must not replace them.
-bool predatesKeptConnections(const Json* running) {
-    const char* script = "/spec/template/spec/containers/0/command/2";
-    return running != nullptr &&
-           base::viewAt(*running, script).find("web-server.conf") == std::string_view::npos;
-}
-
-Json edgeInputs(const ScalableApp& app, NginxModel model, const Json* running) {
-    model.keepsConnections = model.keepsConnections && !predatesKeptConnections(running);
-    Json out =
-        templateInputs(withoutIdleTag(app.cdn->image), app.cdn->resources, app.cdn->overrides);
-    out[kImageIsDefault] = hasDefaultImage(app, "cdn");
-    out["config"] = nginxInputs(model);
-    out["drainSeconds"] = app.loadBalancer.drainSeconds;
-    return out;
-}
-
-bool edgesAreAdoptable(const ScalableApp& app, const NginxModel& model, const Json* running) {
-    const auto* pod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    return pod != nullptr && wasReadyWithThisSpec(app, "CDNReady") &&
-           haveEdgeKey(base::arrayAt(*pod, "/spec/containers")) &&
-           checksHealthPath(annotationOf(*pod, kNginxConfigAnnotation), model);
 }
 
 // Error: `overrides.podTemplatePatch` does not apply.
@@ -194,9 +168,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const EdgeGroup& group,
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    const auto* running = findChild(observed, "Deployment", group.name);
-    return withKeptTemplate(std::move(out), running, edgeInputs(app, model, running),
-                            ProxyTemplate{.adoptable = edgesAreAdoptable(app, model, running)});
+    return withRequestedRestart(std::move(out), findChild(observed, "Deployment", group.name));
 }
 
 // It goes with the app: no data depends on it.
@@ -204,13 +176,6 @@ SecretIntent edgeKeyOf(const ScalableApp& app) {
     Json out = childOf(app, "v1", "Secret", edgeKeyName(app), kEdgeTier);
     out["stringData"] = {{"key", "${password:edge}"}};
     return {.object = std::move(out)};
-}
-
-// Edges that an earlier operator made have none yet.
-bool keyMayBeMissing(const ScalableApp& app, const EdgeGroup& group, const Observed& observed) {
-    return secretMayBeMissing(observed, "Deployment", group.name, edgeKeyName(app)) ||
-           !haveEdgeKey(base::arrayAt(*findChild(observed, "Deployment", group.name),
-                                      "/spec/template/spec/containers"));
 }
 
 Json edgeBudget(const ScalableApp& app) {
@@ -239,18 +204,6 @@ std::optional<Cause> shadowedPath(const api::Cdn& cdn) {
     return std::nullopt;
 }
 
-// For pods of a template that an earlier operator rendered. A value from `overrides` stays.
-void markEdgesEvictable(const Observed& observed, TierIntents& out) {
-    for (const auto* pod : readyPodsOf(childrenOf(observed, kEdgeTier))) {
-        const auto* annotations = base::at(*pod, "/metadata/annotations");
-        if (annotations != nullptr && annotations->contains(kNginxConfigAnnotation) &&
-            !annotations->contains(kEdgeEvictionAnnotation)) {
-            out.annotations.push_back(
-                annotationPatch(*pod, kEdgeEvictionAnnotation, kEdgeScratchVolumes));
-        }
-    }
-}
-
 TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     out.problem = shadowedPath(*app.cdn);
@@ -260,7 +213,7 @@ TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     auto epoch = epochOf(app, observed).value;
     auto groups = edgeGroups(app);
     if (std::any_of(groups.begin(), groups.end(), [&](const EdgeGroup& group) {
-            return keyMayBeMissing(app, group, observed);
+            return secretMayBeMissing(observed, "Deployment", group.name, edgeKeyName(app));
         })) {
         out.secrets.push_back(edgeKeyOf(app));
     }
@@ -288,7 +241,6 @@ TierIntents cdnIntents(const ScalableApp& app, const Observed& observed) {
     }
     // Not by the Deployment's template: that would be a rollout.
     annotatePods(observed, kEdgeTier, kEpochAnnotation, epoch, out);
-    markEdgesEvictable(observed, out);
     return out;
 }
 
@@ -340,27 +292,8 @@ bool edgesServe(const ScalableApp&, const Observed& observed) {
     });
 }
 
-bool hasAskedConfig(const ScalableApp& app, const Observed& observed, const Json& pod) {
-    const auto has = annotationOf(pod, kNginxConfigAnnotation);
-    const auto keepsIt = [&](const EdgeGroup& group) {
-        auto asked = deploymentOf(app, group, "", observed);
-        return asked && annotationOf((*asked)["spec"]["template"], kNginxConfigAnnotation) == has;
-    };
-    return has == nginxConfig(edgeModel(app)) || std::ranges::any_of(edgeGroups(app), keepsIt);
-}
-
-std::optional<Warning> earlierConfigWarning(const ScalableApp& app, const Observed& observed) {
-    // A ReplicaSet keeps a copy of the annotations that its Deployment once had.
-    const bool kept = std::ranges::any_of(childrenOf(observed, kEdgeTier), [](const Json* child) {
-        return base::viewAt(*child, "/kind") == "Deployment" && restartPending(*child);
-    });
-    if (!kept) {
-        return std::nullopt;
-    }
-    return Warning{
-        .reason = "EdgeConfigOutdated",
-        .message = "the edges run the configuration of an earlier operator; to update them: " +
-                   restartAdvice(app, kEdgeTier)};
+bool hasAskedConfig(const ScalableApp& app, const Json& pod) {
+    return annotationOf(pod, kNginxConfigAnnotation) == nginxConfig(edgeModel(app));
 }
 
 Tier cdnTier() {

@@ -25,8 +25,6 @@ bool edgesCurrent(const api::ScalableApp& app, const Observed& observed);
 // Any pod at all that is ready.
 bool edgesServe(const api::ScalableApp& app, const Observed& observed);
 // Whether a pod was made with the configuration that the spec asks for.
-bool hasAskedConfig(const api::ScalableApp& app, const Observed& observed, const base::Json& pod);
-// Set while edges keep the configuration that an earlier operator gave them.
-std::optional<Warning> earlierConfigWarning(const api::ScalableApp& app, const Observed& observed);
+bool hasAskedConfig(const api::ScalableApp& app, const base::Json& pod);
 
 }  // namespace plan

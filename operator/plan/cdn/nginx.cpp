@@ -10,7 +10,6 @@
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/filled.h"
 #include "plan/common/timeouts.h"
-#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -246,52 +245,6 @@ std::string fittedIntoAnnotation(std::string config) {
 
 int64_t spareMiB(const api::Cdn& cdn) {
     return cdn.cacheSizeMiB / 4 + 512;
-}
-
-base::Json nginxInputs(const NginxModel& model) {
-    using base::Json;
-    const auto& cdn = model.cdn;
-    Json out{{"healthPath", model.healthPath},
-             {"healthHeaders", pairsAsInput(model.healthHeaders)},
-             {"originSeconds", model.originSeconds},
-             {"behindController", model.behindController},
-             {"requestLogs", model.requestLogs},
-             {"ownHealthPath", model.ownHealthPath},
-             {"marksSharedRequests", model.marksSharedRequests},
-             {"marksPriority", model.marksPriority},
-             {"bucketPath", model.bucketPath},
-             {"publicPrefixes", model.publicPrefixes},
-             {"cacheSizeMiB", cdn.cacheSizeMiB},
-             {"staleIfError", cdn.staleIfErrorSeconds},
-             {"staleWhileRevalidate", cdn.staleWhileRevalidateSeconds}};
-    for (const auto& path : cdn.paths) {
-        const auto& key = path.cacheKey;
-        out["paths"].push_back(Json::array({path.match, path.ttlSeconds, path.clientTTLSeconds,
-                                            path.negativeTTLSeconds, key.headers,
-                                            key.query ? Json(*key.query) : Json()}));
-        if (path.ttlFromOrigin || path.compress || !path.bypassCookies.empty()) {
-            out["paths"].back().push_back(
-                Json::array({path.ttlFromOrigin, path.compress, path.bypassCookies}));
-        }
-    }
-    if (model.trustedProxies) {
-        out["trustedProxies"] = *model.trustedProxies;
-    }
-    if (model.keepsConnections) {
-        out["keepsConnections"] = true;
-    }
-    if (model.replacesForwardedFor) {
-        out["forwardedFor"] = "Replace";
-    }
-    for (const auto& origin : cdn.origins) {
-        out["origins"].push_back(Json::array({origin.name, origin.host, origin.port}));
-    }
-    return out;
-}
-
-bool checksHealthPath(const std::string& config, const NginxModel& model) {
-    return std::ranges::none_of(model.cdn.origins, &api::CdnOrigin::isWeb) ||
-           config.find(".sock:" + uriWord(model.healthPath)) != std::string::npos;
 }
 
 std::string nginxConfig(const NginxModel& model) {

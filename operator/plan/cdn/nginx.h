@@ -33,7 +33,6 @@
 #include <string>
 
 #include "api/cdn.h"
-#include "base/json.h"
 #include "plan/common/limits.h"
 #include "plan/common/proxy_limits.h"
 
@@ -72,14 +71,6 @@ struct NginxModel {
 };
 
 std::string nginxConfig(const NginxModel& model);
-
-// The values of the model that shape the configuration. Running edges get only what is listed
-// (stateful/kept_template.h).
-base::Json nginxInputs(const NginxModel& model);
-
-// Whether a configuration has the model's health path, which follows the serving release and so
-// changes without a new generation of the spec.
-bool checksHealthPath(const std::string& config, const NginxModel& model);
 
 // For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
 std::string nginxStart(const std::string& webHost);

@@ -230,7 +230,7 @@ void tellOfStale(const ScalableApp& app, const ExtraCondition& now, TierState& o
 std::optional<Cause> deadOrigin(const ScalableApp& app, const Observed& observed,
                                 const std::vector<Edge>& said) {
     auto asked = saidBy(childrenOf(observed, kEdgeTier), said,
-                        [&](const Json& pod) { return hasAskedConfig(app, observed, pod); });
+                        [&](const Json& pod) { return hasAskedConfig(app, pod); });
     const auto& origins = app.cdn->origins;
     for (size_t i = 0; i < origins.size() && !asked.empty(); ++i) {
         bool dead = std::none_of(asked.begin(), asked.end(),
@@ -362,10 +362,8 @@ TierState cdnState(const ScalableApp& app, const Observed& observed) {
         {"edgesOnEpoch", std::to_string(purge.onEpoch) + "/" + std::to_string(purge.all)},
         {"entry", isEntry ? "Edge" : "Past"}};
     out.singlePoints = singlePoints(observed, wanted);
-    for (const auto& warning : {earlierConfigWarning(app, observed), untestedNginx(observed)}) {
-        if (warning) {
-            out.warnings.push_back(*warning);
-        }
+    if (auto warning = untestedNginx(observed)) {
+        out.warnings.push_back(std::move(*warning));
     }
     out.endpoints = {{"origin", "http://" + originName(app) + "." + app.namespace_ + ".svc"}};
     if (auto state = stale(app, observed, said)) {

@@ -4,7 +4,7 @@
 //   if (limits.memoryMiB < limits.safeMiB) { ... }
 //
 // A request can fill several buffers, so the limit on requests always fits the memory. The limits on
-// connections and streams are never lower than those of release 0.4, which ignored the memory.
+// connections and streams have a floor that holds with any memory.
 // tests/bench/capacity measures the costs. Thread safety: pure functions.
 #pragma once
 

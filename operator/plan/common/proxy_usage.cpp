@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <chrono>
 
-#include "plan/common/annotations.h"
 #include "plan/common/polls.h"
 #include "plan/common/requeue.h"
 
@@ -55,8 +54,8 @@ std::string proxyUsageDigest(const PodAnswer& answer) {
            (usage.version.empty() ? "" : " " + usage.version);
 }
 
-bool proxyRefusedLately(const Observed& observed, const std::string& key) {
-    const auto counts = observed.countedLately.find(key);
+bool proxyRefusedLately(const Observed& observed, const std::string& pod) {
+    const auto counts = observed.countedLately.find(pod);
     return counts != observed.countedLately.end() && counts->second.contains("refused") &&
            counts->second.at("refused") > 0;
 }
@@ -76,12 +75,11 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
                    .refused = figure("/refused"),
                    .abandoned = figure("/abandoned"),
                    .shed = figure("/shed"),
+                   .timed = figure("/timed"),
+                   .slow = figure("/slow"),
+                   .replaced = figure("/static"),
                    .interrupted = figure("/interrupted") > 0,
                    .version = base::textAt(*report, "/version")};
-    if (base::intAt(*report, "/timed")) {
-        out.judged = JudgedResponses{
-            .timed = figure("/timed"), .slow = figure("/slow"), .replaced = figure("/static")};
-    }
     if (base::intAt(*report, "/answered")) {
         out.outcomes = requestOutcomesIn(*report);
     }
@@ -89,11 +87,8 @@ std::optional<ProxyUsage> proxyUsageIn(const std::string& body) {
     return out;
 }
 
-std::vector<PodRequest> proxyUsagePolls(std::vector<const base::Json*> pods,
+std::vector<PodRequest> proxyUsagePolls(const std::vector<const base::Json*>& pods,
                                         const std::string& tier, int64_t port) {
-    std::erase_if(pods, [](const base::Json* pod) {
-        return annotationOf(*pod, kReportsUsageAnnotation).empty();
-    });
     return pollEach(pods, {.id = tier + kProxyUsagePath,
                            .port = port,
                            .path = kProxyUsagePath,
@@ -114,16 +109,11 @@ std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
     return out;
 }
 
-std::string usageCountsKey(const std::string& pod) {
-    return pod + kProxyUsagePath;
-}
-
 void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out) {
     std::string finding;
     ProxyUsage limits;
     for (const auto& [pod, usage] : proxyUsageByPod(observed, words.tier)) {
-        if (proxyRefusedLately(observed, pod) ||
-            proxyRefusedLately(observed, usageCountsKey(pod))) {
+        if (proxyRefusedLately(observed, pod)) {
             finding = pod + " refuses requests, because it has reached";
             limits = usage;
             // No answer changes when the refusals are no longer recent.

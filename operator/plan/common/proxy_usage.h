@@ -19,16 +19,8 @@
 namespace plan {
 
 inline constexpr const char* kProxyUsagePath = "/usage";
-// On the pods that have the report. Those of 0.4 do not.
-inline constexpr const char* kReportsUsageAnnotation = "scalableapp.dev/reports-usage";
 inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
 inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
-
-struct JudgedResponses {
-    int64_t timed = 0;
-    int64_t slow = 0;      // of those
-    int64_t replaced = 0;  // by a static response with a status below 500
-};
 
 // A site that gets no further request for so long no longer counts as hanging.
 inline constexpr std::chrono::milliseconds kHungRequestsKept = std::chrono::minutes(10);
@@ -77,23 +69,22 @@ struct ProxyUsage {
     int64_t refused = 0;    // requests beyond `maxRequests`
     int64_t abandoned = 0;  // by visitors after a long wait
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
-    std::optional<JudgedResponses> judged = {};    // from 0.7 on
-    std::optional<RequestOutcomes> outcomes = {};  // from 0.8 on
+    int64_t timed = 0;      // compared with `monitoring.slowMilliseconds`
+    int64_t slow = 0;       // of the timed ones
+    int64_t replaced = 0;   // by a static response with a status below 500
+    std::optional<RequestOutcomes> outcomes = {};
     bool interrupted = false;  // it sends the maintenance page for `web.rollout: Recreate`
-    std::string version = {};  // of an edge's nginx, from 0.8 on
+    std::string version = {};  // of an edge's nginx
 };
 
 // Empty: the text is not such a report.
 std::optional<ProxyUsage> proxyUsageIn(const std::string& body);
 
-std::vector<PodRequest> proxyUsagePolls(std::vector<const base::Json*> pods,
+std::vector<PodRequest> proxyUsagePolls(const std::vector<const base::Json*>& pods,
                                         const std::string& tier, int64_t port);
 
 std::map<std::string, ProxyUsage> proxyUsageByPod(const Observed& observed,
                                                   const std::string& tier);
-
-// The key of the report's counts in Tier::counts. The pod's own name has those of another poll.
-std::string usageCountsKey(const std::string& pod);
 
 struct FullProxyWords {
     const char* tier;

@@ -26,9 +26,8 @@ std::string shareTime(base::WallTime time) {
 std::string shareDigest(const PodAnswer& answer) {
     const auto report = shareReportIn(answer).value_or(ShareReport{.test = -1});
     std::string out;
-    for (const int64_t number :
-         {report.test, report.draw.value_or(-1), report.percent, report.servers,
-          report.ofNew.failed, report.ofNew.slow, report.ofNew.rejected}) {
+    for (const int64_t number : {report.test, report.draw, report.percent, report.servers,
+                                 report.ofNew.failed, report.ofNew.slow, report.ofNew.rejected}) {
         out += std::to_string(number) + " ";
     }
     const auto& [ofNew, ofOld] = report.ofDraw;
@@ -41,7 +40,6 @@ std::string shareDigest(const PodAnswer& answer) {
 
 }  // namespace
 
-// Balancers of operator 0.3 read only the first line, and ignore it if it has more fields.
 std::string shareText(const CanaryShare& share) {
     return shareTime(share.expiry) + " " + std::to_string(share.test) + ":" +
            std::to_string(share.percent) + ":" + std::to_string(share.slowMilliseconds) + ":" +
@@ -85,7 +83,7 @@ std::optional<ShareReport> shareReportIn(const PodAnswer& answer) {
                        .servers = countAt(&*body, "/servers"),
                        .ofNew = visitorCountsAt(*body, "/new"),
                        .ofOld = visitorCountsAt(*body, "/old"),
-                       .draw = base::intAt(*body, "/draw/id"),
+                       .draw = countAt(&*body, "/draw/id"),
                        .ofDraw = {.ofNew = visitorCountsAt(*body, "/draw/new"),
                                   .ofOld = visitorCountsAt(*body, "/draw/old")}};
 }

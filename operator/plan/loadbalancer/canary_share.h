@@ -59,7 +59,7 @@ struct ShareReport {
     int64_t servers = 0;  // canary pods that pass this balancer's health check
     VisitorCounts ofNew = {};
     VisitorCounts ofOld = {};
-    std::optional<int64_t> draw = {};  // empty: the balancer has the rules of operator 0.3
+    int64_t draw = 0;  // that `ofDraw` belongs to
     SideCounts ofDraw = {};
 };
 

@@ -1,18 +1,15 @@
 #include "plan/loadbalancer/errors.h"
 
-#include <charconv>
+#include <algorithm>
 #include <optional>
-#include <string_view>
 
 #include "api/condition.h"
 #include "plan/common/children.h"
 #include "plan/common/maintenance.h"
-#include "plan/common/polls.h"
 #include "plan/common/proxy_usage.h"
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/loadbalancer/hang.h"
-#include "plan/loadbalancer/haproxy/config.h"
 #include "plan/loadbalancer/load_balancer.h"
 #include "plan/loadbalancer/outliers.h"
 #include "plan/recreate/stop.h"
@@ -22,11 +19,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr const char* kResponsesPoll = "loadBalancer/responses";
-constexpr std::string_view kResponsesSeries =
-    R"(haproxy_frontend_http_responses_total{proxy="public",code=")";
-constexpr std::string_view kBucketSeries =
-    R"(haproxy_backend_http_responses_total{proxy="bucket",code=")";
 constexpr int64_t kHighPercent = 5;
 constexpr int64_t kFewestErrors = 3;
 // The errors of a database failover stay in the counting window for up to 35 s.
@@ -37,55 +29,18 @@ constexpr auto kWhileErrorsLast = 10s;
 constexpr auto kWhileRequestsHang = 5s;
 constexpr auto kReleaseIsRecent = 15min;
 
-void addSeries(std::string_view text, std::string_view series, const char* responses,
-               const char* errors, Counts& out) {
-    for (size_t at = text.find(series); at != std::string_view::npos;
-         at = text.find(series, at + 1)) {
-        auto rest = text.substr(at + series.size());
-        rest = rest.substr(0, rest.find('\n'));
-        const auto digits = rest.substr(rest.rfind(' ') + 1);
-        int64_t count = 0;
-        std::from_chars(digits.data(), digits.data() + digits.size(), count);
-        out[responses] += count;
-        out[errors] += rest.starts_with("5xx") ? count : 0;
-    }
-}
-
-// The bucket's counters stay apart: a difference could fall, which would look like a restart.
-Counts responsesIn(std::string_view text) {
-    Counts out{{"responses", 0}, {"errors", 0}};
-    addSeries(text, kResponsesSeries, "responses", "errors", out);
-    addSeries(text, kBucketSeries, "bucketResponses", "bucketErrors", out);
-    return out;
-}
-
 int64_t counterIn(const Counts& counts, const char* name) {
     const auto found = counts.find(name);
     return found == counts.end() ? 0 : found->second;
 }
 
-// Load balancers before 0.8 have only HAProxy's own counters, which include probes.
-bool hasOutcomes(const Counts& counts) {
-    return counterIn(counts, "answered") + counterIn(counts, "failed") +
-               counterIn(counts, "probes") >
-           0;
-}
-
 int64_t webErrorsIn(const Counts& counts) {
-    if (hasOutcomes(counts)) {
-        return counterIn(counts, "failed") - counterIn(counts, "bucketFailed");
-    }
-    return std::max<int64_t>(0, counterIn(counts, "errors") - counterIn(counts, "bucketErrors")) +
-           counterIn(counts, "abandoned") + counterIn(counts, "static");
+    return counterIn(counts, "failed") - counterIn(counts, "bucketFailed");
 }
 
 int64_t webResponsesIn(const Counts& counts) {
-    if (hasOutcomes(counts)) {
-        return webErrorsIn(counts) + counterIn(counts, "answered") -
-               counterIn(counts, "bucketAnswered");
-    }
-    return std::max<int64_t>(0,
-                             counterIn(counts, "responses") - counterIn(counts, "bucketResponses"));
+    return webErrorsIn(counts) + counterIn(counts, "answered") -
+           counterIn(counts, "bucketAnswered");
 }
 
 // By the kinds of failure that were counted.
@@ -104,16 +59,19 @@ int64_t errorPercentOf(const Counts& counts) {
     return responses <= 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
 }
 
+// The recent counts of the balancers that answer, except those that send the maintenance page.
 Counts countedByBalancers(const Observed& observed) {
+    const auto reports = proxyUsageByPod(observed, kBalancerTier);
     Counts out;
-    for (const auto& answer : answersTo(observed, kResponsesPoll)) {
-        for (const auto& key : {answer.first, usageCountsKey(answer.first)}) {
-            if (const auto found = observed.countedLately.find(key);
-                found != observed.countedLately.end()) {
-                for (const auto& [name, count] : found->second) {
-                    out[name] += count;
-                }
-            }
+    for (const auto* pod : readyPodsOf(childrenOf(observed, kBalancerTier))) {
+        const auto name = base::textAt(*pod, "/metadata/name");
+        const auto found = observed.countedLately.find(name);
+        if (found == observed.countedLately.end() || !reports.contains(name) ||
+            servesMaintenancePage(*pod)) {
+            continue;
+        }
+        for (const auto& [counter, count] : found->second) {
+            out[counter] += count;
         }
     }
     return out;
@@ -210,32 +168,13 @@ ExtraCondition highErrorRate(const api::ScalableApp& app, const Observed& observ
 
 }  // namespace
 
-std::vector<PodRequest> errorPolls(const Observed& observed, bool withBucket) {
-    auto pods = readyPodsOf(childrenOf(observed, kBalancerTier));
-    std::erase_if(pods, [](const base::Json* pod) { return servesMaintenancePage(*pod); });
-    return pollEach(pods, {.id = kResponsesPoll,
-                           .port = kBalancerAdminPort,
-                           .path = withBucket ? "/metrics?scope=frontend&scope=backend"
-                                              : "/metrics?scope=frontend",
-                           .within = 1s,
-                           .expects = std::string(kResponsesSeries),
-                           .mostBytes = kMostMetricsBytes,
-                           .digest = ignoreBody,
-                           .hasCounts = true});
-}
-
 std::map<std::string, Counts> responseCounts(const Observed& observed) {
     std::map<std::string, Counts> out;
-    for (const auto& [pod, answer] : answersTo(observed, kResponsesPoll)) {
-        out[pod] = responsesIn(answer->body);
-    }
     for (const auto& [pod, usage] : proxyUsageByPod(observed, kBalancerTier)) {
-        auto& counts = out[usageCountsKey(pod)];
-        counts = {{"refused", usage.refused}, {"abandoned", usage.abandoned}, {"shed", usage.shed}};
-        if (const auto& judged = usage.judged) {
-            counts.insert(
-                {{"timed", judged->timed}, {"slow", judged->slow}, {"static", judged->replaced}});
-        }
+        auto& counts = out[pod];
+        counts = {{"refused", usage.refused}, {"abandoned", usage.abandoned},
+                  {"shed", usage.shed},       {"timed", usage.timed},
+                  {"slow", usage.slow},       {"static", usage.replaced}};
         if (const auto& outcomes = usage.outcomes) {
             counts.insert({{"answered", outcomes->answered},
                            {"failed", outcomes->failed},

@@ -23,7 +23,6 @@
 #include "plan/loadbalancer/errors.h"
 #include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/loadbalancer/haproxy/config.h"
-#include "plan/loadbalancer/haproxy/inputs.h"
 #include "plan/loadbalancer/haproxy/maintenance.h"
 #include "plan/loadbalancer/haproxy/pods.h"
 #include "plan/loadbalancer/haproxy/retry.h"
@@ -34,7 +33,6 @@
 #include "plan/loadbalancer/slots.h"
 #include "plan/loadbalancer/state.h"
 #include "plan/loadbalancer/versions.h"
-#include "plan/pod/image_name.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/user_ids.h"
 #include "plan/pod/web_pods.h"
@@ -187,7 +185,6 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
     auto done = withOverrides(std::move(out), app.loadBalancer.overrides, labels);
     if (done) {
         (*done)["metadata"]["annotations"][kBalancerConfigAnnotation] = haproxyConfig(model);
-        (*done)["metadata"]["annotations"][kReportsUsageAnnotation] = "true";
         if (!routes.empty()) {
             (*done)["metadata"]["annotations"][kRoutesAnnotation] = routesText(routes);
         }
@@ -210,33 +207,6 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
     return done;
 }
 
-Json balancerInputs(const ScalableApp& app, const HaproxyModel& model,
-                    const std::vector<std::string>& zones) {
-    const auto& spec = app.loadBalancer;
-    Json out = templateInputs(withoutIdleTag(spec.image), spec.resources, spec.overrides);
-    out[kImageIsDefault] = hasDefaultImage(app, "loadBalancer");
-    out["config"] = haproxyInputs(model);
-    out["drainSeconds"] = spec.drainSeconds;
-    out["zones"] = zones;
-    out["maintenancePage"] =
-        app.maintenance.enabled || model.interruptionRetryAfter ? app.maintenance.page : "";
-    return out;
-}
-
-bool balancersAreAdoptable(const ScalableApp& app, const HaproxyModel& model, const Json& pod,
-                           const Json* running) {
-    const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    return runningPod != nullptr && wasReadyWithThisSpec(app, "LoadBalancerReady") &&
-           annotationOf(pod, kRoutesAnnotation) == annotationOf(*runningPod, kRoutesAnnotation) &&
-           releasedConfigFits(annotationOf(*runningPod, kBalancerConfigAnnotation), model);
-}
-
-bool canJudgeCanary(const HaproxyModel& model, const Json* runningPod) {
-    return runningPod != nullptr &&
-           annotationOf(*runningPod, kCanaryScriptAnnotation) == canaryScript() &&
-           countsCanaryAsToday(annotationOf(*runningPod, kBalancerConfigAnnotation), model);
-}
-
 // Error: `overrides.podTemplatePatch` does not apply.
 base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed,
                                 const Handover& handover) {
@@ -245,7 +215,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
     const auto routes = routesToWorkers(app, observed);
     const auto* running = findChild(observed, "Deployment", balancerName(app));
     const auto* runningPod = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    auto model = balancerModel(app, served, routes, observed);
+    auto model = balancerModel(app, served, routes);
     settleSlots(runningPod == nullptr ? "" : annotationOf(*runningPod, kBalancerConfigAnnotation),
                 model);
     auto pod = podTemplate(app, model, zones, routes);
@@ -260,12 +230,7 @@ base::Result<Json> deploymentOf(const ScalableApp& app, const Observed& observed
         {"strategy",
          {{"type", "RollingUpdate"}, {"rollingUpdate", {{"maxUnavailable", 0}, {"maxSurge", 1}}}}},
         {"template", std::move(*pod)}};
-    const auto* canary = findChild(observed, "Deployment", canaryName(app));
-    const ProxyTemplate proxy{
-        .adoptable = balancersAreAdoptable(app, model, out["spec"]["template"], running),
-        .mustBeCurrent =
-            countAt(canary, "/spec/replicas") > 0 && !canJudgeCanary(model, runningPod)};
-    return withKeptTemplate(std::move(out), running, balancerInputs(app, model, zones), proxy);
+    return withRequestedRestart(std::move(out), running);
 }
 
 Json budgetOf(const ScalableApp& app) {
@@ -333,7 +298,6 @@ bool balancersServe(const ScalableApp& app, const Observed& observed) {
 
 std::vector<PodRequest> balancerPolls(const ScalableApp& app, const Observed& observed) {
     auto out = circuitPolls(app, observed);
-    std::ranges::move(errorPolls(observed, hasOwnBucket(app)), std::back_inserter(out));
     std::ranges::move(proxyUsagePolls(readyPodsOf(childrenOf(observed, kBalancerTier)),
                                       kBalancerTier, kBalancerAdminPort),
                       std::back_inserter(out));

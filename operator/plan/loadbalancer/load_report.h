@@ -35,7 +35,7 @@ std::vector<PodRequest> loadPolls(const Observed& observed);
 std::optional<LoadReport> loadReportIn(const PodAnswer& answer);
 
 // Rejected requests have arrived too. Served are those that a pod answered with a status below 500.
-// Empty for the balancers of 0.5 and earlier.
+// Empty: the answer has no such totals.
 std::optional<RequestTotals> requestTotalsIn(const PodAnswer& answer);
 
 }  // namespace plan

@@ -7,6 +7,7 @@
 #include "plan/common/web_groups.h"
 #include "plan/loadbalancer/haproxy/canary.h"
 #include "plan/loadbalancer/haproxy/pods.h"
+#include "plan/loadbalancer/haproxy/regions.h"
 #include "plan/loadbalancer/haproxy/warm_up.h"
 #include "plan/pod/web_health.h"
 #include "plan/release/candidate.h"
@@ -39,13 +40,6 @@ HaproxyPool poolOf(const ScalableApp& app, const std::string& zone, int64_t most
     return out;
 }
 
-AddressFrom addressFrom(const ScalableApp& app, const Observed& observed) {
-    if (!app.cdn) {
-        return AddressFrom::Connection;
-    }
-    return edgesHaveKey(observed) ? AddressFrom::HeaderOfEdges : AddressFrom::AnyHeader;
-}
-
 HaproxyCanary canaryPoolOf(const ScalableApp& app) {
     auto check = healthCheckOf(app.candidate());
     return {.pool = {.name = kCanaryBackend,
@@ -59,7 +53,7 @@ HaproxyCanary canaryPoolOf(const ScalableApp& app) {
 }  // namespace
 
 HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
-                           const std::vector<WorkerRoute>& routes, const Observed& observed) {
+                           const std::vector<WorkerRoute>& routes) {
     auto check = healthCheckOf(app);
     HaproxyModel model{.app = app.name,
                        .pools = {},
@@ -70,7 +64,7 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .balancers = app.loadBalancer.replicas,
                        .resilience = app.resilience,
                        .idleSeconds = idleSeconds(app),
-                       .addressFrom = addressFrom(app, observed),
+                       .behindEdges = app.cdn.has_value(),
                        .forwarding = forwardingOf(app),
                        .requestLogs = app.monitoring.requestLogs,
                        .ownHealthPath = app.loadBalancer.healthPath,

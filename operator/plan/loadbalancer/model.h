@@ -1,4 +1,4 @@
-// The values of the spec and the cluster from which HAProxy's configuration is written.
+// The values of the spec from which HAProxy's configuration is written.
 // Thread safety: a pure function.
 #pragma once
 
@@ -16,6 +16,6 @@ namespace plan {
 using ZonesServed = std::vector<std::pair<std::string, int64_t>>;
 
 HaproxyModel balancerModel(const api::ScalableApp& app, const ZonesServed& served,
-                           const std::vector<WorkerRoute>& routes, const Observed& observed);
+                           const std::vector<WorkerRoute>& routes);
 
 }  // namespace plan

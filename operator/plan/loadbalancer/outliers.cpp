@@ -32,7 +32,6 @@ constexpr size_t kMostOutliersNamed = 4;
 struct OutlierFinding {
     bool takenOut = false;
     bool slow = false;
-    bool proven = false;
 };
 
 struct OutlierReport {
@@ -46,7 +45,6 @@ struct Outlier {
     const Json* pod = nullptr;
     std::string fault;       // a sentence with the pod's name
     bool confirmed = false;  // it may be replaced
-    bool proven = true;      // false: it may merely be busy
 };
 
 OutlierReport parseOutlierReport(const PodAnswer& answer) {
@@ -56,13 +54,12 @@ OutlierReport parseOutlierReport(const PodAnswer& answer) {
         if (kind == "reaches") {
             out.reaches = subject;
             out.idle = detail == "idle";
-        } else if (kind == "out" || kind == "proven") {
+        } else if (kind == "out" || kind == "suspect") {
             auto address = subject.substr(0, subject.rfind(':'));
             std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
             auto& finding = out.findings[address];
             finding.takenOut = finding.takenOut || kind == "out";
             finding.slow = detail == "slow";
-            finding.proven = finding.proven || kind == "proven" || !finding.slow;
         }
     }
     return out;
@@ -109,7 +106,6 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
     const auto address = base::textAt(pod, "/status/podIP");
     const OutlierFinding* finding = nullptr;
     bool agreed = true;
-    bool proven = false;
     for (const auto& report : reports) {
         const auto found = report.findings.find(address);
         if (found == report.findings.end()) {
@@ -117,7 +113,6 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
         } else {
             finding = &found->second;
             agreed = agreed && finding->takenOut;
-            proven = proven || finding->proven;
         }
     }
     if (finding == nullptr) {
@@ -127,8 +122,7 @@ std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierRepo
                    .fault = "web pod " + base::textAt(pod, "/metadata/name") +
                             (finding->slow ? " responds far more slowly than its peers"
                                            : " fails far more requests than its peers"),
-                   .confirmed = agreed && proven,
-                   .proven = proven};
+                   .confirmed = agreed};
 }
 
 std::vector<Outlier> outliersOf(const Observed& observed) {
@@ -260,7 +254,7 @@ void replaceOutliers(const api::ScalableApp& app, const Observed& observed, Json
 std::string outlierCausingErrors(const Observed& observed) {
     for (const auto& outlier : outliersOf(observed)) {
         // A confirmed web pod gets no requests.
-        if (outlier.proven && (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier)) {
+        if (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier) {
             return outlier.fault;
         }
     }

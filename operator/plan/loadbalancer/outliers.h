@@ -5,10 +5,8 @@
 //
 //   reaches some busy             some, none or unknown; busy or idle
 //   out 10.0.0.7:8080 failing     out or suspect; failing or slow
-//   proven 10.0.0.7:8080 failing  follows each finding
 //
-// Balancers of 0.4 never say `proven`. They report mere suspicions, which are ignored, and take out
-// a busy pod as `slow`, which is therefore not deleted.
+// Groups with another first word are ignored.
 //
 // Thread safety: pure functions.
 #pragma once

@@ -15,6 +15,8 @@
 namespace plan {
 namespace {
 
+// Room for the backends of 16 zones.
+constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
 constexpr const char* kServersPoll = "loadBalancer/servers";
 
 // Of the backend `web`, or of each zone's.

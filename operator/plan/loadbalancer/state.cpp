@@ -12,7 +12,6 @@
 #include "plan/loadbalancer/servers.h"
 #include "plan/loadbalancer/versions.h"
 #include "plan/routing.h"
-#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -120,16 +119,10 @@ TierState balancerState(const ScalableApp& app, const Observed& observed) {
     reportErrors(app, observed, out);
     reportBalancersWithoutServers(app, observed, out);
     reportOutliers(app, observed, out);
-    reportBalancerVersions(app, observed, out);
+    reportBalancerVersions(observed, out);
     warnOfFullProxies(
         observed,
         {.tier = kBalancerTier, .reason = kBalancerNearlyFull, .replicasField = "replicas"}, out);
-    if (workload.deployment != nullptr && restartPending(*workload.deployment)) {
-        out.warnings.push_back({.reason = "BalancerConfigOutdated",
-                                .message = "the load balancers run the configuration of an earlier "
-                                           "operator; to update them: " +
-                                           restartAdvice(app, kBalancerTier)});
-    }
     return out;
 }
 

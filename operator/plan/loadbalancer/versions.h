@@ -1,4 +1,4 @@
-// The version of HAProxy that the load balancers run, and the warnings that depend on it.
+// The version of HAProxy that the load balancers run.
 //
 // Thread safety: pure functions.
 #pragma once
@@ -11,8 +11,7 @@ namespace plan {
 
 std::vector<PodRequest> balancerVersionPolls(const Observed& observed);
 
-// Warns of a series that was not tested, and of an earlier operator's configuration that loses
-// requests on the version that runs.
-void reportBalancerVersions(const api::ScalableApp& app, const Observed& observed, TierState& out);
+// Warns of a series that was not tested.
+void reportBalancerVersions(const Observed& observed, TierState& out);
 
 }  // namespace plan

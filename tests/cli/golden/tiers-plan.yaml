@@ -372,9 +372,6 @@ metadata:
     app.kubernetes.io/managed-by: scalableapp-operator
     scalableapp.dev/app: shop
     scalableapp.dev/tier: loadBalancer
-  annotations:
-    scalableapp.dev/template-inputs: 73da08c2628bfd82
-    scalableapp.dev/template-hash: ba559c7cadfdb41d
 spec:
   selector:
     matchLabels:
@@ -400,7 +397,6 @@ spec:
       annotations:
         scalableapp.dev/haproxy.cfg: |
           (left out)
-        scalableapp.dev/reports-usage: "true"
         scalableapp.dev/web-pods.lua: |
           (left out)
         scalableapp.dev/retry.lua: |
@@ -594,8 +590,6 @@ metadata:
     scalableapp.dev/zone: z1
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: 71330a1cd13e25fe
-    scalableapp.dev/template-hash: 484dba322dddabf9
 spec:
   selector:
     matchLabels:
@@ -624,7 +618,6 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: cache,tmp
         scalableapp.dev/nginx.conf: |
           (left out)
-        scalableapp.dev/reports-usage: "true"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -779,8 +772,6 @@ metadata:
     scalableapp.dev/zone: z2
   annotations:
     scalableapp.dev/epoch: 1a15a339-890536a4
-    scalableapp.dev/template-inputs: 71330a1cd13e25fe
-    scalableapp.dev/template-hash: ab1ac2cb658ee895
 spec:
   selector:
     matchLabels:
@@ -809,7 +800,6 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: cache,tmp
         scalableapp.dev/nginx.conf: |
           (left out)
-        scalableapp.dev/reports-usage: "true"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -160,13 +160,14 @@ TEST_P(BucketInHaproxy, ItsErrorsAreNotRetriedAndAreNotThoseOfTheWebTier) {
     EXPECT_EQ(shareOf(balancer).ofNew, plan::VisitorCounts{});
     EXPECT_EQ(balancer.get("/").status, 200);
     EXPECT_THAT(balancer.admin("/circuit").body, HasSubstr("opened_total 0\n"));
-    const plan::Counts expected{
-        {"responses", 21}, {"errors", 20}, {"bucketResponses", 20}, {"bucketErrors", 20}};
-    EXPECT_TRUE(soon([&] { return countsOf(balancer, true) == expected; }))
-        << testing::PrintToString(countsOf(balancer, true));
-    EXPECT_FALSE(plan::hasHighErrorRate(expected));
-    EXPECT_TRUE(plan::hasHighErrorRate(
-        {{"responses", 999}, {"errors", 3}, {"bucketResponses", 990}, {"bucketErrors", 0}}));
+    plan::Counts counts;
+    EXPECT_TRUE(soon([&] {
+        counts = countsOf(balancer);
+        return counts["answered"] == 1 && counts["failed"] == 20 && counts["bucketFailed"] == 20;
+    })) << testing::PrintToString(counts);
+    EXPECT_FALSE(plan::hasHighErrorRate(counts));
+    EXPECT_TRUE(
+        plan::hasHighErrorRate({{"answered", 996}, {"failed", 3}, {"bucketAnswered", 990}}));
 }
 
 TEST_P(BucketInHaproxy, ItIsServedWhileTheBreakerIsOpen) {

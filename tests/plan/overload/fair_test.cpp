@@ -135,8 +135,8 @@ TEST_P(FairInHaproxy, StarvedRequestsAreNoErrorsOfThePods) {
     stream.wait();
     EXPECT_EQ(balancer.get("/").body, "ok");
     EXPECT_THAT(balancer.admin("/circuit").body, HasSubstr("opened_total 0\n"));
-    EXPECT_TRUE(soon([&] { return countsOf(balancer)["responses"] == 4; }));
-    EXPECT_EQ(countsOf(balancer)["errors"], GetParam() == "Everything" ? 0 : 1) << "the visitor";
+    EXPECT_TRUE(soon([&] { return countsOf(balancer)["failed"] == 1; })) << "the visitor";
+    EXPECT_EQ(countsOf(balancer)["static"], GetParam() == "Everything" ? 1 : 0);
 }
 
 TEST_P(FairInHaproxy, FailingOrMissingPodsStillOpenTheBreaker) {
@@ -216,7 +216,7 @@ TEST_P(FairInHaproxy, WithoutAControllerForwardedAddressesAreIgnored) {
 
 TEST_P(FairInHaproxy, EdgesFetchForVisitorsFirstAndNobodyElseCanClaimThat) {
     auto behindEdges = queueing();
-    behindEdges.addressFrom = plan::AddressFrom::HeaderOfEdges;
+    behindEdges.behindEdges = true;
     behindEdges.resilience.bulkhead->maxPendingRequests = 100;
     const Balancer balancer(behindEdges, {{"web", pods(1)}});
     plan::NginxModel nginx{.app = "shop", .webHost = "127.0.0.1", .marksPriority = true};
@@ -284,7 +284,7 @@ class CrawlerInHaproxy : public Queueing {
         EXPECT_GT(outcome.crawlsServed, 4) << "more than the slots that were free at first";
         EXPECT_GT(outcome.crawlsTurnedAway, 0);
         EXPECT_THAT(circuit_, HasSubstr("opened_total 0\n"));
-        EXPECT_EQ(counts_["errors"], 0);
+        EXPECT_EQ(counts_.at("failed"), 0);
     }
 
     std::string circuit_;

@@ -78,7 +78,7 @@ TEST(ProxyLimits, ANearlyFullPodIsAWarningWithTheFieldToRaise) {
             warningsAt(R"("connections":80)"),
             AllOf(HasSubstr("full uses 80 %"), HasSubstr(tier + ".resources.limits.memory")));
         EXPECT_THAT(warningsAt(R"("crowded":1)"), HasSubstr("full uses 80 %"));
-        seen.countedLately[tier == "cdn" ? "full" : "full/usage"] = {{"refused", 1}};
+        seen.countedLately["full"] = {{"refused", 1}};
         EXPECT_THAT(warningsAt(R"("connections":1)"), HasSubstr("full refuses requests"));
     }
 }

@@ -67,13 +67,9 @@ class Queueing : public Balancing, public testing::WithParamInterface<std::strin
     }
 
     // What the operator would count for `HighErrorRate`.
-    static plan::Counts countsOf(const Balancer& balancer, bool withBucket = false) {
-        auto pod = edgePod("lb");
-        pod["metadata"]["labels"]["scalableapp.dev/tier"] = "loadBalancer";
-        pod["status"]["podIP"] = "127.0.0.1";
-        plan::Observed seen{.children = {pod}, .now = {}};
-        const auto poll = plan::errorPolls(seen, withBucket).at(0);
-        seen.answers[poll.id] = {200, balancer.admin(poll.path).body};
+    static plan::Counts countsOf(const Balancer& balancer) {
+        plan::Observed seen{.children = {}, .now = {}};
+        seen.answers["loadBalancer/usage/lb"] = {200, balancer.admin("/usage").body};
         return plan::responseCounts(seen)["lb"];
     }
 

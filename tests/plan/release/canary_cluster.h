@@ -144,9 +144,7 @@ class CanaryCluster : public testing::Test {
                   {"servers", podsReady_ && reachable_ ? 1 : 0},
                   {"new", countsOf(new_)},
                   {"old", countsOf(old_)}};
-        if (!outdated_) {
-            body["draw"] = {{"id", draw_}, {"new", countsOf(new_)}, {"old", countsOf(old_)}};
-        }
+        body["draw"] = {{"id", draw_}, {"new", countsOf(new_)}, {"old", countsOf(old_)}};
         return base::dumpJson(body);
     }
 
@@ -156,7 +154,6 @@ class CanaryCluster : public testing::Test {
     bool podsReady_ = true;
     bool reachable_ = true;
     bool silent_ = false;
-    bool outdated_ = false;  // the balancers have the rules of operator 0.3
     int restarts_ = 0;
     std::vector<std::string> events_;
 

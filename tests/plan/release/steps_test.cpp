@@ -354,18 +354,10 @@ TEST_F(CanarySteps, TheNextTestWaitsUntilThePodsOfAWithdrawnReleaseHaveStopped) 
     EXPECT_EQ(recordedStep(), "Testing");
 }
 
-TEST_F(CanarySteps, BalancersOfAnEarlierOperatorPromoteNothing) {
+TEST_F(CanarySteps, TheShareHasTheFormThatBalancersOfThePreviousReleaseRead) {
     begin();
     test();
-    EXPECT_THAT(share(), testing::ContainsRegex("^[0-9]+ [0-9]+:25:1000:[0-9]+\n"))
-        << "they read this line";
-    outdated_ = true;
-    pass(40s);
-    EXPECT_EQ(recordedStep() + share() + " " + reason(), "Starting WaitingForBalancers");
-    outdated_ = false;
-    steps();
-    pass(20s);
-    EXPECT_EQ(recordedStep(), "Testing") << "it gets its full time";
+    EXPECT_THAT(share(), testing::ContainsRegex("^[0-9]+ [0-9]+:25:1000:[0-9]+\n"));
 }
 
 TEST_F(CanarySteps, AProlongedTestSaysWhy) {

@@ -55,7 +55,7 @@ struct Scene {
 
 class SimulatedShop {
   public:
-    // Without totals, the balancers are those of 0.5, and so is the scaler.
+    // Without totals, the scaler sees only the requests in flight.
     SimulatedShop(Scene scene, unsigned seed, bool hasTotals)
         : scene_(std::move(scene)),
           hasTotals_(hasTotals),

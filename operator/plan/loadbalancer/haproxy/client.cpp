@@ -15,7 +15,7 @@ namespace plan {
 namespace {
 
 std::string clientSourceRules(const HaproxyModel& model) {
-    if (model.addressFrom == AddressFrom::Connection) {
+    if (!model.behindEdges) {
         // Whatever stands before the entries of the trusted proxies is the client's claim.
         const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
         if (proxies == 0) {
@@ -32,8 +32,7 @@ std::string clientSourceRules(const HaproxyModel& model) {
     }
     const auto withKey =
         std::string(" if { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
-    return "    http-request set-src req.hdr(x-real-ip)" +
-           (model.addressFrom == AddressFrom::HeaderOfEdges ? withKey : "") +
+    return "    http-request set-src req.hdr(x-real-ip)" + withKey +
            "\n    http-request del-header x-edge-key\n";
 }
 

@@ -253,7 +253,7 @@ std::string entryRules(const HaproxyModel& model) {
         requestLogRules(model),
         kStrictHeaderNames,
         // It reads the edges' key, which the address rules delete.
-        fair ? fairEdgeRules(model.addressFrom) : "",
+        fair && model.behindEdges ? fairEdgeRules() : "",
         clientAddressRules(model),
         // The page covers every destination below.
         maintenanceRules(model),
@@ -390,10 +390,9 @@ std::string checkRules(const HaproxyModel& model) {
 // A retry's budget may forbid sending a GET again. Clients other than edges repeat a request
 // themselves if their kept connection is closed.
 std::string reuseRules(const HaproxyModel& model) {
-    const bool behindEdges = model.addressFrom != AddressFrom::Connection;
     return filled(withoutComments(kLoadbalancerHaproxyReuseCfg),
                   {{"mode", model.resilience.retry ? "safe" : "always"},
-                   {"condition", behindEdges ? "" : " { http_first_req }"}});
+                   {"condition", model.behindEdges ? "" : " { http_first_req }"}});
 }
 
 std::string backendSection(const HaproxyModel& model, const std::string& name,

@@ -48,9 +48,6 @@ struct HaproxyPool {
     int64_t slots = 8;    // the most pods there may be
 };
 
-// Who tells where a visitor is.
-enum class AddressFrom { Connection, AnyHeader, HeaderOfEdges };
-
 // The pods of a release under test, which may be checked in another way than the others.
 struct HaproxyCanary {
     HaproxyPool pool;
@@ -89,7 +86,7 @@ struct HaproxyModel {
     int64_t balancers = 2;
     api::Resilience resilience = {};
     int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
-    AddressFrom addressFrom = AddressFrom::Connection;
+    bool behindEdges = false;  // a request with the edges' key names the visitor's address
     std::optional<Forwarding> forwarding = {};
     bool requestLogs = false;
     std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none

@@ -18,17 +18,11 @@ bool ordersFairly(const api::Resilience& resilience) {
     return resilience.bulkhead && resilience.bulkhead->fair;
 }
 
-std::string fairEdgeRules(AddressFrom from) {
-    if (from == AddressFrom::Connection) {
-        return "";
-    }
+std::string fairEdgeRules() {
     const std::string header = kEdgePriorityHeader;
-    std::string out =
-        "    http-request set-var(txn.first) int(1) if { req.hdr(" + header + ") -m found }";
-    if (from == AddressFrom::HeaderOfEdges) {
-        out += std::string(" { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
-    }
-    return out + "\n    http-request del-header " + header + "\n";
+    return "    http-request set-var(txn.first) int(1) if { req.hdr(" + header +
+           ") -m found } { req.hdr(x-edge-key) -m str \"${" + kEdgeKeyVariable +
+           "}\" }\n    http-request del-header " + header + "\n";
 }
 
 std::string fairRankRules(const HaproxyModel& model) {

@@ -15,8 +15,8 @@ namespace plan {
 
 bool ordersFairly(const api::Resilience& resilience);
 
-// For the public frontend, while the edges' key is still in the request.
-std::string fairEdgeRules(AddressFrom from);
+// For the public frontend behind edges, while their key is still in the request.
+std::string fairEdgeRules();
 // For the public frontend, before the rules of the breaker and of the canary.
 std::string fairRankRules(const HaproxyModel& model);
 // For a backend with pods, whose queue takes `pending` requests.

@@ -263,8 +263,7 @@ local function report_of(now)
     local findings = {}
     for address, pod in pairs(pods) do
         if pod.out_until or has_evidence_against(pod, now) then
-            local finding = (" %s %s "):format(address, pod.fault)
-            table.insert(findings, (pod.out_until and "out" or "suspect") .. finding .. "proven" .. finding)
+            table.insert(findings, ("%s %s %s "):format(pod.out_until and "out" or "suspect", address, pod.fault))
         end
     end
     table.sort(findings)
