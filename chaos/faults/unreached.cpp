@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kEdgeTier = "CDN";
 
 bool isSentTo(const run::Status& status, const std::string& tier) {
-    // Runs of 0.6 have no such list.
+    // A stored run may have no such list.
     return status.requestTiers.empty()
                ? tier == "Web" || tier == "LoadBalancer" || tier == kEdgeTier
                : std::ranges::count(status.requestTiers, tier) > 0;

@@ -12,7 +12,7 @@ namespace chaos::findings {
 std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Status& status,
                             const faults::Fault* fault);
 
-// Of a run with a verdict. `app`: null if it is not known, as for a stored run of 0.7.
+// Of a run with a verdict. `app`: null if it is not known, as for a run that stored no caveats.
 std::vector<std::string> caveatsOf(const api::ChaosExperimentSpec& spec, const run::Status& status,
                                    const faults::Fault* fault, const topology::App* app);
 

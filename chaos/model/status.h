@@ -255,7 +255,7 @@ struct Measurements {
     std::optional<int64_t> failoverMilliseconds;  // until another pod was the primary
     // From the first failed request until visitors were answered well again.
     std::optional<int64_t> firstGoodMilliseconds;
-    std::optional<ErrorMeasure> errors;  // empty: a run of an earlier release
+    std::optional<ErrorMeasure> errors;  // empty: the run stored none
     std::optional<Undecided> undecided;
     std::vector<Bound> bounds;
     std::vector<ZoneMeasure> zones;                    // those that lost a pod
@@ -440,9 +440,8 @@ struct Status {
     int64_t webPodsBefore = 0;         // that served at the intent
     std::vector<PodChange> podChanges = {};
     std::vector<Backlog> backlogs = {};
-    std::optional<Recovery> recovery =
-        {};                              // empty: the fault is not over, or a run of 0.7 or earlier
-    std::vector<Finding> findings = {};  // the worst first
+    std::optional<Recovery> recovery = {};  // empty: the fault is not over, or the run stored none
+    std::vector<Finding> findings = {};     // the worst first
     std::vector<std::string> caveats = {};  // why the verdict may say less than it seems to
 
     bool operator==(const Status&) const = default;

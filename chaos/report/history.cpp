@@ -47,7 +47,7 @@ std::vector<base::Json> filtered(std::vector<base::Json> runs, const Keep& keep)
     return runs;
 }
 
-// For a baseline that 0.6 has stored without a digest: the retained runs are the only evidence.
+// For a baseline that was stored without a digest: the retained runs are the only evidence.
 bool wasCurrentExperimentAt(base::WallTime at, const base::Json& schedule,
                             const std::vector<base::Json>& runs) {
     const auto isCurrent = [&](const base::Json& run) {

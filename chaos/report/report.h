@@ -18,7 +18,7 @@ namespace chaos::report {
 // `run`: the whole ChaosRun as the API server gave it; works for one that is still going on.
 base::Json document(const base::Json& run);
 
-// Those of the status. For a run of 0.7 or earlier, which stored none, they are worked out again.
+// Those of the status. For a run that stored none, they are worked out again.
 std::vector<std::string> caveatsOf(const base::Json& run);
 
 // The document's `warning`, which every format shows before the verdict; empty if it has none.

@@ -177,7 +177,7 @@ class RunRecord {
     }
 
     void notify(const base::Json& finished, const std::vector<std::string>& newFindings) {
-        // The runs that are found after an upgrade from 0.5 are no news.
+        // A stored status without `timingHash` has no record of the runs that were already reported.
         if (!now_.notifies || base::at(now_.schedule, "/status/timingHash") == nullptr) {
             return;
         }

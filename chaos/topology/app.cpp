@@ -32,10 +32,7 @@ std::vector<std::string> primariesThatSteppedDown(const base::Json& app) {
     std::vector<std::string> out;
     for (const auto& warning : base::arrayAt(app, "/status/warnings")) {
         if (base::viewAt(warning, "/reason") == "PrimarySteppedDown") {
-            // Operators before 0.8 name the pod only in the message.
-            const auto message = base::textAt(warning, "/message");
-            out.push_back(
-                base::textAt(warning, "/pod", message.substr(0, message.find(" stepped down"))));
+            out.push_back(base::textAt(warning, "/pod"));
         }
     }
     return out;

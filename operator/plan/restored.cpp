@@ -69,7 +69,7 @@ bool lacksRestoredSet(const Plan& plan, const Observed& observed,
     });
 }
 
-// Up to 0.4 the release store has no namespace, but PostgreSQL's and Redis's templates do.
+// A backup's release store may lack the namespace, which PostgreSQL's and Redis's templates have.
 std::string namespaceInTemplate(const Json& set) {
     const auto* pod = base::at(set, "/spec/template");
     if (base::viewAt(set, "/kind") != "StatefulSet" || pod == nullptr) {

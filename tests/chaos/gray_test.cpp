@@ -108,7 +108,6 @@ TEST(FreezeRun, SparesAPrimaryThatMayNotStepDownAgain) {
     };
     EXPECT_TRUE(isSpared({{"pod", "shop-pg-0"}, {"message", "any words"}}));
     EXPECT_FALSE(isSpared({{"pod", "shop-pg-s1-0"}}));
-    EXPECT_TRUE(isSpared({{"message", "shop-pg-0 stepped down as primary"}})) << "operator 0.7";
 }
 
 TEST(FreezeRun, AKilledInjectorIsFollowedByAThawAndThenByADelete) {

@@ -88,14 +88,6 @@ TEST_F(JobRuns, AFailureStandsUntilARunSucceeds) {
     EXPECT_EQ(told(), "1 job on schedule");
 }
 
-TEST_F(JobRuns, ThatAreStuckWithoutADeadlineAreEnded) {
-    start("report-1", kWithoutNode);
-    (*plan_test::find(seen, "Job"))["spec"].erase("activeDeadlineSeconds");
-    EXPECT_THAT(look().removals, IsEmpty());
-    seen.now += 60s;
-    EXPECT_THAT(look().removals, ElementsAre(Field(&plan::Removal::name, "report-1")));
-}
-
 TEST_F(JobRuns, FinishWhenTheirJobIsRemoved) {
     start("report-1", kRunning);
     look();

@@ -25,13 +25,9 @@ const kube::ResourceType& jobType() {
     return *reconcile::childType("batch/v1", "Job");
 }
 
-std::string whySourceEnded(const api::ScalableApp& source, const Json& pod) {
+std::string whySourceEnded(const Json& pod) {
     const auto end = api::mainContainerStatus(pod).exit;
     const std::string message = end ? end->message : "";
-    if (message.contains("No module named")) {
-        return "the database's pods are of an earlier operator: kubectl scalableapp restart " +
-               source.name + " -n " + source.namespace_ + " --tier database";
-    }
     constexpr size_t kLongest = 400;
     return message.empty()
                ? podState(pod)
@@ -122,7 +118,7 @@ base::Result<std::string> SourceJob::awaitPod() const {
                 return textAt(pod, "/metadata/name");
             }
             if (!plan::isActivePod(pod)) {
-                return base::fail("the backup cannot be restored: " + whySourceEnded(app, pod));
+                return base::fail("the backup cannot be restored: " + whySourceEnded(pod));
             }
             state = podState(pod);
             if (base::viewAt(pod, "/status/phase") == "Running") {

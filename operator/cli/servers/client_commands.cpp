@@ -16,10 +16,9 @@ constexpr const char* kPsqlSettings =
     R"(PSQL_HISTORY=/dev/null; )";
 // The application can set a search_path for its database in which its own now() comes first.
 constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
-// The files follow a rotation. Pods of the first release have only the variables.
-constexpr const char* kAsApplication =
-    R"sh(export PGUSER="$(cat /bindings/database/username 2>/dev/null || echo "$APPLICATION_USERNAME")" )sh"
-    R"sh(PGPASSWORD="$(cat /bindings/database/password 2>/dev/null || echo "$APPLICATION_PASSWORD")"; )sh";
+// The files follow a rotation.
+constexpr const char* kAsApplication = R"sh(export PGUSER="$(cat /bindings/database/username)" )sh"
+                                       R"sh(PGPASSWORD="$(cat /bindings/database/password)"; )sh";
 
 struct ClientProgram {
     std::string kind;  // of the server

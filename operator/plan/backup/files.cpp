@@ -107,7 +107,6 @@ std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observ
     return std::nullopt;
 }
 
-// A sidecar of 0.3 does not report `largestFolder`.
 void warnOfManyFiles(const api::ScalableApp& app, const Observed& observed, const Json& report,
                      TierState& out) {
     constexpr int64_t kBaseBytes = int64_t{128} << 20;

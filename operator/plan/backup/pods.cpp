@@ -126,9 +126,7 @@ base::Result<Json> rehearsalPod(const Cluster& db, const std::string& image,
                                 const Observed& observed) {
     const auto& backup = *db.spec.backup;
     auto secrets = bucketMounts(db);
-    if (!bundleSignsApart(db, observed)) {
-        secrets.push_back({.name = "ca", .secret = databaseCaName(db.app)});
-    } else if (!backup.bucket) {
+    if (!backup.bucket) {
         secrets.push_back({.name = "restore-ca", .secret = databaseCaName(db.app)});
     }
     return bundlePod(

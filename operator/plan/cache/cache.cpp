@@ -4,7 +4,6 @@
 
 #include "plan/cache/changes.h"
 #include "plan/cache/default_image.h"
-#include "plan/cache/limits.h"
 #include "plan/cache/objects.h"
 #include "plan/cache/pods.h"
 #include "plan/cache/sets.h"
@@ -24,20 +23,11 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// A template of the first release recorded no inputs, so a change of the spec is found by comparing.
-bool keepsTemplate(const SetView& view, const Json& pod) {
-    const auto* running =
-        view.statefulSet == nullptr ? nullptr : base::at(*view.statefulSet, "/spec/template");
-    return running == nullptr || !isOfFirstRelease(*running) || !specChangedSince(*running, pod);
-}
-
 Json redisSet(const ScalableApp& app, const CacheSet& set, const SetView& view,
               const std::vector<std::string>& addresses, const Json& pod) {
-    return statefulSet(app, memberSetOf(set), view,
-                       {.replicas = set.replicas,
-                        .pod = pod,
-                        .keepsTemplate = keepsTemplate(view, pod),
-                        .inputs = cachePodInputs(app, set, addresses)});
+    return statefulSet(
+        app, memberSetOf(set), view,
+        {.replicas = set.replicas, .pod = pod, .inputs = cachePodInputs(app, set, addresses)});
 }
 
 std::optional<Cause> persistenceProblem(const ScalableApp& app, const CacheSet& set,
@@ -119,7 +109,6 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         const auto view = observeSet(members, observed);
         // Each set has its own quorum, so a missing member of one blocks no drain of the other.
         out.objects.push_back(memberBudget(app, members, app.name + "-" + set.type));
-        addLimitCommands(set, observed, out);
         const auto* there = statefulSetOf(set, observed);
         if (set.members > 1 && addresses.empty()) {
             // The Services come first: the next reconcile has their addresses.

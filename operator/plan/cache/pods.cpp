@@ -280,14 +280,4 @@ Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
     return out;
 }
 
-bool specChangedSince(const Json& running, const Json& wanted) {
-    auto changed = [&](const char* name) {
-        return podVariable(running, name).value_or("") != podVariable(wanted, name).value_or("");
-    };
-    return std::ranges::any_of(std::array{"MEMBERS", "MEMORY_MIB", "EVICTION", "PARAMETERS"},
-                               changed) ||
-           podVariable(wanted, "FAILOVER_SECONDS") !=
-               std::to_string(api::Cache().failoverAfterSeconds);
-}
-
 }  // namespace plan

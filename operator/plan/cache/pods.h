@@ -23,8 +23,4 @@ base::Result<base::Json> cachePod(const api::ScalableApp& app, const CacheSet& s
 base::Json cachePodInputs(const api::ScalableApp& app, const CacheSet& set,
                           const std::vector<std::string>& addresses);
 
-// Whether `wanted` differs in those values from `running`, a template of the first release, which
-// recorded no inputs.
-bool specChangedSince(const base::Json& running, const base::Json& wanted);
-
 }  // namespace plan

@@ -4,7 +4,6 @@
 #include <iterator>
 #include <sstream>
 
-#include "plan/cache/limits.h"
 #include "plan/cache/writes.h"
 #include "plan/common/children.h"
 
@@ -121,10 +120,6 @@ std::optional<std::string> podVariable(const Json& pod, const std::string& name)
     return std::nullopt;
 }
 
-bool isOfFirstRelease(const Json& pod) {
-    return podVariable(pod, "MEMORY_MIB") && !podVariable(pod, "FAILOVER_SECONDS");
-}
-
 Login operatorLogin(const CacheSet& set, const Observed& observed) {
     return hasSeparateLogins(set, observed) ? Login{.user = "admin", .purpose = set.type + "-admin"}
                                             : Login{.user = "default", .purpose = set.type};
@@ -181,9 +176,7 @@ std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& obser
                                .path = "/members"});
             }
         }
-        for (const auto& more : {limitPolls(set, observed), writePolls(app, set, observed)}) {
-            out.insert(out.end(), more.begin(), more.end());
-        }
+        std::ranges::move(writePolls(app, set, observed), std::back_inserter(out));
     }
     return out;
 }

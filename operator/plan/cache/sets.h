@@ -75,9 +75,6 @@ std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& obser
 // A variable of the Redis container of a pod or a pod template. Empty if it comes from a Secret.
 std::optional<std::string> podVariable(const base::Json& pod, const std::string& name);
 
-// Whether a pod or a pod template has the scripts of the first release.
-bool isOfFirstRelease(const base::Json& pod);
-
 // Whether administration, replication and Sentinel have their own logins. A set keeps what it was
 // created with, because old and new members have to log in to each other during a rolling restart.
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed);

@@ -70,10 +70,9 @@ void addMaskSettings(const SettingsInput& given, DynamicSettings& out) {
     }
 }
 
-// A member with the bundle of 0.3 has no such tag, and is not waited for.
 bool primaryHasMasking(const ScalableApp& app, const Observed& observed, const char* state) {
     const auto tags = primaryTags(clusterOf(app), observed);
-    return tags && (tags->masking.empty() || tags->masking == state);
+    return tags && tags->masking == state;
 }
 
 CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {

@@ -116,8 +116,7 @@ std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& s
 }
 
 std::string bundleImage(const Cluster& db, const Observed& observed) {
-    if (const auto* members = findChild(observed, "StatefulSet", db.name());
-        members != nullptr && hasDuties(*members)) {
+    if (const auto* members = findChild(observed, "StatefulSet", db.name())) {
         for (const auto& container :
              base::arrayAt(*members, "/spec/template/spec/initContainers")) {
             if (base::viewAt(container, "/name") == kInstallContainer) {
@@ -126,12 +125,6 @@ std::string bundleImage(const Cluster& db, const Observed& observed) {
         }
     }
     return newestBundleImage(observed);
-}
-
-bool bundleSignsApart(const Cluster& db, const Observed& observed) {
-    const auto* members = findChild(observed, "StatefulSet", db.name());
-    return members == nullptr || !hasDuties(*members) ||
-           !annotationOf(members->at("spec").at("template"), kBundleAnnotation).empty();
 }
 
 Json bundleSettingsOf(const Json& workload) {

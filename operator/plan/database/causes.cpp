@@ -26,27 +26,15 @@ bool hadTimeToConnect(const std::string& since, base::WallTime now) {
 
 }  // namespace
 
-std::optional<std::chrono::milliseconds> untilCausesChange(
-    const api::ScalableApp& app, const std::vector<const base::Json*>& readyPods,
-    base::WallTime now) {
-    std::optional<std::chrono::milliseconds> out;
-    auto waitFrom = [&](const std::string& since) {
-        base::WallTime begin;
-        if (base::parseTime(since, begin) && now < begin + kTimeToConnect) {
-            sooner(out, untilAfter(begin + kTimeToConnect, now));
-        }
-    };
-    for (const char* type : {kDatabaseCondition, kReplicationCondition}) {
-        const auto* condition = api::findCondition(app.conditions, type);
-        if (condition == nullptr || condition->status != api::kFalse) {
-            continue;
-        }
-        waitFrom(condition->lastTransitionTime);
-        for (const auto* pod : readyPods) {
-            waitFrom(base::textAt(*api::conditionOf(*pod, "Ready"), "/lastTransitionTime"));
-        }
+std::optional<std::chrono::milliseconds> untilCausesChange(const api::ScalableApp& app,
+                                                           base::WallTime now) {
+    const auto* ready = api::findCondition(app.conditions, kDatabaseCondition);
+    base::WallTime since;
+    if (ready == nullptr || ready->status != api::kFalse ||
+        !base::parseTime(ready->lastTransitionTime, since) || now >= since + kTimeToConnect) {
+        return std::nullopt;
     }
-    return out;
+    return untilAfter(since + kTimeToConnect, now);
 }
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster) {
@@ -239,32 +227,6 @@ std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCl
                      app.namespace_ + " annotate --overwrite pod " + best->name + " " +
                      kPromoteAnnotation + "=" + kAcceptDataLoss + "`",
                  .since = ""};
-}
-
-std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
-                                  const std::vector<const base::Json*>& readyPods,
-                                  base::WallTime now) {
-    const auto* healthy = api::findCondition(app.conditions, kReplicationCondition);
-    if (cluster.primary() == nullptr || healthy == nullptr || healthy->status != api::kFalse ||
-        !hadTimeToConnect(healthy->lastTransitionTime, now)) {
-        return std::nullopt;
-    }
-    for (const auto* pod : readyPods) {
-        const auto* member = cluster.find(base::textAt(*pod, "/metadata/name"));
-        auto readySince = base::textAt(*api::conditionOf(*pod, "Ready"), "/lastTransitionTime");
-        if (member != nullptr && member != cluster.primary() && member->state == "running" &&
-            hadTimeToConnect(readySince, now)) {
-            return Cause{.reason = "StandbyCannotFollow",
-                         .subject = member->name,
-                         .detail = "it receives no WAL from " + cluster.primary()->name +
-                                   "; if its log says that the WAL was removed, let it clone the "
-                                   "primary again: `kubectl -n " +
-                                   app.namespace_ + " delete pvc/data-" + member->name + " pod/" +
-                                   member->name + " --wait=false`",
-                         .since = ""};
-        }
-    }
-    return std::nullopt;
 }
 
 }  // namespace plan

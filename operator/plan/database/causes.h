@@ -45,14 +45,8 @@ std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCl
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now);
 
-// A standby with an older bundle, which stays ready although it receives no WAL.
-std::optional<Cause> stuckStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
-                                  const std::vector<const base::Json*>& readyPods,
-                                  base::WallTime now);
-
-// When noSafeStandby() or stuckStandby() may report a cause although nothing else has changed.
-std::optional<std::chrono::milliseconds> untilCausesChange(
-    const api::ScalableApp& app, const std::vector<const base::Json*>& readyPods,
-    base::WallTime now);
+// When noSafeStandby() may report a cause although nothing else has changed.
+std::optional<std::chrono::milliseconds> untilCausesChange(const api::ScalableApp& app,
+                                                           base::WallTime now);
 
 }  // namespace plan

@@ -128,25 +128,7 @@ void promote(const Cluster& db, const SetView& view, const Observed& observed,
     }
 }
 
-// Patroni writes the annotation `status`, so this pod has passed its init container before. Its
-// replacement has not, and is therefore never replaced for the same reason.
-bool isStranded(const Json& pod) {
-    if (api::isDeleting(pod) || annotationOf(pod, "status").empty()) {
-        return false;
-    }
-    const auto install = api::containerStatus(pod, kInstallContainer);
-    return !api::containerStatus(pod, kPostgresContainer).running &&
-           ((install.exit && install.exit->code == 1) ||
-            install.waitingReason == "CrashLoopBackOff");
-}
-
 }  // namespace
-
-std::vector<const Json*> strandedMembers(const SetView& view) {
-    auto out = view.pods;
-    std::erase_if(out, [](const Json* pod) { return !isStranded(*pod); });
-    return out;
-}
 
 int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster) {
     if (view.statefulSet == nullptr) {

@@ -32,10 +32,6 @@ struct DatabaseStep {
 // of the primary never has to go to a member that leaves as well.
 int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster);
 
-// Pods whose init container cannot run again after a node reboot, as that of the first release. No
-// server runs in them, so all of them can be replaced at once.
-std::vector<const base::Json*> strandedMembers(const SetView& view);
-
 // `size`: the number of members to end with. A primary that is next to be scaled away switches over.
 DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed,
                       int64_t size);

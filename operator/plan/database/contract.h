@@ -19,8 +19,7 @@
 
 namespace plan::contract {
 
-// Raised when one side has to know that the other understands something new. A member without the
-// tag `protocol` has the bundle of release 0.2 or 0.1.
+// Raised when one side has to know that the other understands something new.
 inline constexpr int64_t kProtocol = 1;
 
 // contract.cpp lists the types that these are defined for.
@@ -250,7 +249,6 @@ struct Regions {
     std::optional<bool> migrated = {};
     std::optional<int64_t> cluster = {};  // only with sharding
     std::optional<std::map<int64_t, Sibling>> siblings = {};
-    std::optional<bool> outdated = {};  // a member's bundle cannot have shards in two regions
     std::optional<std::string> releases = {};
 
     static void keys(auto& self, auto& key) {
@@ -268,7 +266,6 @@ struct Regions {
         key("migrated", self.migrated);
         key("cluster", self.cluster);
         key("siblings", self.siblings);
-        key("outdated", self.outdated);
         key("releases", self.releases);
     }
 };
@@ -809,7 +806,7 @@ struct Tags {
     std::string restoring = {};     // how far its restore has got
     std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
 
-    // A former primary has WAL to archive. The first lapses sooner, and 0.5 publishes only that.
+    // A former primary has WAL to archive. The first lapses sooner.
     bool completesArchive = false;
     bool unarchivedWal = false;
     bool walFillsVolume = false;

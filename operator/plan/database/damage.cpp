@@ -17,7 +17,7 @@ constexpr size_t kLongestName = 64;
 constexpr size_t kLongestFiles = 120;
 
 struct Damage {
-    std::string member;  // empty: a backup of an earlier release, which did not note it
+    std::string member;  // empty: the backup's record does not name one
     std::string evidence;
 };
 

@@ -16,6 +16,7 @@
 #include "plan/database/names.h"
 #include "plan/database/objects.h"
 #include "plan/database/observed.h"
+#include "plan/database/origin.h"
 #include "plan/database/pods.h"
 #include "plan/database/scale_down.h"
 #include "plan/database/sets.h"
@@ -45,7 +46,7 @@ base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetVie
     Json out = statefulSet(db.app, set, view,
                            {.replicas = replicas,
                             .pod = std::move(pod).value(),
-                            .keepsTemplate = ran && (hasDuties(*present) || !needsDuties(db.spec)),
+                            .keepsTemplate = ran && majorOfRefusedData(view) == 0,
                             .inputs = memberInputs(db, image)});
     recordZones(db.app, present, out);
     return out;
@@ -191,9 +192,7 @@ TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
     const auto cluster = databaseCluster(db, observed);
     const auto upgrade = upgradeOf(db, view, cluster, observed);
     auto object = membersDuring(upgrade, db, view, cluster, observed);
-    const bool getsCa = object && hasDuties(*object) && view.statefulSet != nullptr &&
-                        !hasDuties(*view.statefulSet);
-    if (getsCa || secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(db.app))) {
+    if (secretMayBeMissing(observed, "StatefulSet", set.name, databaseCaName(db.app))) {
         out.secrets.push_back(databaseAuthority(db.app));
     }
     out.problem = object ? specProblem(db.spec) : invalidPatch(object.error().message);
@@ -211,8 +210,7 @@ TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
     auto step = nextStep(db, view, observed, upgrade.mostMembers.value_or(set.size));
     out.commands = passwordCommands(db, observed, cluster);
     changeSettings(db, observed, cluster, step, upgrade.mostMembers.has_value(), out);
-    out.replaced = strandedMembers(view);
-    if (out.replaced.empty() && step.replaced != nullptr) {
+    if (step.replaced != nullptr) {
         out.replaced.push_back(step.replaced);
     }
     if (step.command) {

@@ -35,7 +35,7 @@ struct SettingsInput {
     const base::Json& present;  // Patroni's dynamic configuration
     contract::Member before;    // the bundle's part of it
     bool hasTls;                // every member serves it
-    bool hasNewDefaults;        // the database was created by 0.2 or later
+    bool hasNewDefaults;        // its stored settings have `scalableapp_created`
     bool createdSharded;
 };
 

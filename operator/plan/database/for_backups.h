@@ -11,7 +11,7 @@
 
 namespace plan {
 
-// False for a database that 0.4 or an earlier release created. Empty: no primary answers.
+// Whether the stored settings have that mark of their creation. Empty: no primary answers.
 std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& observed);
 
 // How many processes pgBackRest may run in a container with these resources.

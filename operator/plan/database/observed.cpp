@@ -118,12 +118,6 @@ DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed) {
     return out;
 }
 
-bool anyBundleIsBefore04(const api::ScalableApp& app, const Observed& observed) {
-    return std::ranges::any_of(existingClusters(app, observed), [&](const Cluster& db) {
-        return databaseCluster(db, observed).hasBundleBefore04();
-    });
-}
-
 std::optional<Json> presentSettings(const Observed& observed, const std::string& member) {
     const auto* answer = answerOf(observed, idOf(member, "config"));
     if (answer == nullptr) {

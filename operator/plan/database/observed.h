@@ -20,8 +20,6 @@ std::vector<PodRequest> databasePolls(const Cluster& db, const Observed& observe
 // As the primary sees it; where none answers, as any member does. Without members: nobody answered.
 DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed);
 
-bool anyBundleIsBefore04(const api::ScalableApp& app, const Observed& observed);
-
 // The settings that hold now, as that member has them; nothing: not known.
 std::optional<base::Json> presentSettings(const Observed& observed, const std::string& member);
 

@@ -45,7 +45,6 @@ Json postgresParameters(const api::Database& database) {
              {"tcp_keepalives_count", "4"},
              // With the default of 5 s commits wait that long when a standby asks too early.
              {"wal_retrieve_retry_interval", "200ms"},
-             // Bundles up to 0.6 read the log, and expect the process ID just before the level.
              {"log_line_prefix", "%m db=%d user=%u client=%h [%p] "},
              // Bound values are often personal data.
              {"log_parameter_max_length", "0"}};
@@ -256,14 +255,6 @@ const DatabaseMember* DatabaseCluster::primary() const {
         return member.role == "leader" && member.state == "running";
     });
     return found == members.end() ? nullptr : &*found;
-}
-
-bool DatabaseCluster::hasBundleBefore04() const {
-    return std::ranges::any_of(members, [](const DatabaseMember& member) {
-        // Bundles before 0.3 report no version, and neither does a member that is starting.
-        const auto& tags = member.tags;
-        return tags.bundle.starts_with("0.3.") || (tags.bundle.empty() && !tags.tls.empty());
-    });
 }
 
 bool DatabaseCluster::hasLeader() const {

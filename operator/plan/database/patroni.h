@@ -60,8 +60,6 @@ struct DatabaseCluster {
     // Null: there is none, or it does not run.
     const DatabaseMember* primary() const;
     const DatabaseMember* find(const std::string& name) const;
-    // A member runs the bundle of release 0.3 or an earlier one.
-    bool hasBundleBefore04() const;
     // Also true while the leader starts or stops.
     bool hasLeader() const;
     // The standby that may take over; null: none.

@@ -185,7 +185,7 @@ std::vector<std::string> zonesOf(const ScalableApp& app, const Json* present) {
         }
         return out;
     }
-    // The first release had no annotation, and no patches either.
+    // A StatefulSet without the annotation, as from a backup, has its zones in the node affinity.
     auto recorded = base::parseJson(annotationOf(*present, kZonesAnnotation));
     const auto* zones =
         recorded ? &*recorded
@@ -300,10 +300,6 @@ int64_t postgresUser(const std::string& image) {
     return alpine ? 70 : 999;
 }
 
-bool hasDuties(const Json& statefulSet) {
-    return named(statefulSet, "/spec/template/spec/volumes", "secret-ca") != nullptr;
-}
-
 bool isRestoredBy(const Json& statefulSet) {
     const auto file = base::parseJson(
         annotationOf(statefulSet.at("spec").at("template"), kPatroniConfigAnnotation));
@@ -338,12 +334,11 @@ Json memberInputs(const Cluster& db, const std::string& image) {
     for (const auto& annotation : database.serviceAccount.annotations) {
         out["serviceAccount"][annotation.name] = Json::array({annotation.value});
     }
-    // A bundle before 0.3 knows only S3.
+    // The next two are in the hash that running members have recorded, so removing one restarts them.
     if (database.backup && database.backup->bucket &&
         database.backup->bucket->store != api::Store::S3) {
         out["store"] = api::fieldOf(database.backup->bucket->store);
     }
-    // The mover of a bundle before 0.4 drops copies that the other region still needs.
     if (hasShardsInTwoRegions(db.app)) {
         out["shardsInTwoRegions"] = true;
     }

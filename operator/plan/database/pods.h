@@ -22,10 +22,6 @@ base::Result<base::Json> databasePod(const Cluster& db, const std::string& image
 // Notes on `statefulSet` the zones that the database was created in, for later calls of databasePod.
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
 
-// Whether the StatefulSet's members have TLS and run operator/patroni/duties.py. Those of an earlier
-// operator do not until they are restarted.
-bool hasDuties(const base::Json& statefulSet);
-
 // False without a StatefulSet. Until then Patroni's image or the first settings may be what needs correcting.
 bool hasRun(const Cluster& db, const SetView& view);
 

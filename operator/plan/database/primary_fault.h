@@ -14,7 +14,7 @@
 
 namespace plan {
 
-// Empty for members with a bundle of 0.3 or older, which do not check.
+// Empty: the primary reports no fault.
 std::optional<Cause> primaryFault(const Cluster& db, const DatabaseCluster& cluster,
                                   const Observed& observed);
 

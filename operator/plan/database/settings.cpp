@@ -20,8 +20,8 @@ namespace {
 using base::Json;
 
 constexpr const char* kDuties = "scalableapp";
-// Written once, with the first settings. A database without it keeps the first release's defaults,
-// because the newer ones need a restart.
+// Written once, with the first settings. A database without it keeps the untuned defaults,
+// because the others need a restart.
 constexpr const char* kCreated = "scalableapp_created";
 constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";  // below kCreated
 constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
@@ -182,11 +182,6 @@ std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& o
         return std::nullopt;
     }
     return base::at(*settings, std::string("/") + kCreated + "/" + kAsksAboutBackups) != nullptr;
-}
-
-bool needsDuties(const api::Database& database) {
-    return database.backup || database.pooler || database.tls || database.maxSizeGiB ||
-           database.import || !database.objects.empty();
 }
 
 }  // namespace plan

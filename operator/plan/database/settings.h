@@ -28,7 +28,4 @@ bool requiresTls(const base::Json& settings);
 // The locale that the database was created with; empty: it was restored from a backup.
 std::string localeIn(const base::Json& settings);
 
-// The spec asks for something that only members with operator/patroni/duties.py can do.
-bool needsDuties(const api::Database& database);
-
 }  // namespace plan

@@ -102,7 +102,7 @@ bool commitsNeedNoStandbyYet(const Database& database) {
            base::boolAt(*database.settings, "/synchronous_mode_strict") == false;
 }
 
-// In Patroni's words; empty: there is a leader, or the members have an older bundle.
+// In Patroni's words; empty: there is a leader, or no member says why.
 std::string whyNoLeader(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
         if (!member.tags.waiting.empty() && !cluster.hasLeader()) {
@@ -140,9 +140,6 @@ std::optional<Cause> causeOf(const Cluster& db, const Database& database, base::
     }
     if (auto stalled = stalledStandby(db.app, database.cluster)) {
         return stalled;
-    }
-    if (auto stuck = stuckStandby(db.app, database.cluster, database.workload.readyPods, now)) {
-        return stuck;
     }
     if (database.silent > 0 && database.cluster.members.empty()) {
         return Cause{.reason = "MembersSilent",
@@ -408,7 +405,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
     out.summary = summaryOf(database);
-    if (db.spec.keepsImage && db.number == 0) {
+    if ((db.spec.keepsImage || db.spec.hasEarlierImage) && db.number == 0) {
         out.summary["keptImage"] = db.spec.image;
     }
     reportDeclared(db, database.cluster, out);
@@ -468,7 +465,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
     }
     out.endpoints = {{kDatabaseTier, "postgresql://" + hostOf(db.app, db.writeName()) + ":" +
                                          std::to_string(kPostgresPort) + "/app"}};
-    sooner(out.requeueAfter, untilCausesChange(db.app, database.workload.readyPods, observed.now));
+    sooner(out.requeueAfter, untilCausesChange(db.app, observed.now));
     reportScaleDown(db, view, database.cluster, upgrade.mostMembers.value_or(set.size),
                     observed.now, out);
     const auto progress = operationOf(db, view, database.cluster, upgrade, observed);

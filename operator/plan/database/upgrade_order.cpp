@@ -107,10 +107,6 @@ std::string awaitedOfOtherRegion(const Cluster& db, int64_t to, const DatabaseCl
     if (api::peerOf(db.app.geo) == nullptr) {
         return "";
     }
-    if (cluster.hasBundleBefore04()) {
-        return "the members to get this operator's bundle: kubectl scalableapp restart " +
-               db.app.name + " -n " + db.app.namespace_ + " --tier database";
-    }
     const auto* leader = cluster.primary();
     const auto region =
         (leader == nullptr ? std::nullopt : leader->tags.region).value_or(contract::RegionTag{});

@@ -11,7 +11,6 @@
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
-#include "plan/common/requeue.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
 #include "plan/recreate/stop.h"
@@ -114,32 +113,12 @@ void suspendForMaintenance(const ScalableApp& app, const Json& cronJob, TierInte
                                    : Json{{"op", "remove"}, {"path", kMark}}}));
 }
 
-// Runs that an older operator's CronJob made have no deadline, and one that cannot start would block
-// the schedule for ever.
-void endOverdueRuns(const api::Job& job, const Observed& observed, TierIntents& out) {
-    for (const auto* run : runsOf(job.name, observed)) {
-        base::WallTime created;
-        if (base::at(*run, "/spec/activeDeadlineSeconds") != nullptr || isFinished(*run) ||
-            isUnderWay(*run, observed) ||
-            !base::parseTime(textAt(*run, "/metadata/creationTimestamp"), created)) {
-            continue;
-        }
-        auto deadline = created + std::chrono::seconds(job.timeoutSeconds);
-        if (observed.now >= deadline) {
-            out.replaced.push_back(run);
-        } else {
-            sooner(out.requeueAfter, untilAfter(deadline, observed.now));
-        }
-    }
-}
-
 TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     for (const auto* cronJob : finishing(app, observed)) {
         out.objects.push_back(suspended(app, *cronJob));
     }
     for (const auto& job : app.jobs) {
-        endOverdueRuns(job, observed, out);
         auto pod = taskPod(app, {.tier = kJobsTier,
                                  .role = job.name,
                                  .command = job.command,

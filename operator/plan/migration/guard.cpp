@@ -50,15 +50,9 @@ size_t countAtStep(const Primaries& primaries, const std::string& run, const cha
 }
 
 // Empty: the guard can work.
-std::string whyUnguarded(const ScalableApp& app, const Primaries& primaries) {
+std::string whyUnguarded(const ScalableApp& app) {
     if (!isBoundToOwnDatabase(app)) {
         return "nothing is guarded while the application uses the source of `database.import`";
-    }
-    if (std::ranges::any_of(primaries,
-                            [](const auto& one) { return one.second && !one.second->guard; })) {
-        return "nothing is guarded until the database's pods have restarted with this operator's "
-               "bundle: kubectl scalableapp restart " +
-               app.name + " -n " + app.namespace_ + " --tier database";
     }
     return "";
 }
@@ -158,12 +152,11 @@ void noteBasis(const ScalableApp& app, const Primaries& primaries, GuardRecord& 
     }
 }
 
-GuardRecord begun(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
-                  const GuardRecord& before) {
+GuardRecord begun(const ScalableApp& app, const Observed& observed, const GuardRecord& before) {
     GuardRecord out{.job = migrationName(app),
                     .step = GuardStep::Done,
                     .since = observed.now,
-                    .unenforced = whyUnguarded(app, primaries),
+                    .unenforced = whyUnguarded(app),
                     .breaksPrevious = before.breaksPrevious,
                     .findings = before.findings};
     if (!out.unenforced.empty()) {
@@ -178,7 +171,7 @@ GuardRecord begun(const ScalableApp& app, const Observed& observed, const Primar
 
 void followArmed(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
                  GuardRecord& record) {
-    const auto unguarded = whyUnguarded(app, primaries);
+    const auto unguarded = whyUnguarded(app);
     if (record.step == GuardStep::Running) {
         addUnenforced(record, unguarded);
     }
@@ -200,7 +193,7 @@ void followArmed(const ScalableApp& app, const Observed& observed, const Primari
 void followDisarming(const ScalableApp& app, const Observed& observed, const Primaries& primaries,
                      GuardRecord& record) {
     const bool allDisarmed = std::ranges::all_of(primaries, [](const auto& one) {
-        return one.second && (!one.second->guard || one.second->guard->step == "Disarmed");
+        return one.second && one.second->guard && one.second->guard->step == "Disarmed";
     });
     if (!allDisarmed && observed.now < record.since + kLongestDisarming) {
         return;
@@ -288,7 +281,7 @@ GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
     if (!out.isUnderWay()) {
         const bool begins = app.management == api::Management::Manage &&
                             unfinishedMigration(observed) == nullptr && jobIsDue(app, observed);
-        return begins ? begun(app, observed, tagsOfPrimaries(app, observed), out) : out;
+        return begins ? begun(app, observed, out) : out;
     }
     auto primaries = tagsOfPrimaries(app, observed);
     if (!previousReleaseServes(app) && liveWebDeployments(observed).empty()) {
@@ -321,7 +314,7 @@ std::optional<std::string> runForNewJob(const ScalableApp& app, const Observed& 
     }
     const auto primaries = tagsOfPrimaries(app, observed);
     const bool mayStart = record.run.empty()
-                              ? !whyUnguarded(app, primaries).empty()
+                              ? !whyUnguarded(app).empty()
                               : record.step == GuardStep::Running &&
                                     countAtStep(primaries, record.run, "Ready") == primaries.size();
     return mayStart ? std::optional(record.run) : std::nullopt;

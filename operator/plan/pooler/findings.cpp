@@ -85,14 +85,12 @@ void addPooledSessionState(const api::ScalableApp& app, const Observed& observed
     }
 }
 
-// A bundle before 0.5 ignores the setting, and its answer lacks the key. Null: not known yet.
+// A pod that does not know yet reports null.
 bool anyPoolerIsUnprotected(const Observed& observed) {
     return std::ranges::any_of(answersTo(observed, kPoolerFindingsPoll), [](const auto& entry) {
-        const auto& answer = *entry.second;
-        const auto body = base::parseJson(answer.body);
-        return answer.status == 404 || (answer.status == 200 && body &&
-                                        (!body->contains("protectsStatements") ||
-                                         base::boolAt(*body, "/protectsStatements") == false));
+        const auto body = base::parseJson(entry.second->body);
+        return entry.second->status == 200 && body &&
+               base::boolAt(*body, "/protectsStatements") == false;
     });
 }
 
@@ -123,13 +121,12 @@ void addStatementProtection(const api::ScalableApp& app, const Observed& observe
             poolersReporting("/protectsStatements", observed).empty() ? "Unconfirmed" : "Enabled";
     }
     if (wanted && off) {
-        const auto restart = "`kubectl scalableapp restart " + app.name + " --tier ";
         state.warnings.push_back(
             {.reason = "StatementsUnprotected",
              .message =
-                 "the pooler's statement protection is off, because pods have earlier settings or "
-                 "the database's bundle from before 0.5: if this outlasts their rollout, run " +
-                 restart + "database`, and then " + restart + "pooler`"});
+                 "the pooler's statement protection is off, because pods have earlier settings: "
+                 "if this outlasts their rollout, run `kubectl scalableapp restart " +
+                 app.name + " --tier pooler`"});
     }
     if (anyMemberLostStatements(app, observed)) {
         state.warnings.push_back(lostStatementsWarning(!off));

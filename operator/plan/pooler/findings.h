@@ -1,5 +1,5 @@
 // What pooler pods report about themselves and their clients (patroni/pooler/health.py and
-// sessions.py), as warnings. A pod with an older bundle reports nothing.
+// sessions.py), as warnings.
 //
 //   plan::addPoolerFindings(app, observed, state);   // from the answers to poolerPolls()
 //

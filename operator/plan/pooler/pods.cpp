@@ -98,14 +98,12 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     Json podFields{
         {"terminationGracePeriodSeconds", kPoolerDrainSeconds + kTransactionGraceSeconds},
         {"topologySpreadConstraints", spreadOver({kZoneDomain, kNodeDomain}, selector)}};
+    settings.hasSigner = true;
+    secrets.front().onlyKey = "ca.crt";
     std::vector<Json> sidecars;
-    if (bundleSignsApart(db, observed)) {
-        settings.hasSigner = true;
-        secrets.front().onlyKey = "ca.crt";
-        sidecars.push_back(signerContainer(app, bundleImage(db, observed)));
-        podFields["volumes"].push_back(
-            {{"name", kKeyVolume}, {"secret", {{"secretName", databaseCaName(app)}}}});
-    }
+    sidecars.push_back(signerContainer(app, bundleImage(db, observed)));
+    podFields["volumes"].push_back(
+        {{"name", kKeyVolume}, {"secret", {{"secretName", databaseCaName(app)}}}});
     if (app.monitoring.exporters) {
         sidecars.push_back(exporterContainer("pgbouncer", newestBundleImage(observed),
                                              {.volume = "tmp", .path = "/tmp"}));
@@ -141,7 +139,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;
     }
-    if (hasShardsInTwoRegions(app)) {  // a bundle before 0.4 cannot route them in both
+    // The next two are in the hash that running poolers have recorded, so removing one restarts them.
+    if (hasShardsInTwoRegions(app)) {
         inputs["shardsInTwoRegions"] = true;
     }
     if (settings.protectsStatements.has_value()) {
@@ -149,7 +148,10 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     }
     addExporterInput(app, inputs);
     const auto* running = findChild(observed, "Deployment", poolerName(app));
-    return withKeptTemplate(std::move(out), running, inputs);
+    // A pooler runs the members' bundle, so it has a release's fixes only after they do.
+    const auto* members = findChild(observed, "StatefulSet", clusterOf(app).name());
+    return withKeptTemplate(std::move(out), running, inputs,
+                            members == nullptr ? base::version() : templateRelease(*members));
 }
 
 }  // namespace plan

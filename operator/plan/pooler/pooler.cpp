@@ -70,8 +70,8 @@ Json peersServiceOf(const ScalableApp& app) {
     return out;
 }
 
-// A pooler that is added after `rotate` must not accept the database's first password. The poolers
-// of earlier releases have that one, and a deleted Secret has to come back as it was.
+// A pooler that is added after `rotate` must not accept the database's first password. A running
+// pooler without the annotation has that password, and a deleted Secret has to come back as it was.
 std::string passwordPurpose(const Json* running) {
     return running == nullptr || annotationOf(*running, kPurposeAnnotation) == kPoolerTier
                ? kPoolerTier

@@ -33,7 +33,7 @@ std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
                                     const Observed& observed) {
     std::vector<Patch> out;
-    // Up to 0.4, Redis's sets had this policy.
+    // A Redis set that comes back from a backup may have this policy.
     if (base::viewAt(set, kWhenScaled) == "Delete") {
         const Json retain{{"op", "replace"}, {"path", kWhenScaled}, {"value", "Retain"}};
         out.push_back(patchOf(set, {retain}));

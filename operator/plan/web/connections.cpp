@@ -24,7 +24,7 @@ using ConnectionsByAddress = std::map<std::string, int64_t>;
 
 constexpr const char* kConnectionsPoll = "web/connections";
 
-// An older bundle answers without that key. Behind a mesh, no address is that of a pod.
+// Behind a mesh, no address is that of a pod.
 void addConnectionsIn(const PodAnswer& answer, ConnectionsByAddress& out) {
     constexpr int64_t kMostOfOneAddress = 100'000;
     const auto body = base::parseJson(answer.body);

@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* kWaitsPoll = "web/waits";
 
-// An older bundle answers with 404, or with Patroni's status, which has neither key.
+// Returns the sum of that figure over the members and poolers that report it.
 int64_t waitingFor(const char* pointer, const Observed& observed) {
     constexpr int64_t kMostOfOnePod = 1'000'000;
     int64_t out = 0;
@@ -105,7 +105,7 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
         return ScalingHold{kDatabaseTier, "LockWaits",
                            "sessions wait for locks; " + advise + " shows who holds them"};
     }
-    // A large tier always has a few clients that wait. Poolers of 0.5 report no total.
+    // A large tier always has a few clients that wait.
     if (const auto waiting = waitingFor("/clientsWaiting", observed);
         waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
         return ScalingHold{kDatabaseTier, "ClientsWaitAtPooler",

@@ -11,7 +11,6 @@
 #include "plan/cache/cluster.h"
 #include "plan/cache/fill.h"
 #include "plan/cache/fixture.h"
-#include "plan/cache/limits.h"
 #include "plan/cache/writes.h"
 #include "reconcile/ask.h"
 
@@ -174,28 +173,11 @@ TEST_F(CacheClients, SessionsWarnWhileWritesStillSucceedAndAFullCacheDoesNot) {
     EXPECT_FALSE(warnsAfterWriting(600));
 }
 
-TEST_F(CacheClients, OperatorGivesARunningMemberTheSameLimits) {
+TEST_F(CacheClients, OperatorReachesAMemberWithOneLoginOnlyWithItsPassword) {
     ASSERT_NO_FATAL_FAILURE(beginSingle({.separateLogins = false}));
-    const Words limits{"maxmemory-clients", "client-query-buffer-limit", "proto-max-bulk-len",
-                       "client-output-buffer-limit"};
-    auto inForce = [&] {
-        std::string out;
-        for (const auto& name : limits) {
-            out += members_->admin(0, {"config", "get", name});
-        }
-        return out;
-    };
-    const auto ofTheScript = inForce();
-    ASSERT_EQ(members_->admin(0, {"config", "set", limits[0], "0", limits[1], "1gb", limits[2],
-                                  "512mb", limits[3], "normal 0 0 0 pubsub 32mb 8mb 60"}),
-              "OK\n");
     const reconcile::Answer none;
-    EXPECT_THAT(operatorSends("CONFIG GET maxmemory-clients").value_or(none).body,
-                testing::EndsWith("\r\n0\r\n"));
-    EXPECT_EQ(operatorSends(plan::limitCommand(kMemoryMiB), "wrong").value_or(none).status, 401);
-    EXPECT_EQ(operatorSends(plan::limitCommand(kMemoryMiB)).value_or(none).body, "+OK\r\n");
-    EXPECT_EQ(inForce(), ofTheScript);
-    expectNoClientExhaustsMemory();
+    EXPECT_EQ(operatorSends("PING", "wrong").value_or(none).status, 401);
+    EXPECT_EQ(operatorSends("PING").value_or(none).body, "+PONG\r\n");
 }
 
 TEST_F(CacheClients, ApplicationKeepsItsCommandsAndCannotAdminister) {

@@ -108,16 +108,15 @@ class Cluster {
 
     Json podTemplate() { return (*find("StatefulSet", "shop-redis"))["spec"]["template"]; }
 
-    // Turns the running set into one that the first release created.
-    void becomeFirstRelease() {
+    // Turns the running set into one with an older template, and one login for everything.
+    void becomeOlder() {
         auto& set = *find("StatefulSet", "shop-redis");
-        set["metadata"].erase("annotations");
+        set["metadata"]["annotations"]["scalableapp.dev/template-hash"] = "older";
         set["spec"]["template"]["metadata"]["annotations"]["scalableapp.dev/join.sh"] = "older";
         for (auto& container : set["spec"]["template"]["spec"]["containers"]) {
             container["resources"]["limits"].erase("cpu");
             std::erase_if(container["env"].get_ref<Json::array_t&>(), [](const Json& one) {
-                auto name = one["name"].get<std::string>();
-                return name == "FAILOVER_SECONDS" || name.ends_with("_PASSWORD");
+                return one["name"].get<std::string>().ends_with("_PASSWORD");
             });
         }
         std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Pod"; });
@@ -130,7 +129,6 @@ class Cluster {
     std::map<std::string, int> primaries{{"shop-redis", 0}, {"shop-sessions", 0}};
     int behind = 0;  // replicas that are not in step
     std::vector<std::string> gone;
-    std::string clientLimit = "0";  // what CONFIG GET maxmemory-clients answers
 
   private:
     void put(Json object) {
@@ -206,9 +204,7 @@ class Cluster {
             }
             for (const auto& question : tier.polls(app, seen)) {
                 if (question.method == "REDIS") {
-                    out[question.id] = {200, "*2\r\n$17\r\nmaxmemory-clients\r\n$" +
-                                                 std::to_string(clientLimit.size()) + "\r\n" +
-                                                 clientLimit + "\r\n"};
+                    out[question.id] = {200, "+OK\r\n"};
                     continue;
                 }
                 auto pod = question.id.substr(6, question.id.rfind('/') - 6);

@@ -107,7 +107,7 @@ TEST_F(CacheMembers, RollingRestartKeepsAll) {
     expectAll();
 }
 
-// Sets of the first release keep their one password.
+// A set that was created with one password keeps it.
 TEST_F(CacheMembers, RollingRestartKeepsAllWithASharedLogin) {
     ASSERT_NO_FATAL_FAILURE(begin({.separateLogins = false}));
     for (size_t i = 0; i < 3; ++i) {

@@ -80,7 +80,7 @@ TEST(CacheTier, UpgradeOfTheOperatorRestartsNobody) {
             *cluster.find("StatefulSet", "shop-redis"))["spec"]["template"]["metadata"]
                                                        ["annotations"]["scalableapp.dev/join.sh"];
     };
-    cluster.becomeFirstRelease();
+    cluster.becomeOlder();
     cluster.settle();
     EXPECT_EQ(script(), "older");
     EXPECT_THAT(cluster.gone, IsEmpty());
@@ -104,13 +104,14 @@ TEST(CacheTier, EachFieldThatShapesThePodsReplacesAKeptTemplate) {
         for (bool operatorRanBefore : {true, false}) {
             Cluster cluster("{}");
             cluster.settle();
-            cluster.becomeFirstRelease();
+            cluster.becomeOlder();
             if (operatorRanBefore) {
                 cluster.step();
             }
             cluster.app = appWith(change);
             cluster.settle();
-            EXPECT_NE(cluster.variable("StatefulSet", "shop-redis", "FAILOVER_SECONDS"), "")
+            EXPECT_NE(cluster.podTemplate()["metadata"]["annotations"]["scalableapp.dev/join.sh"],
+                      "older")
                 << change;
             EXPECT_EQ(cluster.variable("StatefulSet", "shop-redis", "ADMIN_PASSWORD"), "")
                 << "old members could not log in to new ones";
@@ -122,7 +123,7 @@ TEST(CacheTier, EachFieldThatShapesThePodsReplacesAKeptTemplate) {
 TEST(CacheTier, OtherFieldsKeepTheTemplate) {
     Cluster cluster("{}");
     cluster.settle();
-    cluster.becomeFirstRelease();
+    cluster.becomeOlder();
     const auto before = cluster.podTemplate();
     cluster.step();
     cluster.app =
@@ -132,20 +133,6 @@ TEST(CacheTier, OtherFieldsKeepTheTemplate) {
     EXPECT_THAT(cluster.gone, IsEmpty());
     EXPECT_THAT(cluster.variable("StatefulSet", "shop-sessions", "ADMIN_PASSWORD"),
                 HasSubstr("shop-sessions-admin"));
-}
-
-TEST(CacheTier, MembersOfTheFirstReleaseGetClientLimitsWhileTheyRun) {
-    Cluster cluster("{}");
-    cluster.settle();
-    EXPECT_THAT(cluster.last.commands, IsEmpty());
-    cluster.becomeFirstRelease();
-    cluster.step();
-    ASSERT_EQ(cluster.last.commands.size(), 3U);
-    EXPECT_THAT(cluster.last.commands[0].body, HasSubstr("CONFIG SET maxmemory-clients 38mb"));
-    EXPECT_EQ(cluster.last.commands[0].login->purpose, "cache");
-    cluster.clientLimit = "39845880";
-    cluster.step();
-    EXPECT_THAT(cluster.last.commands, IsEmpty());
 }
 
 TEST(CacheTier, EveryContainerHasRequestsAndLimits) {

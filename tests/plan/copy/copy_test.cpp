@@ -43,9 +43,16 @@ class Copy : public testing::Test {
     // running() creates every planned object, but the tests start and end the mask themselves.
     void runDatabase(bool ready) {
         seen_ = database_test::running(
-            app_, {{.role = ready ? "leader" : "replica", .condition = {.ready = ready}}});
+            app_, {{.role = ready ? "leader" : "replica",
+                    .condition = {.ready = ready, .tags = R"({"masking": "On"})"}}});
         std::erase_if(seen_.children,
                       [](const Json& one) { return plan::tierOf(one) == plan::kCopyTier; });
+    }
+
+    void primarySays(const std::string& masking) {
+        const auto tags = base::dumpJson({{"masking", masking}});
+        seen_.answers =
+            database_test::running(app_, {{.role = "leader", .condition = {.tags = tags}}}).answers;
     }
 
     // Without the annotation that the PVC of every ready member gets.
@@ -84,6 +91,7 @@ class Copy : public testing::Test {
         job["metadata"]["uid"] = "mask-uid";
         job["status"]["conditions"] = Json::array({{{"type", how}, {"status", "True"}}});
         seen_.children.push_back(std::move(job));
+        primarySays(how == std::string("Complete") ? "Off" : "On");
     }
 
     void applyAnnotations() {
@@ -177,11 +185,6 @@ TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
 }
 
 TEST_F(Copy, MasksOnlyWhileThePrimaryHidesNoRows) {
-    const auto primarySays = [&](const std::string& state) {
-        const auto tags = base::dumpJson({{"masking", state}});
-        seen_.answers =
-            database_test::running(app_, {{.role = "leader", .condition = {.tags = tags}}}).answers;
-    };
     const auto asksForMasking = [&] {
         const auto db = plan::clusterOf(app_);
         return plan::wantedSettings(db, seen_, plan::databaseCluster(db, seen_), Json::object())
@@ -194,10 +197,13 @@ TEST_F(Copy, MasksOnlyWhileThePrimaryHidesNoRows) {
     mark(plan::kCopyLoaded);
     EXPECT_THAT(database_test::settingsSent(plan()).dump(), HasSubstr("masking"));
     EXPECT_TRUE(maskJob().is_null());
+    primarySays("");
+    EXPECT_TRUE(maskJob().is_null()) << "no report is no consent";
 
     primarySays("On");
     ASSERT_FALSE(maskJob().is_null());
     endMask("Complete");
+    primarySays("On");
     EXPECT_FALSE(asksForMasking());
     EXPECT_EQ(step(), "Masking") << "the application needs its policies back";
     EXPECT_THAT(plan().annotations, IsEmpty());
@@ -241,6 +247,7 @@ TEST_F(Copy, GoesByItsVolumeAndNotByItsStatus) {
     app_.remember(released);
     claim()["metadata"].erase("annotations");
     claim()["metadata"]["uid"] = "another";
+    primarySays("On");
     EXPECT_EQ(step(), "Masking");
     EXPECT_FALSE(maskJob().is_null());
     EXPECT_THAT(removed(), IsSupersetOf({"Deployment/shop-pooler", "Service/shop"}));

@@ -34,17 +34,6 @@ TEST(DatabaseCauses, AFullDiskComesBeforeTheCrashThatItCauses) {
               "`database.storage.sizeGiB`, which is 10");
 }
 
-TEST(DatabaseCauses, AStandbyWithoutWalIsNamedOnceItHadTimeToConnect) {
-    auto spec = app();
-    auto seen = running(spec, {{"leader"}, {"replica", {.state = "running"}}, {"replica"}});
-    auto first = plan::planApp(spec, seen);
-    spec.conditions = api::parseConditions(base::arrayAt(first.status, "/conditions"));
-    EXPECT_THAT(readyMessage(spec, seen), Not(HasSubstr("StandbyCannotFollow")));
-    seen.now += std::chrono::seconds(20);
-    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("StandbyCannotFollow \"shop-pg-1\""));
-    EXPECT_THAT(readyMessage(spec, seen), HasSubstr("delete pvc/data-shop-pg-1 pod/shop-pg-1"));
-}
-
 TEST(DatabaseCauses, AStandbyThatIsBeingClonedIsStarting) {
     const auto spec = app(R"({"replicas":1})");
     const auto seen =
@@ -64,7 +53,7 @@ TEST(DatabaseCauses, AStandbysCopyStopsOnlyTheDatabasesDeadline) {
                     reports.push_back({.tier = &tier, .state = tier.state(spec, seen)});
                 }
             }
-            const auto status = plan::judge(spec, reports, "", seen.now, std::nullopt).status;
+            const auto status = plan::judge(spec, reports, "", seen).status;
             spec.conditions = api::parseConditions(base::arrayAt(status, "/conditions"));
         }
         const auto* stalled = api::findCondition(spec.conditions, "Stalled");
@@ -97,7 +86,7 @@ TEST(DatabaseCauses, ABindingThatDoesNotWorkIsNotReady) {
     EXPECT_EQ(conditionOf("Ready", primaryWithLogin("Checking")).reason, "CheckingLogin");
 }
 
-TEST(DatabaseCauses, AMemberWithAnOlderBundleIsReadyAndNotChecked) {
+TEST(DatabaseCauses, AMemberThatReportsNoLoginIsReadyAndNotChecked) {
     auto spec = app(R"({"replicas":0})");
     auto status = plan::planApp(spec, running(spec, {{"leader"}})).status;
     EXPECT_EQ(base::textAt(status, "/database/members/0/login"), "NotChecked");

@@ -57,8 +57,8 @@ TEST_F(MemberVolumes, WarnAtFourFifthsAndRewriteNoStatusWhileTheLevelHovers) {
     EXPECT_EQ(warningsAfter(volumeTag(69), volumeTag(79)), "");
 }
 
-TEST_F(MemberVolumes, OfAnOlderBundleGetNoWarning) {
-    EXPECT_EQ(warningsAfter(R"({"bundle": "0.7.0", "usedMiB": 9900})"), "");
+TEST_F(MemberVolumes, WithoutAReportGetNoWarning) {
+    EXPECT_EQ(warningsAfter(R"({"usedMiB": 9900})"), "");
 }
 
 TEST_F(MemberVolumes, ThatWillGrowWarnOnlyWhenGrowthIsOverdue) {

@@ -250,14 +250,10 @@ TEST_F(Guard, AToolThatRefusesTheRetryDoesNotHideTheFirstReason) {
                 HasSubstr("the guard stopped an earlier attempt (MigrationBlocked"));
 }
 
-TEST_F(Guard, AnOlderBundleMigratesWithoutItAndSaysSo) {
+TEST_F(Guard, APrimaryThatReportsNoGuardHoldsTheMigration) {
     tags_ = {{"protocol", 1}};
     run(kAlone, guarded());
-    ASSERT_NE(job(), "");
-    EXPECT_THAT(objects_.at(job()).dump(), Not(HasSubstr("shop-pg-migration")));
-    endJob(job(), "Complete");
-    EXPECT_EQ(migrated("status"), "True");
-    EXPECT_THAT(warnings(), AllOf(HasSubstr("PartiallyEnforced"), HasSubstr("restart shop")));
+    EXPECT_EQ(job(), "");
 }
 
 TEST_F(Guard, AFirstInstallationHasNoStatementsThatCouldGoUnchecked) {

@@ -51,7 +51,7 @@ std::string platformWarning(const plan::Plan& plan, const std::string& reason) {
     return "";
 }
 
-TEST(CaKey, IsKeptFromPgBouncerAndTheRehearsalUnlessTheirBundleNeedsIt) {
+TEST(CaKey, IsKeptFromPgBouncerAndTheRehearsal) {
     const auto shop = app(R"({"replicas": 0, "pooler": {}, "backup": {}})");
     auto seen = running(shop, {{"leader"}});
     std::erase_if(seen.children, [](const Json& child) { return child["kind"] == "Deployment"; });
@@ -60,11 +60,6 @@ TEST(CaKey, IsKeptFromPgBouncerAndTheRehearsalUnlessTheirBundleNeedsIt) {
     };
     EXPECT_THAT(holders("Deployment", "shop-pooler"), testing::ElementsAre("signer"));
     EXPECT_THAT(holders("CronJob", "shop-rehearsal"), testing::ElementsAre("patroni"));
-
-    (*find(seen, "StatefulSet", "shop-pg"))["spec"]["template"]["metadata"]["annotations"].erase(
-        "scalableapp.dev/bundle-of");
-    EXPECT_THAT(holders("Deployment", "shop-pooler"), testing::ElementsAre("pgbouncer"));
-    EXPECT_THAT(holders("CronJob", "shop-rehearsal"), testing::ElementsAre("backup"));
 }
 
 std::string withRole(const std::string& role) {

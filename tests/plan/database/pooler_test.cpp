@@ -78,7 +78,7 @@ TEST(Pooler, TheStatusHasWhatItsPodsFind) {
         return base::dumpJson(base::arrayAt(plan::planApp(shop, seen).status, "/warnings"));
     };
     using testing::HasSubstr;
-    EXPECT_THAT(warningsAfter("{}", 404), testing::Not(HasSubstr("Poole"))) << "an older bundle";
+    EXPECT_THAT(warningsAfter("{}", 404), testing::Not(HasSubstr("Poole"))) << "no report";
     EXPECT_THAT(warningsAfter(R"({"hung": false})"), testing::Not(HasSubstr("Poole")));
     EXPECT_THAT(warningsAfter(R"({"hung": true})"), HasSubstr("hangs in shop-pooler-a"));
     EXPECT_THAT(warningsAfter(R"({"replaced": true})"), HasSubstr("hung in shop-pooler-a"));
@@ -91,7 +91,6 @@ api::ScalableApp withPooler(const std::string& fields) {
     return app(R"({"replicas": 1, "pooler": {)" + fields + "}}");
 }
 
-// It gives the Deployment of release 0.4.
 constexpr const char* kUnprotected = R"("statementProtection": "Disabled")";
 
 TEST(Pooler, ProtectsStatementsUnlessItAlreadyRunsWithout) {
@@ -130,8 +129,8 @@ TEST(Pooler, ItsProtectionCountsWhenThePodsConfirmIt) {
     }
     auto polls = plan::pollsOf(shop, seen);
     std::erase_if(polls, [](const auto& poll) { return poll.path != "/findings"; });
-    const auto afterAnswer = [&](size_t pod, const char* body, int code = 200) {
-        seen.answers[polls.at(pod).id] = {code, body};
+    const auto afterAnswer = [&](size_t pod, const char* body) {
+        seen.answers[polls.at(pod).id] = {200, body};
         const auto status = plan::planApp(shop, seen).status;
         const auto warnings = base::dumpJson(base::arrayAt(status, "/warnings"));
         return base::textAt(status, "/pooler/statementProtection") +
@@ -141,8 +140,6 @@ TEST(Pooler, ItsProtectionCountsWhenThePodsConfirmIt) {
     EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": null})"), "Unconfirmed");
     EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": true})"), "Enabled");
     EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": false})"), "Disabled, restart");
-    EXPECT_EQ(afterAnswer(1, R"({"hung": false})"), "Disabled, restart") << "the bundle of 0.4";
-    EXPECT_EQ(afterAnswer(1, "", 404), "Disabled, restart") << "an earlier one";
     EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": true})"), "Enabled");
 }
 

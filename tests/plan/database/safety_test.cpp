@@ -1,4 +1,4 @@
-// What keeps commits safe and members alive, also for pods of the first release.
+// What keeps commits safe and members alive.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -29,7 +29,7 @@ void patchAnswers(plan::Observed& seen, const std::string& question,
     }
 }
 
-TEST(DatabaseSafety, ARunningClusterOfTheFirstReleaseGetsTheSafeSettingsLive) {
+TEST(DatabaseSafety, ARunningClusterWithUnsafeStoredSettingsGetsTheSafeOnesLive) {
     auto seen = running(app(kAsynchronous), kTwo);
     patchAnswers(seen, "/config", [](Json& settings) {
         settings.merge_patch(*base::parseJson(R"({"synchronous_mode":false,
@@ -132,20 +132,6 @@ TEST(DatabaseSafety, SavedWalIsInTheStatusAndInOneEvent) {
     EXPECT_EQ(warnings(), 1);
     EXPECT_EQ(warnings(), 0);
     EXPECT_TRUE(base::sameJson(spec.lastStatus["database"]["members"][1]["divergedWal"], saved));
-}
-
-TEST(DatabaseSafety, APodStrandedByARebootIsReplacedAndItsReplacementIsNot) {
-    auto spec = app(R"({"replicas":0})");
-    auto seen = running(spec, {{"leader", {.ready = false}}});
-    auto& pod = *find(seen, "Pod", "shop-pg-0");
-    pod["status"]["initContainerStatuses"] = *base::parseJson(
-        R"([{"name":"patroni","state":{"waiting":{"reason":"CrashLoopBackOff"}}}])");
-    EXPECT_THAT(plan::planApp(spec, seen).removals, IsEmpty()) << "it has never run";
-    pod["metadata"]["annotations"]["status"] = R"({"role":"primary"})";
-    EXPECT_EQ(plan::planApp(spec, seen).removals.size(), 1U);
-    pod["status"]["containerStatuses"] =
-        *base::parseJson(R"([{"name":"postgres","state":{"running":{}}}])");
-    EXPECT_THAT(plan::planApp(spec, seen).removals, IsEmpty()) << "its server runs";
 }
 
 TEST(DatabaseSafety, NoLoginGoesToATerminatingPod) {

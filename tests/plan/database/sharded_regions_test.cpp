@@ -72,17 +72,5 @@ TEST_F(ShardedRegions, AHandoverInterruptsACopyAndWaitsForTheMover) {
     EXPECT_EQ(dutiesOf(1)["regions"]["drained"], true);
 }
 
-TEST_F(ShardedRegions, NothingMovesWhileEitherRegionHasAnOlderBundle) {
-    EXPECT_FALSE(mover().paused);
-    furtherTags_["bundle"] = "0.3.0";
-    EXPECT_TRUE(mover().paused);
-    EXPECT_EQ(dutiesOf(0)["regions"]["outdated"], true);
-    EXPECT_FALSE(dutiesOf(1).contains("regions"));
-    furtherTags_.erase("bundle");
-    tags_["region"]["reason"] = "OlderBundle";
-    advance();
-    EXPECT_TRUE(mover().paused);
-}
-
 }  // namespace
 }  // namespace database_test

@@ -159,6 +159,9 @@ bool ModelCluster::doDuties() {
     tags["objects"] = {{"id", textAt(*parsed, "/objects/id")}};
     tags["archive"] = {{"id", textAt(*parsed, "/archive/id")}};
     tags["tls"] = app_.database && app_.database->tls ? "On" : "";
+    if (app_.copy) {
+        tags["masking"] = base::boolAt(*parsed, "/masking") == true ? "On" : "Off";
+    }
     const bool changed = std::exchange(tags_, tags) != tags;
     hasNews_ = hasNews_ || changed;
     return changed;

@@ -36,9 +36,6 @@ const std::vector<Remedy>& remedies() {
         {"PeerNotPrepared", "apply the manifest with `geo.regions` in the other region too"},
         {"PeerFenced", "in the other region: kubectl scalableapp region rejoin $APP"},
         {"WrongPeer", "correct `database` and `clusters` in `geo.regions`"},
-        {"OlderBundle",
-         "use the same operator version and manifest in both regions, and wait until their members "
-         "have restarted"},
         {"UpgradePending",
          "apply the same `database.image` and `database.upgradeTo` in both regions"},
         {"ForeignData",

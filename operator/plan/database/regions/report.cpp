@@ -128,7 +128,7 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
     auto out = *first;
     for (auto further = std::next(tags.begin()); further != tags.end(); ++further) {
         if (!further->second && api::peerOf(app.geo) == nullptr) {
-            continue;  // it may have a bundle before 0.4 for good
+            continue;  // without another region, it has nothing to catch up with
         }
         const auto tag = further->second.value_or(silent);
         joinCluster(further->first, tag, out);

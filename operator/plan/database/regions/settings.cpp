@@ -156,10 +156,7 @@ void addRegionSettings(const SettingsInput& given, DynamicSettings& out) {
     if (hasShardsInTwoRegions(app)) {
         admitMoverOnlyFromMembers(given.hasTls, out.patroni["postgresql"]);
     }
-    // An older bundle would act on `geo.primary` by itself, apart from cluster 0.
-    if (api::hasRegions(app.geo) &&
-        (given.db.number == 0 || given.observed == nullptr ||
-         !databaseCluster(given.db, *given.observed).hasBundleBefore04())) {
+    if (api::hasRegions(app.geo)) {
         auto regions = given.observed == nullptr ? firstRegionSettings(app)
                                                  : regionSettings(app, *given.observed);
         addLinks(given, regions);
@@ -190,9 +187,6 @@ contract::Regions regionSettings(const ScalableApp& app, const Observed& observe
         out.release = migrationName(app);
         out.migrated = isMigratedHere(app, observed) || migrationHasArrived(app);
     }
-    if (hasShardsInTwoRegions(app)) {
-        out.outdated = anyBundleIsBefore04(app, observed);
-    }
     if (app.candidate().web.canary && api::peerOf(app.geo) != nullptr) {
         out.releases = verdictsForOtherRegion(app.candidate(), observed);
     }
@@ -211,9 +205,6 @@ std::string undrained(const ScalableApp& app, const Observed& observed) {
     }
     if (moverMayWork(app, observed)) {
         return "the mover of shards to stop";
-    }
-    if (hasShardsInTwoRegions(app) && anyBundleIsBefore04(app, observed)) {
-        return "the restart of members with an older bundle";
     }
     if (const auto deadline = drainDeadline(app); deadline && observed.now >= *deadline) {
         return "";

@@ -121,14 +121,7 @@ std::string whatElseHoldsMoves(const ScalableApp& app, const Observed& observed)
     if (clusterWithKeptData(app) && existingClusters(app, observed).size() > 1) {
         return "the confirmation of the major upgrade";
     }
-    if (!hasShardsInTwoRegions(app)) {
-        return "";
-    }
-    const auto* regions = api::findCondition(app.conditions, kRegionsCondition);
-    return anyBundleIsBefore04(app, observed) ||
-                   (regions != nullptr && regions->reason == "OlderBundle")
-               ? "the restart of members with an older bundle"
-               : "";
+    return "";
 }
 
 bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
