@@ -3,12 +3,15 @@ was cut off, and PostgreSQL does not start on a torn lock file."""
 import contextlib
 import glob
 import os
+import re
 import shutil
+import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from . import binary_formats
 from .patching import Method, patch
 
 # In the data directory, from the end of the bootstrap on. A copy of it proves nothing, because it may arrive before other files.
@@ -42,6 +45,25 @@ def remove_marker(path: str) -> None:
         sync(os.path.dirname(path))
 
 
+def is_of_unknown_version(data: str) -> bool:
+    """False while PG_VERSION is missing or torn, because such a directory is an incomplete copy."""
+    try:
+        with open(os.path.join(data, "PG_VERSION"), encoding="ascii", errors="replace") as file:
+            major = file.read().strip()
+    except FileNotFoundError:
+        return False
+    return major.isdigit() and major not in binary_formats.MAJORS
+
+
+def identifier_by_pg_controldata(data: str) -> str:
+    """Raises OSError if the program names none, because the callers discard data that has no identifier."""
+    done = subprocess.run(["pg_controldata", data], env={**os.environ, "LC_ALL": "C"}, capture_output=True, text=True, errors="replace",
+                          check=False)
+    if not (found := re.search(r"^Database system identifier: +(\d+)$", done.stdout, re.MULTILINE)):
+        raise OSError(f"pg_controldata cannot read {data}: {done.stderr.strip()}")
+    return found[1]
+
+
 def system_identifier(data: str) -> str | None:
     """None without a whole control file, which pg_basebackup writes last."""
     try:
@@ -49,6 +71,8 @@ def system_identifier(data: str) -> str | None:
             content = file.read()
     except FileNotFoundError:
         return None
+    if any(content) and is_of_unknown_version(data):
+        return identifier_by_pg_controldata(data)
     identifier = int.from_bytes(content[:8], sys.byteorder)
     return str(identifier) if identifier and len(content) >= CONTROL_FILE_BYTES else None
 

@@ -10,7 +10,7 @@ import struct
 import subprocess
 from typing import Any, NamedTuple
 
-from . import contract, data_directory
+from . import binary_formats, contract, data_directory
 from .patching import Method, patch
 
 SUMMARY = "summary.json"
@@ -63,11 +63,15 @@ def find_fork(local: History, remote: History) -> tuple[int, int]:
 
 
 def read_segment(path: str) -> Segment:
-    """A recycled segment has the name of a future one and old pages. Each page's header has its position."""
+    """A recycled segment has the name of a future one and old pages. Each page's header has its position. A segment of an unknown
+    version counts as full, so that too much is saved rather than too little."""
     name = os.path.basename(path)
     start = (int(name[8:16], 16) << 32) + int(name[16:], 16) * os.path.getsize(path)
     position = end = start
     with open(path, "rb") as file:
+        if binary_formats.magic_of(header := file.read(PAGE_BYTES)) and not binary_formats.wal_format_of(header):
+            return Segment(path, start, start + os.path.getsize(path))
+        file.seek(0)
         while len(page := file.read(PAGE_BYTES)) == PAGE_BYTES and struct.unpack_from("=Q", page, 8)[0] == position:
             end = position + len(page.rstrip(b"\0"))
             position += PAGE_BYTES

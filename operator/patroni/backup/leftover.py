@@ -22,7 +22,7 @@ import patroni.global_config as global_config
 import psutil
 import psycopg2
 
-from .. import contract, data_directory, sql
+from .. import binary_formats, contract, data_directory, sql
 from ..patching import Method, after_start, patch
 from . import backlog, pgbackrest, stores
 
@@ -52,9 +52,11 @@ def is_streaming() -> bool:
         return bool(sql.rows(cursor, "SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'"))
 
 
-def system_identifier_of(segment: str) -> str:
+def system_identifier_of(segment: str) -> str | None:
+    """None for WAL of an unknown version."""
     with open(segment, "rb") as file:
-        return str(int.from_bytes(file.read(32)[24:], sys.byteorder))
+        header = file.read(32)
+    return str(int.from_bytes(header[24:], sys.byteorder)) if binary_formats.wal_format_of(header) else None
 
 
 def has_other_link(path: str) -> bool:
@@ -118,7 +120,7 @@ class Leftover:
                     os.remove(path)
         own = data_directory.system_identifier(self._data)
         for path in self._segments()[:1]:
-            if own and system_identifier_of(path) != own:
+            if own and system_identifier_of(path) not in (own, None):
                 shutil.rmtree(self._folder)
 
     def tags(self) -> contract.Tags:

@@ -1,8 +1,11 @@
-"""Reads the times in a WAL segment. pg_waldump reads only its own major version, and a repository can hold several. The layouts used
-here are the same in PostgreSQL 14 to 18."""
+"""Reads the times in a WAL segment. pg_waldump reads only its own major version, and a repository can hold several. WAL of a version
+that binary_formats.py does not list has no times, and may have commits."""
+import logging
 import struct
 from collections.abc import Iterator
 from dataclasses import dataclass
+
+from .. import binary_formats
 
 PAGE_BYTES = 8192
 PAGE_HEADER = struct.Struct("=HHIQI")  # magic, flags, timeline, position, bytes of a record that began on an earlier page
@@ -12,11 +15,12 @@ RECORD_HEADER = struct.Struct("=I12xBB6x")  # length, info, resource manager
 XLOG, TRANSACTION = 0, 1
 ONLINE_CHECKPOINT, RESTORE_POINT = 0x10, 0x70
 TRANSACTION_ENDS = (0x00, 0x20, 0x30, 0x40)  # commit and abort, also of a prepared one
-CHECKPOINT_TIME_OFFSET = 64
 # The headers between a record's own and its data, by their first byte. No record that has a time refers to a block.
 SHORT_DATA, LONG_DATA = 255, 254
 HEADER_BYTES = {SHORT_DATA: 2, LONG_DATA: 5, 253: 3, 252: 5}
 POSTGRESQL_EPOCH_MICROSECONDS = 946_684_800_000_000
+
+logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
@@ -83,6 +87,10 @@ def moment_in(content: bytes) -> float:
 def times_in(segment: bytes, position: int) -> Times:
     """position: of the segment's first byte. A shutdown checkpoint does not count: a former primary writes one after its crash, when
     its successor has long taken commits."""
+    if not (layout := binary_formats.wal_format_of(segment)):
+        if magic := binary_formats.magic_of(segment):
+            logger.warning("WAL has the unknown format %04X: only the moments of backups and the end of the archive can be restored", magic)
+        return Times()
     last_commit = latest = 0.0
     for manager, info, content in records_in(segment, position):
         if manager == TRANSACTION and info & 0x70 in TRANSACTION_ENDS:
@@ -90,12 +98,14 @@ def times_in(segment: bytes, position: int) -> Times:
         elif manager == XLOG and info & 0xF0 == RESTORE_POINT:
             latest = max(latest, moment_in(content))
         elif manager == XLOG and info & 0xF0 == ONLINE_CHECKPOINT:
-            latest = max(latest, number_in(content, CHECKPOINT_TIME_OFFSET))
+            latest = max(latest, number_in(content, layout.checkpoint_time_offset))
     return Times(last_commit, latest)
 
 
 def may_have_commit(segment: bytes, position: int) -> bool:
     """A record that began in the segment before could be one."""
+    if binary_formats.magic_of(segment) and not binary_formats.wal_format_of(segment):
+        return True
     if len(segment) >= PAGE_HEADER.size and PAGE_HEADER.unpack_from(segment)[1] & CONTINUES_RECORD:
         return True
     return any(manager == TRANSACTION for manager, _, _ in records_in(segment, position))

@@ -1,0 +1,27 @@
+"""The versions of PostgreSQL whose binary files the bundle can read. A new major version may move any field, so each reader of WAL or of
+pg_control asks this module first, and has a safe answer for a version that is not listed."""
+import struct
+from typing import NamedTuple
+
+
+class WalFormat(NamedTuple):
+    major: int
+    checkpoint_time_offset: int  # of `time` in the struct CheckPoint
+
+
+# By XLOG_PAGE_MAGIC, with which each page of WAL begins. Before you add a version, compare its XLogLongPageHeaderData, XLogRecord,
+# CheckPoint, xl_xact_commit, xl_restore_point and ControlFileData with what the readers assume, and run the backup tests on it.
+WAL_FORMATS = {0xD10D: WalFormat(14, 64), 0xD110: WalFormat(15, 64), 0xD113: WalFormat(16, 64), 0xD116: WalFormat(17, 64),
+               0xD118: WalFormat(18, 64), 0xD122: WalFormat(19, 72)}
+MAJORS = frozenset(str(one.major) for one in WAL_FORMATS.values())  # as in the file PG_VERSION
+MAGIC = struct.Struct("=H")
+
+
+def magic_of(wal: bytes) -> int:
+    """0 for an empty or unwritten segment."""
+    return int(MAGIC.unpack_from(wal)[0]) if len(wal) >= MAGIC.size else 0
+
+
+def wal_format_of(wal: bytes) -> WalFormat | None:
+    """wal: the beginning of a segment. None for an unknown version."""
+    return WAL_FORMATS.get(magic_of(wal))
