@@ -74,6 +74,7 @@ CMD ["tests/run"]
 FROM base AS patroni-build
 RUN apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates gcc libc6-dev python3-pip
 COPY operator/patroni /source/operator/patroni
+COPY tests/cluster/lib/common.sh tests/cluster/lib/images.sh /source/tests/cluster/lib/
 COPY tests/cluster/images/debian.sh /source/tests/cluster/images/
 RUN /source/operator/patroni/build /image/patroni /image/var/lib/dpkg/status.d && \
     mkdir -p /image/etc && cp /etc/debian_version /etc/os-release /image/etc/

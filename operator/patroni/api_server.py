@@ -31,13 +31,20 @@ def require_connection() -> None:
         raise unreachable(f"no connection in {network.LONGEST_WAIT_SECONDS} s")
 
 
+def without_strict_checks(context: ssl.SSLContext) -> ssl.SSLContext:
+    """Python also demands extensions such as the authority key identifier, which the certificates of long-lived clusters lack.
+    Kubernetes' own clients accept those certificates. The chain and the name are still verified."""
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    return context
+
+
 def call(path: str, method: str = "GET", change: Any = None, timeout: float = 10) -> Any:
     with open(ACCOUNT + "token", encoding="ascii") as file:
         token = file.read()
     request = urllib.request.Request(
         f"https://{authority()}/api/v1/{path}", change and json.dumps(change).encode(),
         {"Authorization": "Bearer " + token, "Content-Type": "application/merge-patch+json"}, method=method)
-    tls = urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=ACCOUNT + "ca.crt"))
+    tls = urllib.request.HTTPSHandler(context=without_strict_checks(ssl.create_default_context(cafile=ACCOUNT + "ca.crt")))
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({}), tls).open(request, timeout=timeout) as answer:
             return json.load(answer)

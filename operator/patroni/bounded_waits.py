@@ -66,6 +66,7 @@ def limit_shutdown(ha_class: Any, postgresql_class: Any, rewind_class: Any) -> N
 
     patch(ha_class, "demote", demote)
     patch(ha_class, "shutdown", shutdown)
+    patch(ha_class, "shutdown_fence", shutdown)
     patch(postgresql_class, "restart", restart)
     # The other region streams the shutdown checkpoint, and never reads this archive.
     patch(rewind_class, "archive_shutdown_checkpoint_wal", lambda *_: None)

@@ -1,6 +1,15 @@
 """The only way to change Patroni. Assigning to a name that Patroni has dropped would succeed and do nothing, so each name is
-checked first. wiring.py has the order in which they are called."""
+checked first. wiring.py has the order in which they are called.
+
+python3 -m scalableapp.patching FILE: fails if the source of a method differs from its digest in FILE. The build runs this check,
+because the finished bundle has no sources."""
+import ast
 import functools
+import hashlib
+import inspect
+import pathlib
+import pkgutil
+import sys
 from collections.abc import Callable
 from typing import Any
 
@@ -46,3 +55,31 @@ def after_start(ha_class: Any, start: Callable[[Any], None]) -> None:
         start(ha)
 
     patch(ha_class, "__init__", initialize_and_start)
+
+
+def source_digest(method: str) -> str:
+    """The digest of the text of MODULE.CLASS.METHOD with its decorators, in the class that defines the method. `missing` if none does."""
+    owner, _, name = method.rpartition(".")
+    defining = next((base for base in pkgutil.resolve_name(owner).__mro__ if name in vars(base)), None)
+    source = inspect.getsource(defining) if defining else ""
+    for node in ast.parse(source).body[0].body if source else ():  # type: ignore[attr-defined]
+        if isinstance(node, ast.FunctionDef) and node.name == name:
+            first = min(part.lineno for part in (node, *node.decorator_list))
+            return hashlib.sha256("\n".join(source.split("\n")[first - 1:node.end_lineno]).encode()).hexdigest()[:16]
+    return "missing"
+
+
+def recorded_digests(file: str) -> dict[str, str]:
+    lines = pathlib.Path(file).read_text(encoding="ascii").splitlines()
+    return {method: digest for method, digest in (line.split() for line in lines if not line.startswith("#"))}
+
+
+def check_sources(file: str) -> None:
+    changed = [f"{method} {digest}" for method, recorded in recorded_digests(file).items() if (digest := source_digest(method)) != recorded]
+    if changed:
+        sys.exit("\n".join([f"These patched methods have changed. Compare each with its patches, and then put its line into {file}:",
+                            *changed]))
+
+
+if __name__ == "__main__":
+    check_sources(sys.argv[1])

@@ -3,12 +3,9 @@ patches test the same conditions more often, and change none of them."""
 import contextlib
 import copy
 import json
-import multiprocessing
 import socket
-import subprocess
 import threading
 import time
-import types
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -100,21 +97,6 @@ def skip_sleep_for_claim(config_class: Any) -> None:
     patch(config_class, "reload_config", reload)
 
 
-def start_directly(process_class: Method, target: Method, args: tuple[Any, ...]) -> Any:
-    """Patroni starts PostgreSQL through a second Python, which imports all of Patroni first. That spares it reaping the server, which
-    a thread does here."""
-    if target.__name__ != "pg_ctl_start":
-        return process_class(target=target, args=args)
-    pipe, command, environment = args
-
-    def start() -> None:
-        postmaster = subprocess.Popen(command, env=environment, start_new_session=True)
-        threading.Thread(target=postmaster.wait, name="postmaster", daemon=True).start()
-        pipe.send(postmaster.pid)
-
-    return types.SimpleNamespace(start=start, join=pipe.close)
-
-
 def limit_connecting_to_lost_leader(ha_class: Any, request_class: Any) -> None:
     """Before an election, each member asks the one whose lock has expired. That one still has 2 s to answer, but its node has only
     CONNECT_SECONDS to accept the connection, which the kernel does however busy Patroni is."""
@@ -146,5 +128,4 @@ def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_cla
     patch(ha_class, "touch_member", lambda touch, ha: ha._async_executor.scheduled_action == "promote" or touch(ha))
     patch(api_class, "configure_timeouts", send_at_once)
     skip_sleep_for_claim(config_class)
-    patch(multiprocessing.get_context("spawn"), "Process", start_directly)
     limit_connecting_to_lost_leader(ha_class, request_class)

@@ -3,7 +3,7 @@
  *
  *     ROOT/bin/patroni patroni.yml      as process 1 it also ends zombies and passes signals on
  *     ROOT/bin/python3 ...              what Patroni starts for itself
- *     ROOT/bin/pgbackrest ...           also pgbouncer, openssl and the exporters: they have newer libraries, in ROOT/lib/tools
+ *     ROOT/bin/pgbackrest ...           also pgbouncer, openssl and the exporters, which are in ROOT/lib/tools with all libraries
  *
  * All are this one static program. ROOT is where it lies, so it may be mounted anywhere. */
 #define _GNU_SOURCE
@@ -49,17 +49,18 @@ static void hide_preload(void) {
     }
 }
 
-static void run_python(int is_patroni, int count, char **words) {
+/* Runs ROOT/PROGRAM with the bundle's loader. Python and pgBackRest start their workers as ROOT/bin/NAME. */
+static void run(const char *program, const char *name, int is_patroni, int count, char **words) {
     char **line = calloc((size_t)count + 12, sizeof *line);
     if (!line) give_up("memory");
     int at = 0;
-    line[at++] = below_root("lib/ld.so");
+    line[at++] = below_root("lib/tools/ld.so");
     line[at++] = "--inhibit-cache";
     line[at++] = "--library-path";
-    line[at++] = below_root("lib");
-    line[at++] = "--argv0"; /* what Python takes for itself, and starts again */
-    line[at++] = below_root("bin/python3");
-    line[at++] = below_root("lib/python");
+    line[at++] = below_root("lib/tools");
+    line[at++] = "--argv0";
+    if (asprintf(&line[at++], "%s/bin/%s", root, name) < 0) give_up("memory");
+    line[at++] = below_root(program);
     if (is_patroni) {
         line[at++] = "-I"; /* nothing of the image's environment or folders */
         line[at++] = below_root("lib/member.py");
@@ -70,19 +71,9 @@ static void run_python(int is_patroni, int count, char **words) {
 }
 
 static void run_tool(const char *name, int count, char **words) {
-    char **line = calloc((size_t)count + 8, sizeof *line);
-    if (!line) give_up("memory");
-    int at = 0;
-    line[at++] = below_root("lib/tools/ld.so");
-    line[at++] = "--inhibit-cache";
-    line[at++] = "--library-path";
-    line[at++] = below_root("lib/tools");
-    line[at++] = "--argv0"; /* pgBackRest starts its workers by this name */
-    if (asprintf(&line[at++], "%s/bin/%s", root, name) < 0) give_up("memory");
-    if (asprintf(&line[at++], "%s/lib/tools/%s", root, name) < 0) give_up("memory");
-    for (int i = 1; i < count; ++i) line[at++] = words[i];
-    execv(line[0], line);
-    give_up(line[0]);
+    char *program = NULL;
+    if (asprintf(&program, "lib/tools/%s", name) < 0) give_up("memory");
+    run(program, name, 0, count, words);
 }
 
 /* What a parent leaves behind when it ends becomes a child of process 1. */
@@ -119,5 +110,5 @@ int main(int count, char **words) {
         if (child > 0) return wait_as_init(child, &all);
         sigprocmask(SIG_SETMASK, &before, NULL);
     }
-    run_python(is_patroni, count, words);
+    run("lib/python", "python3", is_patroni, count, words);
 }

@@ -5,6 +5,7 @@ import subprocess
 from collections.abc import Callable
 from typing import Any
 
+import urllib3.connection
 from patroni.api import RestApiHandler
 from patroni.dcs import RemoteMember
 from patroni.dcs.kubernetes import CoreV1ApiProxy, Kubernetes, KubernetesError, ObjectCache
@@ -17,9 +18,9 @@ from patroni.postgresql.sync import SyncHandler
 from patroni.request import PatroniRequest
 from patroni.utils import cluster_as_json
 
-from . import (agent, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, free_space, handover,
-               image_support, late_renewal, logins, missed_reload, parameter_overrides, paths, patient_streams, preparation, primary_health,
-               primary_watch, quiet_lock, quiet_pods, release, server_log, short_waits, time_zone)
+from . import (agent, api_server, certificates, collation, contract, data_directory, diverged_wal, duties, first_member, free_space,
+               handover, image_support, late_renewal, logins, missed_reload, parameter_overrides, paths, patient_streams, preparation,
+               primary_health, primary_watch, quiet_lock, quiet_pods, release, server_log, short_waits, time_zone)
 from .backup import restore
 from .bounded_waits import limit_shutdown, limit_silence
 from .patching import Method, patch
@@ -75,6 +76,7 @@ def install(config: dict[str, Any], ours: contract.StartSettings, own: certifica
     volume = os.path.dirname(data)
     serves_tls = own is not None and image_support.has_tls()
 
+    patch(urllib3.connection, "create_urllib3_context", lambda create, **options: api_server.without_strict_checks(create(**options)))
     first_member.sign_notes(Kubernetes, config, os.environ["PATRONI_NAME"])
     quiet_lock.install(Kubernetes, ObjectCache)
     quiet_pods.install(Kubernetes, Ha, RestApiHandler, cluster_as_json)

@@ -6,7 +6,7 @@ from typing import Any
 from unittest import mock
 
 from lab import Lab, Pod, sh
-from scalableapp import contract, release
+from scalableapp import contract, patching, release
 
 INSTALL = """
 import os
@@ -46,7 +46,43 @@ print(certificates.OWN)"""
 ROUTES = {"RestApiHandler.do_" + name
           for name in ("GET_clients", "GET_fenced", "GET_health", "GET_reads", "GET_waits", "GET_writes", "POST_password", "POST_reconnect",
                        "POST_statements", "GET_testing", "GET_archived")}
-OF_PYTHON = {"time.sleep", "SpawnContext.Process"}
+OF_PYTHON = {"time.sleep", "urllib3.connection.create_urllib3_context"}
+PATCHED_METHODS = os.path.join(os.path.dirname(__file__), "../../operator/patroni/patched-methods")
+CHECK_SOURCES = "import sys\nsys.path.insert(0, '.')\nfrom scalableapp import patching\npatching.check_sources('digests')"
+SERVER = """
+class Base:
+    @staticmethod
+    def stop():
+        return 1
+
+class Server(Base):
+    def start(self):
+        return 2
+"""
+# The API server of a long-lived cluster, asked by the bundle's own client and by Patroni's library.
+OLD_CERTIFICATE = """
+import http.server, os, ssl, threading, urllib3
+from scalableapp import api_server, wiring
+
+class Answer(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.wfile.write(b"HTTP/1.0 200 OK\\r\\nContent-Length: 2\\r\\n\\r\\n{}")
+
+server, tls = http.server.HTTPServer(("127.0.0.1", 6443), Answer), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain("api.crt", "api.key")
+server.socket = tls.wrap_socket(server.socket, server_side=True)
+threading.Thread(target=server.serve_forever, daemon=True).start()
+wiring.install(values[0], contract.StartSettings(), None)
+os.environ.update(KUBERNETES_SERVICE_HOST="127.0.0.1", KUBERNETES_SERVICE_PORT="6443")
+result = []
+for api_server.ACCOUNT in ("own/", "other/"):
+    pool = urllib3.PoolManager(ca_certs=api_server.ACCOUNT + "ca.crt", retries=False)
+    for ask in (lambda: api_server.call("pods"), lambda: pool.request("GET", "https://127.0.0.1:6443/").json()):
+        try:
+            result.append(ask())
+        except (OSError, urllib3.exceptions.SSLError) as error:
+            result.append("refused" if "CERTIFICATE_VERIFY_FAILED" in str(error) else str(error))
+"""
 
 
 class Patches(Lab):
@@ -55,17 +91,47 @@ class Patches(Lab):
         self.pod = Pod(self, "pg")
         self.pod.environment["PATRONI_NAME"] = "pg-0"
         self.pod.mount("regions", {"replication": "shared"})
+        self.config = {"scope": "pg", "kubernetes": {"namespace": "shop"}, "postgresql": {"data_dir": self.pod.data}}
 
     def install(self, without: str = "") -> Any:
         """With every optional patch."""
-        config = {"scope": "pg", "kubernetes": {"namespace": "shop"}, "postgresql": {"data_dir": self.pod.data}}
         restore = contract.Restore(contract.RestoreSource(), "", "shop/shop")
-        return self.pod.evaluate(INSTALL, config, without, contract.StartSettings(restore=restore))
+        return self.pod.evaluate(INSTALL, self.config, without, contract.StartSettings(restore=restore))
 
     def test_all_are_installed_and_nothing_else_changes_patroni(self) -> None:
         found = self.install()
         self.assertLess({"Postgresql._pre_promote", "Bootstrap.clone", "Postgresql.start", *ROUTES}, set(found["changed"]))
         self.assertEqual(set(found["installed"]), {*found["changed"], *OF_PYTHON, "Kubernetes.delete_leader"})  # the last on the object
+
+    def test_each_patched_method_has_a_recorded_digest(self) -> None:
+        recorded = {".".join(method.split(".")[-2:]) for method in patching.recorded_digests(PATCHED_METHODS)}
+        self.assertEqual(recorded, set(self.install()["installed"]) - ROUTES - OF_PYTHON)
+
+    def test_a_changed_source_fails_the_check_of_the_build(self) -> None:
+        def check(source: str) -> tuple[int, list[str]]:
+            self.pod.write("upstream.py", source)
+            done = self.pod.run(self.python, "-I", "-B", "-c", CHECK_SOURCES)
+            return done.returncode, done.stderr.splitlines()[1:]
+
+        self.pod.write("digests", "upstream.Server.stop unknown\n")
+        _, (line,) = check(SERVER)
+        self.pod.write("digests", line + "\n")
+        self.assertEqual(check("\n" + SERVER.replace("return 2", "return 3")), (0, []), "another method has changed")
+        for old, new in (("return 1", "return 0"), ("@staticmethod", "@classmethod"), ("def start", "def stop"), ("def stop", "def end")):
+            with self.subTest(new):
+                code, (other,) = check(SERVER.replace(old, new))
+                self.assertEqual((code, other.split()[0]), (1, "upstream.Server.stop"))
+
+    def test_an_api_server_needs_the_clusters_authority_but_no_modern_extensions(self) -> None:
+        new_key = ("openssl", "req", "-config", "/dev/null", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc")
+        for account in ("own", "other"):
+            self.pod.write(account + "/token", "token")
+            sh(*new_key, "-x509", "-subj", "/CN=" + account, "-addext", "basicConstraints=CA:TRUE", "-keyout", account + "/ca.key",
+               "-out", account + "/ca.crt", cwd=self.pod.folder)
+        sh(*new_key, "-subj", "/CN=api", "-CA", "own/ca.crt", "-CAkey", "own/ca.key", "-addext", "subjectAltName=IP:127.0.0.1",
+           "-addext", "authorityKeyIdentifier=none", "-keyout", "api.key", "-out", "api.crt", cwd=self.pod.folder)
+        os.chmod(self.pod.path("api.key"), 0o644)
+        self.assertEqual(self.pod.evaluate(OLD_CERTIFICATE, self.config), [{}, {}, "refused", "refused"])
 
     def test_a_promotion_asks_the_region(self) -> None:
         self.assertEqual(self.install()["fence"], [False, [True], True])

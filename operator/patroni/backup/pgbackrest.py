@@ -90,11 +90,11 @@ class Configuration:
 
     def read_file(self, path: str) -> bytes:
         """Decrypted and decompressed; empty if it is damaged."""
-        import zstandard  # only the backup pod and a restore need it
+        from compression import zstd  # only the backup pod and a restore need it
         try:
             content = self._output_of("repo-get", path)
-            return bytes(zstandard.ZstdDecompressor().decompressobj().decompress(content)) if path.endswith(".zst") else content
-        except zstandard.ZstdError:
+            return bytes(zstd.ZstdDecompressor().decompress(content)) if path.endswith(".zst") else content
+        except zstd.ZstdError:
             return b""
         except Problem as problem:
             if problem.code != CRYPTO_ERROR:

@@ -1,7 +1,9 @@
 """Which standbys may take over from an asynchronous primary that stops cleanly."""
+import threading
 import unittest
 from types import SimpleNamespace
 from typing import Any
+from unittest import mock
 
 from scalableapp import handover
 
@@ -37,11 +39,18 @@ def primary(positions: dict[str, int], commit: str = "local", switchover: bool =
     class Ha:
         def __init__(self, patroni: Any) -> None:
             self.patroni, self.dcs = patroni, Store(list(positions), switchover)
-            self.state_handler = SimpleNamespace(name="pg-0")
+            self.state_handler = SimpleNamespace(name="pg-0", latest_checkpoint_locations=lambda: (LAST_LSN, LAST_LSN))
+            self.is_paused = lambda: False
             self.is_leader = self.is_synchronous_mode = lambda: True
 
         def fetch_nodes_statuses(self, members: list[Any]) -> list[Any]:
-            return [SimpleNamespace(member=member, wal_position=positions[member.name]) for member in members]
+            return [self.fetch_node_status(member) for member in members]
+
+        def fetch_node_status(self, member: Any) -> Any:
+            return SimpleNamespace(member=member, wal_position=positions[member.name])
+
+        def shutdown_fence(self) -> None:
+            self.dcs.voters_while_stopping = self.dcs.sync.voters
 
         def shutdown(self) -> None:
             self.dcs.voters_while_stopping = self.dcs.sync.voters
@@ -73,6 +82,25 @@ class Handover(unittest.TestCase):
         ha = primary({"pg-1": 0, "pg-2": LAST_LSN})
         ha.shutdown()
         self.assertEqual(ha.dcs.voters_at_release, ["pg-2"])
+
+    def test_a_stop_by_the_shutdown_guard_leaves_only_complete_standbys(self) -> None:
+        for position, successors in ((LAST_LSN, ["pg-1"]), (LAST_LSN - 1, [])):
+            ha = primary({"pg-1": position})
+            ha.shutdown_fence()
+            self.assertEqual((ha.dcs.voters_while_stopping, ha.dcs.sync.voters), ([], successors))
+
+    def test_the_shutdown_guard_of_a_standby_changes_nothing(self) -> None:
+        ha = primary({"pg-1": 0}, switchover=True)
+        ha.state_handler.name = "pg-2"
+        ha.shutdown_fence()
+        self.assertEqual((ha.dcs.sync.voters, bool(ha.dcs.failover)), (["pg-1"], True))
+
+    def test_the_shutdown_guard_does_not_wait_for_a_store_that_hangs(self) -> None:
+        ha = primary({"pg-1": LAST_LSN})
+        ha.dcs.get_cluster = threading.Event().wait
+        with mock.patch.object(handover, "FENCE_SECONDS", 0):
+            ha.shutdown_fence()
+        self.assertIsNotNone(ha.dcs.voters_while_stopping)
 
     def test_a_crash_is_left_to_the_bound_on_lag(self) -> None:
         ha = primary({"pg-1": LAST_LSN - 1})
