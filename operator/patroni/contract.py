@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
 
-# Rises when the other side has to know that this one can do something new. Release 0.2 and older ones send none, which counts as 0.
+# Rises when the other side has to know that this one can do something new.
 PROTOCOL = 1
 STOPPING_HEADER = "Scalableapp-Stopping"  # in the requests of the preStop hook
 
@@ -158,7 +158,6 @@ class Regions:
     migrated: bool = False
     cluster: int | None = None  # only with sharding
     siblings: Mapping[str, Sibling] | None = None  # by number
-    outdated: bool = False  # a member's bundle cannot have shards in two regions
     releases: str = ""  # the canary's verdicts, for the other region
 
 

@@ -28,7 +28,7 @@ def check_version(data):
 
 
 def own_certificates(names: list[str]) -> Any:
-    """None if a patch has removed the CA's volume, or an earlier operator made the pod."""
+    """None if a patch has removed the CA's volume."""
     from scalableapp import certificates
 
     if not os.path.exists(certificates.CA):

@@ -2,8 +2,7 @@
 mirrors its annotations to an EndpointSlice, and every kube-proxy of the cluster reacts to each change of that.
 
 The mirroring controller leaves out kubectl's last-applied annotation, so the values that change at each renewal go there. It is
-still the same object and the same conditional write. A member of release 0.2 would see no renewal and take the lock for expired,
-so the leader uses that annotation only while every member's pod has published a protocol number."""
+still the same object and the same conditional write."""
 import json
 from typing import Any
 
@@ -14,7 +13,6 @@ RENEWAL = "scalableapp.dev/renewal"  # the key in its JSON
 CHANGING = ("renewTime", "optime", "slots")
 # Only in this process: `renewTime` as the API server has it, before a renewal replaced it in the cached object.
 STORED_TIME = "stored renewTime"
-FIRST_PROTOCOL = 1
 
 Annotations = dict[str, str | None]
 
@@ -52,11 +50,6 @@ def encode(change: Annotations, held: Annotations, may_be_quiet: bool) -> Annota
     return {**(latest if renewal_in(held, held.get(STORED_TIME)) else {}), **change, UNMIRRORED: None}
 
 
-def all_read_renewals(store: Any) -> bool:
-    """A pod that has not started yet has no tags, so the leader changes back before an older Patroni first reads the lock."""
-    return all(store.member(pod).tags.get("protocol", 0) >= FIRST_PROTOCOL for pod in store._pods.copy().values())
-
-
 def install(store_class: Any, cache_class: Any) -> None:
     """store_class, cache_class: Patroni's Kubernetes and ObjectCache. Every object that Patroni reads passes through that cache."""
     def decode_lock(cache: Any, stored: Any) -> None:
@@ -77,7 +70,7 @@ def install(store_class: Any, cache_class: Any) -> None:
                       *rest: Any, **options: Any) -> Any:
         if name == store.leader_path and (lock := store._kinds.get(name)):
             is_conditional = resource_version == lock.metadata.resource_version
-            change = encode(change, lock.metadata.annotations or {}, is_conditional and all_read_renewals(store))
+            change = encode(change, lock.metadata.annotations or {}, is_conditional)
         return write(store, name, change, resource_version, *rest, **options)
 
     patch(cache_class, "_list", list_decoded)

@@ -11,7 +11,6 @@ from .patching import Method, patch
 
 EVERY_SECONDS = 60
 POSITIONS = ("xlog_location", "receive_lsn", "replay_lsn")
-FIRST_BUNDLE = (0, 7)  # earlier ones judge a standby by the position on the primary's pod
 
 Data = dict[str, Any]
 
@@ -22,12 +21,6 @@ def positions_in(data: Data) -> Data:
 
 def without_positions(data: Data) -> Data:
     return {name: value for name, value in data.items() if name not in POSITIONS}
-
-
-def reads_pods(member: Any) -> bool:
-    """A member that has not started yet has no state."""
-    version = tuple(int(part) for part in str(member.tags.get("bundle", "")).split(".")[:2] if part.isdigit())
-    return "state" in member.data and version < FIRST_BUNDLE
 
 
 def leader_position(cluster: Any) -> int | None:
@@ -45,10 +38,10 @@ class Positions:
 
     def publish(self, touch: Method, store: Any, data: Data) -> Any:
         """Patroni writes nothing if the pod has the same data and labels."""
-        now, held, cluster = time.monotonic(), self._published, store.cluster
+        now, held = time.monotonic(), self._published
         self._own = positions_in(data)
         only_moved = data.keys() == held.keys() and without_positions(data) == without_positions(held)
-        if only_moved and now - self._published_at < EVERY_SECONDS and not (cluster and any(map(reads_pods, cluster.members))):
+        if only_moved and now - self._published_at < EVERY_SECONDS:
             return touch(store, held)
         is_stored = touch(store, data)
         if is_stored and data != held:

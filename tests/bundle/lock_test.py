@@ -15,17 +15,14 @@ MEMBER = ADAPT_CLIENT + """
 import json, sys
 from patroni.dcs.kubernetes import Kubernetes, ObjectCache
 from patroni.postgresql.mpp import get_mpp
+from scalableapp import quiet_lock
 
-name, release, ttl = sys.argv[1:]
-tags = {}
-if release != "0.2":
-    from scalableapp import quiet_lock
-    quiet_lock.install(Kubernetes, ObjectCache)
-    tags = {"protocol": 1}
+name, ttl = sys.argv[1:]
+quiet_lock.install(Kubernetes, ObjectCache)
 store = Kubernetes({"scope": "pg-rw", "name": name, "namespace": "default", "labels": {}, "use_endpoints": True, "retry_timeout": 3,
                     "loop_wait": 1, "ttl": int(ttl), "pod_ip": "127.0.1.1", "context": CONTEXT}, get_mpp({}))
 store._should_create_config_service = False
-store.touch_member({"role": "replica", "state": "running", "tags": tags})
+store.touch_member({"role": "replica", "state": "running"})
 for line in sys.stdin:
     cluster = store.get_cluster()
     print(json.dumps(eval(line)), flush=True)
@@ -33,8 +30,8 @@ for line in sys.stdin:
 
 
 class Member:
-    def __init__(self, lab: "Lock", name: str, release: str) -> None:
-        self.process = lab.start(lab.python, "-I", "-c", MEMBER.replace("CONTEXT", repr(lab.context)), name, release, str(TTL),
+    def __init__(self, lab: "Lock", name: str) -> None:
+        self.process = lab.start(lab.python, "-I", "-c", MEMBER.replace("CONTEXT", repr(lab.context)), name, str(TTL),
                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, env={"KUBECONFIG": lab.kubeconfig})
         lab.addCleanup(self.process.communicate)
 
@@ -56,8 +53,8 @@ class Lock(ApiLab):
         super().setUp()
         for name in ("pg-0", "pg-1"):
             self.add_pod(name)
-        self.first, self.second = Member(self, "pg-0", "0.3"), Member(self, "pg-1", "0.3")
-        eventually("both have tags", lambda: self.first.ask("[one.tags for one in cluster.members]") == [{"protocol": 1}] * 2)
+        self.first, self.second = Member(self, "pg-0"), Member(self, "pg-1")
+        eventually("both have started", lambda: self.first.ask("[one.state for one in cluster.members]") == ["running"] * 2)
         self.assertTrue(self.first.ask("store.attempt_to_acquire_leader()"))
         self.position = 100
         self.assertTrue(self.first.renew(self.position))
@@ -85,24 +82,12 @@ class Lock(ApiLab):
         before = self.mirrored()
         self.keep_lock(self.first, "pg-0", self.second)
         self.assertEqual(self.mirrored(), before)
-        late = Member(self, "pg-1", "0.3")
+        late = Member(self, "pg-1")
         self.assertEqual(late.ask("cluster.status.last_lsn"), self.position)  # from a list, not from the watch
         eventually("it has expired", lambda: self.second.leader() == "")
         self.assertTrue(self.second.ask("store.attempt_to_acquire_leader()"))
         self.assertFalse(self.first.renew(self.position + 1))
         self.assertEqual((self.mirrored()["leader"], self.mirrored()["optime"]), ("pg-1", str(self.position)))
-
-    def test_a_member_of_an_earlier_release_sees_every_renewal_and_its_own_count(self) -> None:
-        self.keep_lock(self.first, "pg-0")
-        self.add_pod("pg-2")
-        earlier = Member(self, "pg-2", "0.2")
-        self.keep_lock(self.first, "pg-0", self.second, earlier)
-        self.assertNotIn(UNMIRRORED, self.call("endpoints/pg-rw")["metadata"]["annotations"])
-
-    def test_a_leader_that_restarts_with_an_earlier_release_keeps_the_lock(self) -> None:
-        self.assertTrue(self.first.renew(self.position + 1))
-        self.assertIn(UNMIRRORED, self.call("endpoints/pg-rw")["metadata"]["annotations"])
-        self.keep_lock(Member(self, "pg-0", "0.2"), "pg-0", self.second)
 
     def test_a_release_leaves_the_last_position_and_an_upgrade_leaves_none(self) -> None:
         self.assertTrue(self.first.renew(500))

@@ -29,7 +29,7 @@ class QuietPods(MemberLab):
         primary.sql("CREATE TABLE beat (at timestamptz)")
         self.expect_few_writes(primary)
         self.expect_current_lag(primary, synchronous, other)
-        self.expect_every_position_for_an_older_bundle(primary)
+        self.expect_a_position_within_a_minute(primary)
         self.expect_stall_is_found(primary, other)
 
     def expect_few_writes(self, primary: Member) -> None:
@@ -62,16 +62,9 @@ class QuietPods(MemberLab):
         os.kill(replay, signal.SIGCONT)
         self.await_whole()
 
-    def expect_every_position_for_an_older_bundle(self, primary: Member) -> None:
-        labels = self.call("pods/" + primary.name)["metadata"]["labels"]
-        self.add_pod("older", next(name for name, value in labels.items() if value == primary.scope), primary.scope)
-        status = {"state": "stopped", "conn_url": "postgres://127.0.2.9:5432/postgres", "api_url": "http://127.0.2.9:8008/patroni",
-                  "tags": {"protocol": 1, "bundle": "0.6.0"}}
-        self.call("pods/older", {"metadata": {"annotations": {"status": json.dumps(status)}}}, "PATCH")
-        for _ in range(2):
-            position = advance(primary)
-            eventually("the pod has it", lambda: self.published(primary)["xlog_location"] >= position, SOON_SECONDS / 2)
-        self.call("pods/older", method="DELETE")
+    def expect_a_position_within_a_minute(self, primary: Member) -> None:
+        position = advance(primary)
+        eventually("the pod has it", lambda: self.published(primary)["xlog_location"] >= position, 60 + SOON_SECONDS)
 
     def expect_stall_is_found(self, primary: Member, standby: Member) -> None:
         """The primary's pod has just been written, and keeps a position that the standby has."""

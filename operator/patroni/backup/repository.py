@@ -101,7 +101,7 @@ class Repository:
         self.writable = True
 
     def ask_primary(self) -> dict[str, Any]:
-        """What it has archived; empty if it does not say. One of release 0.4 answers this path with its status."""
+        """What it has archived; empty if it does not say."""
         try:
             return dict(http_api.call(f"{self.primary}.{self.settings.members}", "/archived")) if self.primary else {}
         except OSError:

@@ -43,7 +43,7 @@ def refusal_file(database: str) -> str:
 
 
 def run_row(cursor: Any) -> dict[str, Any]:
-    """Empty: nothing is installed. A former primary with the bundle of 0.3 has installed neither `gaps` nor `fingerprint`."""
+    """Empty: nothing is installed. A row that was stored by 0.3 has neither `gaps` nor `fingerprint`."""
     found = sql.rows(cursor, IS_INSTALLED) and sql.rows(cursor, f"SELECT to_json(run) FROM {SCHEMA}.run")
     return dict(found[0][0]) if found else {}
 

@@ -162,7 +162,7 @@ class Recorder:
                                 ON key = concat_ws(' ', userid, dbid, queryid)
                       WHERE toplevel AND NOT rolsuper AND shobj_description(r.oid, 'pg_authid') IS DISTINCT FROM %s) grown
                 WHERE calls > 0""", MOST_CHARACTERS, json.dumps({**noted["calls"], **ignored}), logins.MOVER)
-        # The bundle of 0.3 has not noted the evictions, so any of them may be recent.
+        # A file that was stored by 0.3 has no count of evictions, so any of them may be recent.
         period = Seen(max(int(now - noted["at"]), 0), {}, evicted=evictions > noted.get("evictions", 0), lost=lost, peer_lost=peer_lost)
         return merged([period, *(Seen(0, {group: {text: calls}}) if text else Seen(0, {}, 1)
                                  for database, calls, text in rows if (group := group_of(database)))])

@@ -51,7 +51,7 @@ def progress_of(origin: Any, superuser: Any, name: str) -> Progress | None:
 
 
 def failure(superuser: Any, server: str) -> str:
-    """With what server_log.py has noted. A member of an earlier release notes nothing."""
+    """With what server_log.py has noted."""
     noted = sql.rows(superuser, "SELECT pg_read_file(current_setting('unix_socket_directories') || '/' || %s, 0, 4096, true)",
                      server_log.ERROR_FILE)[0][0]
     if not noted:

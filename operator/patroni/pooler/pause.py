@@ -78,7 +78,6 @@ class Pause:
 
 
 def change_of(body: dict[str, Any]) -> Change:
-    """Members with a bundle before 0.4 do not identify their changes, and those of 0.4 always pause the writes too."""
     return Change(body.get("cluster", 0), body.get("change", ""), body.get("readsOnly") is True)
 
 

@@ -63,7 +63,7 @@ def without_data(view: View) -> Step:
         return Step(view.claim, view.mode, view.problem)
     if peer.standby:
         return Step(view.claim, view.mode, Problem("NoPrimaryRegion", f"{wish.peer} has the data and takes no writes"))
-    if problem := view.older_bundle or low_limit(view):
+    if problem := low_limit(view):
         return Step(view.claim, view.mode, problem)
     return Step(Claim(wish.name, theirs.primary, theirs.term, forced=theirs.forced), Mode.FOLLOWS)
 
@@ -77,7 +77,7 @@ def without_claim(view: View) -> Step:
 
 def handover_refusal(view: View) -> Problem | None:
     peer, theirs = view.peer, view.theirs
-    if problem := view.problem or view.older_bundle:
+    if problem := view.problem:
         why = problem.message
     elif theirs and theirs.unfit:
         why = theirs.unfit

@@ -112,8 +112,7 @@ class Member:
             return step
         wish, reason = view.wish, problem.reason if (problem := view.problem or step.problem) else ""
         claim = dataclasses.replace(step.claim, purge=wish.purge, limits=view.limits, unfit="", releases=wish.releases,
-                                    replaced=list(view.replaced), cluster=wish.cluster or 0, clusters=sorted(view.siblings),
-                                    outdated=wish.outdated)
+                                    replaced=list(view.replaced), cluster=wish.cluster or 0, clusters=sorted(view.siblings))
         if view.kin or step.mode is Mode.WRITES:
             is_stale = reason in ("Fenced", UPGRADE_PENDING) and step.mode is not Mode.WRITES
             claim = dataclasses.replace(claim, stale=reason if is_stale else "")
@@ -159,7 +158,7 @@ class Member:
             self._release = wish.release if releases.is_migrated(wish.release) else ""
 
     def _describe(self, view: View, step: decision.Step, now: float) -> contract.RegionTag:
-        wish, claim, problem = view.wish, step.claim, step.problem or view.older_bundle
+        wish, claim, problem = view.wish, step.claim, step.problem
         writes = step.mode is Mode.WRITES and bool(view.system)
         if problem and problem.reason == "PeerUnreachable" and self._lag.in_sync(now):
             problem = None  # a failover in the other region

@@ -40,9 +40,8 @@ class Claim:
     replaced: list[str] = dataclasses.field(default_factory=list)  # the system identifiers of its data before major upgrades
     stale: str = ""  # the reason for which its data must serve no reads
     # For the clusters of a sharded database.
-    cluster: int | None = None  # None: a bundle before 0.4 wrote this
+    cluster: int | None = None  # None in claims that were stored before 0.4, which are of cluster 0
     clusters: list[int] = dataclasses.field(default_factory=list)  # the others of its region
-    outdated: bool = False
     prepared: int = 0  # the term for which it is ready to stop writing
     complete: int = 0  # the term for which it has all WAL of its twin
 
@@ -66,7 +65,7 @@ class Server:
 
 
 def from_fields(kind: Any, values: dict[str, Any]) -> Any:
-    """Ignores the fields of a later version."""
+    """Ignores the fields that only another release has."""
     return kind(**{field.name: values[field.name] for field in dataclasses.fields(kind) if field.name in values})
 
 

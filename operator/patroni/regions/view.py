@@ -96,11 +96,3 @@ class View:
     @property
     def all_twins_are_standbys(self) -> bool:
         return all(twin and twin.standby for twin in (self.peer, *self.other_twins))
-
-    @property
-    def older_bundle(self) -> Problem | None:
-        theirs, wish = self.theirs, self.wish
-        if wish.cluster is None or not (wish.outdated or (theirs and (theirs.cluster is None or theirs.outdated))):
-            return None
-        return Problem("OlderBundle", f"members in {wish.name if wish.outdated else wish.peer} have a bundle before 0.4, which cannot "
-                                      "have shards in two regions")

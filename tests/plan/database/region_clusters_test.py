@@ -133,7 +133,7 @@ class Refusals(unittest.TestCase):
 
     def test_a_handover_while_any_cluster_cannot_follow(self) -> None:
         for number in NUMBERS:
-            for spoil in ({"unfit": "why"}, {"outdated": True}, {"cluster": None}, {"clusters": []}):
+            for spoil in ({"unfit": "why"}, {"clusters": []}):
                 world = World()
                 twin = world.west[number]
                 twin.claim = twin.claim and replace(twin.claim, **spoil)
