@@ -34,7 +34,6 @@ jobs:
   macos:
     runs-on: macos-15
     timeout-minutes: 90
-    continue-on-error: true
     steps:
       - uses: actions/checkout@v7
         with:
@@ -46,8 +45,9 @@ jobs:
         with:
           name: release-files-macos
           path: build/release-files
+          if-no-files-found: error
   images:
-    needs: [test, files]
+    needs: [test, files, macos]
     strategy:
       matrix:
         include:  # native runners, because compiling under emulation is many times slower
@@ -63,8 +63,7 @@ jobs:
         env:
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
   publish:
-    needs: [images, macos]
-    if: ${{ !cancelled() && needs.images.result == 'success' }}  # also if the job for macOS has failed
+    needs: images
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

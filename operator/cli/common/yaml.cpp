@@ -11,6 +11,7 @@
 #include <string_view>
 
 #include "base/line_ends.h"
+#include "cli/common/decimal.h"
 #include "kube/encoding.h"
 
 namespace cli {
@@ -85,12 +86,7 @@ std::optional<double> real(const std::string& text) {
     if (!number) {
         return std::nullopt;
     }
-    double value = 0;
-    auto [end, error] = std::from_chars(body.data(), body.data() + body.size(), value);
-    if (error != std::errc() || end != body.data() + body.size()) {
-        return std::nullopt;
-    }
-    return text.starts_with('-') ? -value : value;
+    return decimalNumber(text.starts_with('+') ? body : text);
 }
 
 std::string at(const YAML::Mark& mark) {

@@ -1,0 +1,27 @@
+#include "cli/common/decimal.h"
+
+#include <cerrno>
+#include <cmath>
+#include <cstdlib>
+#include <string>
+
+namespace cli {
+
+std::optional<double> decimalNumber(std::string_view text) {
+    if (text.empty() || text.starts_with('+') ||
+        text.find_first_not_of("0123456789.eE+-") != std::string_view::npos) {
+        return std::nullopt;
+    }
+    // The plugin keeps the locale "C", so the decimal separator is a point.
+    const std::string terminated(text);
+    char* end = nullptr;
+    errno = 0;
+    const double value = std::strtod(terminated.c_str(), &end);
+    const bool isOutOfRange = errno == ERANGE && (value == 0 || std::isinf(value));
+    if (*end != '\0' || isOutOfRange) {
+        return std::nullopt;
+    }
+    return value;
+}
+
+}  // namespace cli
