@@ -247,12 +247,10 @@ function(sa_test name)
   endif()
   if(T_COMPONENT)
     set(filter TEST_FILTER -${T_COMPONENT})
-    gtest_discover_tests(${name} TEST_PREFIX component. DISCOVERY_MODE PRE_TEST NO_PRETTY_VALUES TEST_FILTER ${T_COMPONENT}
-                         PROPERTIES LABELS component TIMEOUT 900)
+    sa_discover_tests(${name} component NO_PRETTY_VALUES TEST_FILTER ${T_COMPONENT} PROPERTIES LABELS component TIMEOUT 900)
   endif()
   # The names alone: values of parameters have addresses in them, other ones in every run.
-  gtest_discover_tests(${name} TEST_PREFIX ${T_LABEL}. DISCOVERY_MODE PRE_TEST NO_PRETTY_VALUES ${filter}
-                       PROPERTIES LABELS ${T_LABEL} TIMEOUT 120 ${T_PROPERTIES})
+  sa_discover_tests(${name} ${T_LABEL} NO_PRETTY_VALUES ${filter} PROPERTIES LABELS ${T_LABEL} TIMEOUT 120 ${T_PROPERTIES})
 endfunction()
 
 add_subdirectory(operator)
@@ -271,6 +269,7 @@ if(BUILD_TESTING)
   enable_testing()
   find_package(GTest REQUIRED)
   include(GoogleTest)
+  include(tests/programs.cmake)
   sa_precompile(sa_precompiled_tests -fPIE LINK sa_base GTest::gtest GTest::gmock Threads::Threads
                 HEADERS <gmock/gmock.h> <gtest/gtest.h> "\"base/json.h\"" ${sa_extern_templates})
   add_subdirectory(tests)

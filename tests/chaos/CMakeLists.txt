@@ -7,7 +7,6 @@ sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_te
         load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp ledger_test.cpp ledger_queue_test.cpp burst_test.cpp
         journeys_test.cpp pile_up_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
-add_dependencies(chaos_probe_test scalableapp-probe)
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
         machine_test.cpp sight_test.cpp isolation_test.cpp window_test.cpp measure_test.cpp exclusion_test.cpp steady_test.cpp
         scaling_test.cpp topology_test.cpp places_test.cpp cron_test.cpp decide_test.cpp defects_test.cpp power_test.cpp ledger_run_test.cpp
@@ -16,7 +15,6 @@ sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_t
 add_executable(chaos_stopwatch stopwatch.cpp)
 target_link_libraries(chaos_stopwatch PRIVATE sa_chaos flaky_server)
 target_compile_definitions(chaos_stopwatch PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
-add_dependencies(chaos_stopwatch scalableapp-probe)
 # Each fault with a process that dies after every one of its writes: minutes on a busy machine.
 sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deletion_test.cpp farewell_test.cpp outage_test.cpp
         schedule_reconciler_test.cpp safety_test.cpp neighbours_test.cpp series_test.cpp

@@ -7,7 +7,6 @@ target_compile_definitions(cli_test PRIVATE
                            ADOPT="${CMAKE_CURRENT_SOURCE_DIR}/adopt"
                            GOLDEN="${CMAKE_CURRENT_SOURCE_DIR}/golden"
                            EXPORT_FIELDS="${CMAKE_CURRENT_SOURCE_DIR}/export_fields.json")
-add_dependencies(cli_test kubectl-scalableapp scalableapp-operator)
 
 # In a network namespace of its own, whose loopback addresses stand for continents.
 add_test(NAME unit.ExportDns.LeadsVisitorsToTheNearestRegionThatIsUp
@@ -22,4 +21,3 @@ foreach(group Table Stories)
                    $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:scalableapp-operator> ${word})
   set_tests_properties(component.Deploy.${group} PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
 endforeach()
-add_dependencies(cli_test test-apiserver)

@@ -4,8 +4,7 @@ add_executable(component_tests main.cpp server.cpp client_test.cpp conformance_t
 target_link_libraries(component_tests PRIVATE sa_runtime sa_test_conformance GTest::gtest)
 target_include_directories(component_tests PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 sa_batch(component_tests)
-gtest_discover_tests(component_tests TEST_PREFIX component. DISCOVERY_MODE PRE_TEST
-                     PROPERTIES LABELS component TIMEOUT 120 ENVIRONMENT ASAN_OPTIONS=fast_unwind_on_malloc=0)
+sa_discover_tests(component_tests component PROPERTIES LABELS component TIMEOUT 120 ENVIRONMENT ASAN_OPTIONS=fast_unwind_on_malloc=0)
 
 # A long test: a second build of everything. It runs alone, because its own tests are sensitive to load.
 add_test(NAME component.Debian13.BuildsAndPassesTheUnitStage COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/debian-13)

@@ -12,7 +12,6 @@ target_compile_definitions(
               PUBLIC E2E_CHART="${PROJECT_SOURCE_DIR}/charts/scalableapp" E2E_EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                      E2E_PLUGIN_FOLDER="$<TARGET_FILE_DIR:kubectl-scalableapp>"
                      E2E_MAKE_IMAGE="${PROJECT_SOURCE_DIR}/tests/cluster/image")
-add_dependencies(e2e_support kubectl-scalableapp scalableapp-chaos)
 
 file(GLOB shared CONFIGURE_DEPENDS shared/*_test.cpp)
 file(GLOB alone CONFIGURE_DEPENDS alone/*_test.cpp)
@@ -38,7 +37,6 @@ endforeach()
 target_compile_definitions(
   e2e_alone PRIVATE E2E_NEXT_VERSION="${next}" E2E_NEXT_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/next"
                     E2E_PROBE="$<TARGET_FILE:scalableapp-probe>")
-add_dependencies(e2e_alone scalableapp-probe)
 
 # Databases, caches and queues take a CPU each while they start. Their tests run first, one at a time, with one small test beside
 # them. Two at a time starve each other on two slow CPUs.
@@ -50,7 +48,6 @@ target_compile_definitions(e2e_servers PRIVATE E2E_S3_SERVER="${PROJECT_SOURCE_D
                                                E2E_UPLOADS="${CMAKE_CURRENT_SOURCE_DIR}/support/uploads.py"
                                                E2E_QUEUE_CROWD="${CMAKE_CURRENT_SOURCE_DIR}/queue/crowd.py"
                                                E2E_QUEUE_CLIENT="$<TARGET_FILE:queue-client>")
-add_dependencies(e2e_servers queue-client)
 
 # The tests of one program share an application (ClusterTest::useSharedApplication). ctest runs them in a row and removes it
 # before and after them. Those two steps hold the servers' slots too: otherwise small tests would take them and delay the servers.

@@ -1,6 +1,6 @@
 add_test(NAME unit.Readme.TheFirstMinutePrintsWhatItShows
          COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/first_minute_test.py ${PROJECT_SOURCE_DIR}/README.md
-                 $<TARGET_FILE_DIR:kubectl-scalableapp>)
+                 $<TARGET_FILE:kubectl-scalableapp>)
 set_tests_properties(unit.Readme.TheFirstMinutePrintsWhatItShows PROPERTIES LABELS unit TIMEOUT 60)
 
 if(NOT TARGET shop)
@@ -9,7 +9,6 @@ endif()
 add_library(shop_test_support STATIC shop_process.cpp)
 target_include_directories(shop_test_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_compile_definitions(shop_test_support PRIVATE SHOP_BINARY="$<TARGET_FILE:shop>")
-add_dependencies(shop_test_support shop)
 
 sa_test(shop_test SOURCES shop_routes_test.cpp shop_url_test.cpp shop_process_test.cpp thumbnail_test.cpp
         LINK shop_test_support sa_shop PkgConfig::SHOP_PICTURES)

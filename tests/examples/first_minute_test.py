@@ -1,5 +1,4 @@
-"""first_minute_test.py README PLUGIN_FOLDER: runs the README's `console` blocks without a cluster, and compares the output."""
-import os
+"""first_minute_test.py README PLUGIN: runs the README's `console` blocks without a cluster, and compares the output."""
 import re
 import subprocess
 import sys
@@ -22,11 +21,11 @@ def matches(printed: str, shown: str) -> bool:
     return re.fullmatch("(?:.*\n)+".join(map(re.escape, shown.split("…\n"))), printed) is not None
 
 
-def main(readme: str, plugin_folder: str) -> None:
+def main(readme: str, plugin: str) -> None:
     commands = steps(Path(readme).read_text(encoding="utf-8"))
     assert any("kubectl-scalableapp" in command for command, _ in commands), "the README does not run the plugin"
     with tempfile.TemporaryDirectory() as folder:
-        environment = {"PATH": f"{os.path.abspath(plugin_folder)}:/usr/bin:/bin", "HOME": folder}
+        environment = {"PATH": f"{Path(plugin).resolve().parent}:/usr/bin:/bin", "HOME": folder}
         for command, shown in commands:
             if command.startswith("kubectl-scalableapp deploy "):
                 # This needs a cluster, where e2e.Everyday checks its last line. Here its file only has to pass `plan`.

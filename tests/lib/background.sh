@@ -1,10 +1,12 @@
 # Stages that run beside others: the soak, which mostly waits, and the linters, on the CPU time that the e2e tests leave.
+# Also the downloads that run beside the compiler.
 #
 # shellcheck shell=bash disable=SC2154
 
 declare -gA backgroundStages=()  # the process group of each
 idleCgroup=
 bundleBuild=
+clusterBuild=
 
 # beginInBackground STAGE JOBS [WRAPPER]: in the stage's own build folder, because ctest keeps notes where it runs.
 beginInBackground() {
@@ -38,6 +40,27 @@ beginBundleBuild() {
     bundleBuild=$backgroundPid
 }
 
+buildClusterAndImages() {
+    if wants e2e; then "$cluster" build --test-images; else "$cluster" build; fi &&
+        tests/cluster/images/bucket --folders "$build/images"
+}
+
+# Kubernetes and the images wait for downloads much of the time, so they share the CPUs with the compiler. They need a fair share: with
+# the lowest priority, their TLS handshakes time out.
+beginClusterBuild() {
+    [ -z "$list$filter$changed$stalest$kubeconfig" ] && wants component e2e && ! clusterIsUp || return 0
+    background "$LOGS/background-cluster.log" buildClusterAndImages
+    clusterBuild=$backgroundPid
+}
+
+# Waits, so that no test competes with that build. After a failure, the step or test that needs the result tries again and shows why.
+awaitClusterBuild() {
+    [ -n "$clusterBuild" ] || return 0
+    step "Kubernetes and images, begun beside the build" tail --pid="$clusterBuild" -n 1 -f "$LOGS/background-cluster.log"
+    wait "$clusterBuild" || note "not complete, and tried again later: $LOGS/background-cluster.log"
+    clusterBuild=
+}
+
 awaitBackgroundStage() {
     local stage=$1
     STEP_TAIL=0 step "Waiting for $stage, which ran beside the other stages" \
@@ -50,7 +73,9 @@ awaitBackgroundStage() {
 stopBackgroundStages() {
     local pid
     for pid in "${backgroundStages[@]}"; do endGroup "$pid"; done
-    [ -z "$bundleBuild" ] || ! grep -qx "$bundleBuild" <<<"$(jobs -pr)" || endGroup "$bundleBuild"
+    for pid in $bundleBuild $clusterBuild; do
+        ! grep -qx "$pid" <<<"$(jobs -pr)" || endGroup "$pid"
+    done
     backgroundStages=()
     [ -z "$idleCgroup" ] || await 10 "the processes of $idleCgroup have ended" removeIdleCgroup
 }

@@ -26,7 +26,7 @@ needsLocalCluster() {
 }
 
 prepare() {
-    local groups=(build test) targets
+    local groups=(build test)
     needsLocalCluster && groups+=(cluster)
     needsLocalCluster && wants e2e && groups+=(browser)
     [ -n "$list" ] || checkPrivileges || return
@@ -40,17 +40,8 @@ prepare() {
     must "Configure ($preset)" cmake --preset "$preset" || return
     beginBundleBuild
     [ -n "$list" ] || ! wants unit bundle component || fetchServers || return
-    mapfile -t targets < <(buildTargets)
-    [ ${#targets[@]} = 0 ] || must "Build ($preset)" cmake --build "$build" -j "$(tests/setup/compile-jobs)" --target "${targets[@]}"
-}
-
-# The stages bundle and lint need no binary. -k can name a long test.
-buildTargets() {
-    local stage
-    for stage in unit component e2e soak; do
-        ! wants $stage || echo "tests-$stage$([ -z "$long$filter${stalest:-}" ] || echo -long)"
-    done
-    ! wants cluster || echo programs
+    beginClusterBuild
+    must "Build ($preset)" buildPrograms && awaitClusterBuild
 }
 
 checkSystemFiles() {

@@ -30,6 +30,7 @@ lint(format)
 lint(scripts)
 lint(lua)
 lint(hosts)
+lint(programs)
 lint(links)
 lint(features.py)
 lint(departures.py ${PROJECT_BINARY_DIR})
@@ -59,9 +60,10 @@ if(SCALABLEAPP_BATCHES)
   set_tests_properties(lint.batches lint.planted.batches PROPERTIES LABELS "unit;lint" TIMEOUT 120)
 endif()
 
-# The test runner can fail.
+# The test runner can fail, and builds what the chosen tests need.
 add_test(NAME lint.planted.run COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check)
-set_tests_properties(lint.planted.run PROPERTIES LABELS "unit;lint" TIMEOUT 120)
+add_test(NAME lint.planted.build COMMAND ${PROJECT_SOURCE_DIR}/tests/lib/check-build)
+set_tests_properties(lint.planted.run lint.planted.build PROPERTIES LABELS "unit;lint" TIMEOUT 120)
 
 # The script that installs packages starts nothing, removes nothing and leaves nothing.
 add_test(NAME lint.planted.install COMMAND ${PROJECT_SOURCE_DIR}/tests/setup/check)

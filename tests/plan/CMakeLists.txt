@@ -6,7 +6,6 @@ target_compile_definitions(plan_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds" E
                                              GOLDEN="${CMAKE_CURRENT_SOURCE_DIR}/golden" SHOP="$<TARGET_FILE:shop>"
                                              SOURCES="${PROJECT_SOURCE_DIR}/operator" CONTRACT="${PROJECT_SOURCE_DIR}/tests/contract"
                                              STORE_SERVER="${PROJECT_SOURCE_DIR}/tests/bundle/store-server")
-add_dependencies(plan_test shop)
 add_subdirectory(bucket)
 add_subdirectory(cache)
 add_subdirectory(database)
@@ -76,7 +75,7 @@ foreach(haproxy nginx IN ZIP_LISTS Haproxy Nginx)
     string(APPEND servers -${nginx})
   endif()
   add_test(NAME ${name} COMMAND ${with} ${servers} -- ${CMAKE_CTEST_COMMAND} --test-dir ${CMAKE_CURRENT_BINARY_DIR} -j 4 --no-tests=error
-           --output-on-failure -L unit -E "${without_proxies}")
+           --output-on-failure -L unit -E "${without_proxies}" BUILD_DEPENDS kubectl-scalableapp)
   set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1800 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
 list(GET Haproxy 0 haproxy)
