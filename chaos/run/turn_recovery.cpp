@@ -15,8 +15,6 @@ constexpr std::chrono::seconds kLeastPatience{75};
 // The kubelet waits up to five minutes before it restarts a container.
 constexpr std::chrono::seconds kPatienceWithCrashes{330};
 
-constexpr std::chrono::seconds kLastPollWithin{5};
-
 // The longest that the experiment lets anything fail; empty: only its time limit says.
 std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expected) {
     auto out = std::max(
@@ -40,9 +38,7 @@ bool Turn::isCalledOff() const {
 // At the time limit, the run still takes the one poll that reads the logs for its last seconds.
 bool Turn::isOutOfTime() const {
     const auto isWatched = [](const Status& one) { return one.recovery && one.recovery->since; };
-    // A CRD of an earlier release drops the field, so that poll would never come.
-    return late() && (isWatched(run_.status) || !isWatched(step_.status) ||
-                      step_.status.abortAt <= now() - kLastPollWithin);
+    return late() && (isWatched(run_.status) || !isWatched(step_.status));
 }
 
 // Empty while the fault itself explains errors, or has only just ended.

@@ -6,8 +6,8 @@ namespace api {
 
 using base::Json;
 
-// Operators before 0.8 wrote no `servedAt`. Their `RolledBack` is also the outcome of a release that
-// never served, which ends with the start of the next.
+// The status can hold entries without `servedAt`, which stay until ten releases have followed. In
+// those, `RolledBack` is also the outcome of a release that never served, and ended as the next began.
 std::string releaseServedAt(const Json& entry, const Json* next) {
     const auto finishedAt = base::textAt(entry, "/finishedAt");
     const bool hasServed = isGoodRelease(entry) ||

@@ -34,17 +34,11 @@ std::vector<const CLI::App*> commandsOf(const CLI::App& app) {
     return app.get_subcommands([](const CLI::App*) { return true; });
 }
 
-// A verb that --help hides is not offered, but its flags are completed.
-bool isOffered(const CLI::App& command) {
-    return !command.get_group().empty();
-}
-
-std::string namesOf(const std::vector<const CLI::App*>& commands, bool withHidden = false) {
+std::string namesOf(const std::vector<const CLI::App*>& commands) {
     std::vector<std::string> names;
+    names.reserve(commands.size());
     for (const auto* command : commands) {
-        if (withHidden || isOffered(*command)) {
-            names.push_back(command->get_name());
-        }
+        names.push_back(command->get_name());
     }
     return joined(names);
 }
@@ -189,11 +183,8 @@ std::string fishCommands(const CLI::App& app, const std::string& when) {
     std::string seen = "__fish_seen_subcommand_from ";
     std::string out = fishOptions(app, when);
     for (const auto* command : commands) {
-        if (isOffered(*command)) {
-            out += fishLine(
-                before + "not " + seen + namesOf(commands, true),
-                " -a " + command->get_name() + " -d " + quoted(command->get_description()));
-        }
+        out += fishLine(before + "not " + seen + namesOf(commands),
+                        " -a " + command->get_name() + " -d " + quoted(command->get_description()));
         out += fishCommands(*command,
                             before + seen + command->get_name() + unlessNested(app, *command));
     }

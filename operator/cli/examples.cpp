@@ -78,8 +78,6 @@ const std::vector<Example>& examples() {
         {"restart shop", "new pods of the same release"},
         {"restart shop --tier database", "its servers, one at a time, with pending changes"},
         {"restart --pending -A", "after an upgrade: every application that waits for a restart"},
-        {"rollback shop", "the previous image runs again"},
-        {"rollback shop --to 3", "that of a revision, as `kubectl rollout history` counts them"},
         {"release list shop", "the last releases, and what each changed"},
         {"release rollback shop", "undoes the last change of image or environment", true},
         {"release rollback shop --to 3 --dry-run", "what a return to release 3 would change"},

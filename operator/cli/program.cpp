@@ -55,6 +55,21 @@ std::string suggestedWord(const std::string& word, const std::vector<std::string
     return meant.empty() ? "" : ": did you mean \"" + prefix + meant + "\"?";
 }
 
+// Returns the hint for a word that is no verb of `command`. A verb of that name in one of its groups,
+// such as `release rollback`, comes before a similar name.
+std::string suggestedVerb(const CLI::App& command, const std::string& word) {
+    std::vector<std::string> verbs;
+    std::vector<std::string> groups;
+    for (const auto* verb : command.get_subcommands({})) {
+        verbs.push_back(verb->get_name());
+        if (std::ranges::count(verb->get_subcommands({}), word, &CLI::App::get_name) > 0) {
+            groups.push_back(verb->get_name());
+        }
+    }
+    return groups.size() == 1 ? ": did you mean \"" + groups.front() + " " + word + "\"?"
+                              : suggestedWord(word, verbs);
+}
+
 // Names at most one word, and never what follows an unknown flag such as --token.
 std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std::string>& extras,
                                const std::string* advice) {
@@ -65,12 +80,8 @@ std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std
                    : "there is no such " + std::string(what) +
                          (hint.empty() ? ": " + *advice : hint);
     };
-    std::vector<std::string> verbs;
-    for (const auto* verb : typed.back()->get_subcommands([](const CLI::App*) { return true; })) {
-        verbs.push_back(verb->get_name());
-    }
-    if (!verbs.empty() && !isFlag(extras.front())) {
-        return named("verb", extras.front(), suggestedWord(extras.front(), verbs));
+    if (!typed.back()->get_subcommands({}).empty() && !isFlag(extras.front())) {
+        return named("verb", extras.front(), suggestedVerb(*typed.back(), extras.front()));
     }
     if (const auto flag = std::ranges::find_if(extras, isFlag); flag != extras.end()) {
         const auto name = flag->substr(0, flag->starts_with("--") ? flag->find('=') : 2);

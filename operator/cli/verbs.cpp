@@ -91,8 +91,6 @@ void declareVerbs(CLI::App& app, CommandLine& line) {
     declareUnderHeading(app, line, "Everyday commands",
                         {declareInit, declareDeploy, declareStatus, declareLogs, declareEnv,
                          declareSecret, declareRun, declarePsql, declareReleases});
-    // `release rollback` replaces it. An empty group hides a verb from --help and completion.
-    app.get_subcommand("rollback")->group("");
     declareUnderHeading(app, line, "Checking and inspecting",
                         {declareCheck, declarePlan, declareOpen, declareAdvise, declareTree});
     declareUnderHeading(

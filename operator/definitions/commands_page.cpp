@@ -92,13 +92,8 @@ std::string commandsPage() {
     std::string index;
     std::string sections;
     std::string group;
-    auto commands = app.get_subcommands({});
-    std::ranges::stable_partition(commands,
-                                  [](const CLI::App* one) { return !one->get_group().empty(); });
-    for (const auto* command : commands) {
-        const auto own = command->get_group().empty()
-                             ? "Older commands, which `--help` does not list"
-                             : command->get_group();
+    for (const auto* command : app.get_subcommands({})) {
+        const auto& own = command->get_group();
         if (own == group) {
             index += ", ";
         } else {

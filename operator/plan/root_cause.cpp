@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <chrono>
 #include <cstdlib>
 #include <map>
@@ -164,16 +163,6 @@ constexpr std::array<std::pair<const char*, std::string Told::*>, 7> kToldFields
     {"fix", &Told::fix},
 }};
 
-// The text between the quotes that `opening` ends with.
-std::string quotedAfter(const std::string& text, const std::string& opening) {
-    const size_t at = text.find(opening);
-    if (at == std::string::npos) {
-        return "";
-    }
-    const size_t begin = at + opening.size();
-    return text.substr(begin, text.find('"', begin) - begin);
-}
-
 }  // namespace
 
 Told Cause::told(const std::string& tier) const {
@@ -232,35 +221,6 @@ Told causeInStatus(const Json& fields) {
         out.*member = textAt(fields, std::string("/") + name);
     }
     out.permanent = base::boolAt(fields, "/permanent");
-    return out;
-}
-
-Told toldIn(const std::string& message) {
-    Told out;
-    out.cause = message;
-    // "(2 pods, since 10:21:05Z); " stands between cause and cure.
-    for (size_t end = message.find("); "); end != std::string::npos;
-         end = message.find("); ", end + 1)) {
-        size_t begin = message.rfind(" (", end);
-        auto note = begin == std::string::npos ? "" : message.substr(begin + 2, end - begin - 2);
-        bool counts = std::isdigit(static_cast<unsigned char>(note[0])) != 0 &&
-                      note.find(" pod") != std::string::npos;
-        if (counts || note.starts_with("since ")) {
-            out.cause = message.substr(0, end + 1);
-            out.fix = message.substr(end + 3);
-            break;
-        }
-    }
-    size_t colon = message.find(": ");
-    if (colon == std::string::npos) {
-        return out;
-    }
-    out.tier = message.substr(0, std::min(colon, message.find('/')));
-    auto inWord = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
-    auto reason = message.begin() + static_cast<ptrdiff_t>(colon) + 2;
-    out.reason = std::string(reason, std::find_if_not(reason, message.end(), inWord));
-    out.container = quotedAfter(out.cause, " in container \"");
-    out.node = quotedAfter(out.cause, "NodeNotReady \"");
     return out;
 }
 

@@ -31,14 +31,11 @@ struct Told {
     std::string node = {};
     std::string cause = {};  // the condition's message without the fix
     std::string fix = {};
-    std::optional<bool> permanent = {};  // only of ImagePullBackOff, and not before operator 0.8
+    std::optional<bool> permanent = {};  // only of ImagePullBackOff
 };
 
 base::Json statusOfCause(const Told& told);
 Told causeInStatus(const base::Json& fields);
-
-// Recovers the fields from a condition's message, for operators that publish only the message.
-Told toldIn(const std::string& message);
 
 struct Cause {
     std::string reason;     // CamelCase

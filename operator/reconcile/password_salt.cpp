@@ -25,6 +25,8 @@ Json objectNamed(const char* kind, const kube::ObjectKey& key, const api::Common
     return {{"apiVersion", "v1"}, {"kind", kind}, {"metadata", std::move(metadata)}};
 }
 
+// Returns whether the application has servers, volumes or Secrets. Without a salt beside them, they
+// hold passwords that were derived without one, and a new salt would change those.
 ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey& app,
                                     const api::CommonMetadata& common,
                                     const std::stop_token& stop) {
@@ -41,8 +43,8 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
             return true;
         }
     }
-    // A Secret of each tier of the first release, but not `-database` or `-queue`, which users also
-    // create. The operator may not read them, but a dry run tells whether a name is taken.
+    // A Secret of each tier that can predate the salt, but not `-database` or `-queue`, which users
+    // also create. The operator may not read them, but a dry run tells whether a name is taken.
     for (const char* suffix : {"-pg", "-cache", "-sessions", "-rabbitmq", "-edge-key"}) {
         auto tried = client.tryCreate(
             coreType("secrets", "Secret"),

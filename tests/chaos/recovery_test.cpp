@@ -234,14 +234,6 @@ TEST(Repair, OfWorkersThatDoNotComeBackLeavesHarm) {
     EXPECT_TRUE(site.run.status.recovery.value().harmRemains);
 }
 
-TEST(LastingHarm, ARunEndsEvenIfItsCrdDropsTheRecovery) {
-    Site site;
-    site.run.spec.safety.abortAfterSeconds = 100;
-    site.eachLook = [&](auto&) { site.run.status.recovery.reset(); };
-    site.runToEnd();
-    EXPECT_LE(site.run.status.completedAt.value(), fake::kStart + 120s);
-}
-
 TEST(Repair, ReplacesTheWebPodsOneAtATime) {
     Site site;
     neverReconnects(site);

@@ -1,5 +1,4 @@
-// The plugin takes causes from the fields of the status, and from messages only where an older
-// operator publishes no fields.
+// The plugin takes causes from the fields of the status, and never from its messages.
 #include "cli/status/causes.h"
 
 #include <gmock/gmock.h>
@@ -74,12 +73,6 @@ TEST_F(PluginCauses, AnotherPodStandsInForOneThatIsGone) {
     expectCommandsFor("a");
 }
 
-TEST_F(PluginCauses, TheMessageOfAnOlderOperatorIsParsed) {
-    addCondition("Ready", "CrashLoopBackOff",
-                 R"(web: CrashLoopBackOff in container "proxy": exit code 3 (2 pods))");
-    expectCommandsFor("a");
-}
-
 TEST_F(PluginCauses, TheFixIsTheOperators) {
     addCondition("Ready", "Unschedulable", "No node fits.");
     app_["status"]["rootCause"] = parsed("{tier: web, reason: Unschedulable, fix: label a node}");
@@ -94,12 +87,15 @@ TEST_F(PluginCauses, ATierThatIsNotTheRootCauseHasFieldsToo) {
     EXPECT_EQ(remedyOfWebRow(), "see why: kubectl describe node n2");
 }
 
-TEST_F(PluginCauses, ATiersMessageIsParsedOnlyForAnOlderOperator) {
-    addCondition("WebReady", "NodeNotReady", R"(web: NodeNotReady "n3": no answer (1 pod))");
-    EXPECT_EQ(remedyOfWebRow(), "see why: kubectl describe node n3");
-    app_["status"]["rootCause"] = parsed("{reason: Paused}");
+TEST_F(PluginCauses, AMessageIsShownAndNeverParsed) {
+    const char* message = R"(web: NodeNotReady "n3": no answer (1 pod))";
+    addCondition("Ready", "NodeNotReady", message);
     const auto conditions = api::parseConditions(base::arrayAt(app_, "/status/conditions"));
-    EXPECT_EQ(cli::causeOfTier(app_, "web", conditions.front()).node, "");
+    for (const auto& told :
+         {cli::rootCauseOf(app_), cli::causeOfTier(app_, "web", conditions.front())}) {
+        EXPECT_EQ(told.cause, message);
+        EXPECT_EQ(told.node, "");
+    }
 }
 
 }  // namespace

@@ -163,6 +163,9 @@ TEST(Cluster, StatusShowsTheLastWordsOfAProgramThatEnded) {
                       {"reason", "CrashLoopBackOff"},
                       {"message", "web: CrashLoopBackOff: exit code 1 (1 pod, since 10:21:05Z)"},
                       {"lastTransitionTime", "2026-01-01T00:00:00Z"}}});
+    app["status"]["rootCause"] = {{"tier", "web"},
+                                  {"reason", "CrashLoopBackOff"},
+                                  {"message", app["status"]["conditions"][0]["message"]}};
     Json pod{{"apiVersion", "v1"},
              {"kind", "Pod"},
              {"metadata",

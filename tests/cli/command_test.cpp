@@ -86,6 +86,10 @@ TEST(Usage, AVerbThatThereIsNotIsNamed) {
                 HasSubstr("there is no verb \"staus\": did you mean \"status\"?"));
     EXPECT_THAT(run({KUBECTL_SCALABLEAPP, "zone", "drian", "shop", "z1"}).err,
                 HasSubstr("there is no verb \"drian\": did you mean \"drain\"?"));
+    const auto ofGroup = run({KUBECTL_SCALABLEAPP, "rollback", "shop", "--to", "3"});
+    EXPECT_EQ(ofGroup.exitCode, 2);
+    EXPECT_THAT(ofGroup.err,
+                HasSubstr("there is no verb \"rollback\": did you mean \"release rollback\"?"));
     EXPECT_THAT(run({KUBECTL_SCALABLEAPP}).err, HasSubstr("subcommand is required"));
 }
 
@@ -321,7 +325,7 @@ TEST(Completion, AnswersKubectlInItsOwnWords) {
     EXPECT_EQ(ask({"zone", "dr"}), "drain\n:4\n");
     EXPECT_EQ(ask({"secret", "u"}), "unset\n:4\n");
     EXPECT_EQ(ask({"ro"}), "rotate\n:4\n");
-    EXPECT_EQ(ask({"rollback", "shop", "--to"}), "--to\n:4\n");
+    EXPECT_EQ(ask({"release", "rollback", "shop", "--to"}), "--to\n:4\n");
     EXPECT_THAT(ask({"secret", "set", "shop", "--from-file", ""}), HasSubstr(":0"));
     EXPECT_EQ(ask({"plan", "--d"}), "--diff\n:4\n");
     EXPECT_EQ(ask({"no-such-verb", "xyz"}), ":4\n");

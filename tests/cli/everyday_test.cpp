@@ -130,7 +130,7 @@ TEST_F(Everyday, DeployFailsAsSoonAsTheReleaseCannotServe) {
         const auto& state :
         {stalled, shopWith(R"({"status": {"rootCause": {"tier": "web", "pod": "a"}}})", "False"),
          shopWith(
-             R"({"status": {"rootCause": {"tier": "web", "reason": "ImagePullBackOff", "message": "not found"}}})",
+             R"({"status": {"rootCause": {"tier": "web", "reason": "ImagePullBackOff", "permanent": true}}})",
              "False")}) {
         const auto result = follow({state, state});
         EXPECT_EQ(result.exitCode, 1);

@@ -70,9 +70,6 @@ TEST(Help, EveryVerbIsListedUnderATask) {
     Program program;
     const auto help = program.app.help();
     for (const auto* verb : program.app.get_subcommands({})) {
-        if (verb->get_name() == "rollback") {
-            continue;
-        }
         EXPECT_NE(verb->get_group(), program.app.get_group()) << verb->get_name();
         const size_t heading = help.find("\n" + verb->get_group() + ":\n");
         ASSERT_NE(heading, std::string::npos) << verb->get_name();

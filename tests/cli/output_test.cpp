@@ -49,12 +49,6 @@ constexpr const char* kDeployment = R"({"apiVersion":"apps/v1","kind":"Deploymen
     "metadata":{"name":"shop-web","namespace":"ns","uid":"d","resourceVersion":"1"},
     "spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop:1"}]}}}})";
 
-constexpr const char* kReplicaSet = R"({"apiVersion":"apps/v1","kind":"ReplicaSet",
-    "metadata":{"name":"shop-web-1","namespace":"ns","uid":"s","resourceVersion":"1",
-                "annotations":{"deployment.kubernetes.io/revision":"1"},
-                "ownerReferences":[{"name":"shop-web","controller":true}]},
-    "spec":{"template":{"spec":{"containers":[{"name":"web","image":"shop:0"}]}}}})";
-
 std::string listOf(const char* item) {
     return R"({"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":"1"},"items":[)" +
            std::string(item) + "]}";
@@ -76,9 +70,6 @@ void answer(const support::StubRequest& request, support::StubReply& reply) {
     if (about("/deployments")) {
         return reply.send(200, path.ends_with("s") ? listOf(kDeployment) : kDeployment);
     }
-    if (about("/replicasets")) {
-        return reply.send(200, listOf(kReplicaSet));
-    }
     if (path == "/version") {
         return reply.send(200, R"({"major":"1","minor":"36"})");
     }
@@ -89,6 +80,7 @@ void answer(const support::StubRequest& request, support::StubReply& reply) {
     static const std::set<std::string> kLists{"nodes",
                                               "pods",
                                               "services",
+                                              "replicasets",
                                               "statefulsets",
                                               "persistentvolumeclaims",
                                               "serviceaccounts",
@@ -202,7 +194,6 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
         {"pause", {"shop"}},
         {"resume", {"shop"}},
         {"restart", {"shop"}},
-        {"rollback", {"shop"}},
         {"zone drain", {"shop", "z1"}},
         {"zone undrain", {"shop", "z1"}},
         {"purge", {"shop"}},

@@ -1,4 +1,4 @@
-// `release rollback`, the warning of `rollback`, and `maintenance`, as programs.
+// `release rollback` and `maintenance`, as programs.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -21,6 +21,8 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 
+constexpr const char* kStorePath = "/apis/apps/v1/namespaces/ns/controllerrevisions/shop-release";
+
 class ReleaseVerbs : public testing::Test {
   protected:
     ReleaseVerbs() { recordFirstRelease({{"web.image", "shop:1"}}); }
@@ -29,14 +31,15 @@ class ReleaseVerbs : public testing::Test {
         const auto record =
             plan::releasesText({{.number = 1, .settings = settings},
                                 {.number = 2, .settings = {{"web.image", "shop:2"}}}});
-        const Json web{{"apiVersion", "apps/v1"},
-                       {"kind", "Deployment"},
-                       {"metadata",
-                        {{"name", "shop-web"},
-                         {"namespace", "ns"},
-                         {"annotations", {{plan::kReleasesAnnotation, record}}}}}};
-        cluster_.answer("/apis/apps/v1/namespaces/ns/deployments",
-                        {{200, {{"metadata", {{"resourceVersion", "1"}}}, {"items", {web}}}}});
+        store({{plan::kReleasesAnnotation, record}});
+    }
+
+    void store(const Json& notes) {
+        const Json object{
+            {"apiVersion", "apps/v1"},
+            {"kind", "ControllerRevision"},
+            {"metadata", {{"name", "shop-release"}, {"namespace", "ns"}, {"annotations", notes}}}};
+        cluster_.answer(kStorePath, {{200, object}});
     }
 
     void holdRelease() {
@@ -46,12 +49,7 @@ class ReleaseVerbs : public testing::Test {
             {plan::kServingAnnotation,
              R"({"metadata":{"name":"shop"},"spec":{"web":{"image":"shop:serving"}}})"},
             {plan::kReleasesAnnotation, R"([{"number":1,"set":{"web.image":"shop:serving"}}])"}};
-        const Json store{
-            {"apiVersion", "apps/v1"},
-            {"kind", "ControllerRevision"},
-            {"metadata", {{"name", "shop-release"}, {"namespace", "ns"}, {"annotations", notes}}}};
-        cluster_.answer("/apis/apps/v1/namespaces/ns/controllerrevisions/shop-release",
-                        {{200, store}});
+        store(notes);
     }
 
     e2e::RunResult run(const std::vector<std::string>& args) {
@@ -201,9 +199,13 @@ TEST_F(ReleaseVerbs, MaintenanceOffWaitsForThePageToGoAndNotForReady) {
     EXPECT_THAT(done.err, HasSubstr("not Ready: MigrationFailed"));
 }
 
-TEST_F(ReleaseVerbs, TheOlderRollbackWarnsOfWhatItCannotUndo) {
-    EXPECT_THAT(run({"rollback", "shop"}).err, AllOf(HasSubstr("changed web.env.TOKEN, which"),
-                                                     HasSubstr("release rollback shop")));
+TEST_F(ReleaseVerbs, RollbackSaysWhyItHasNoRecord) {
+    cluster_.answer(kStorePath, {{403, Json::object()}});
+    EXPECT_THAT(run({"release", "rollback", "shop"}).err,
+                HasSubstr("the record of releases cannot be read"));
+    cluster_.answer(kStorePath, {{404, Json::object()}});
+    EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("no earlier release"));
+    EXPECT_THAT(patches(), IsEmpty());
 }
 
 TEST_F(ReleaseVerbs, AMaintenancePageMustBeShortUtf8) {

@@ -35,6 +35,14 @@ Json app(const Json& conditions) {
                {{{"tier", "web"}, {"what", "one replica"}, {"why", "set replicas to 2"}}}}}}};
 }
 
+// Adds `status.rootCause` in the web tier, with the message of the first condition.
+Json withWebCause(Json object, const char* reason) {
+    auto& status = object["status"];
+    const Json message = status["conditions"][0]["message"];
+    status["rootCause"] = {{"tier", "web"}, {"reason", reason}, {"message", message}};
+    return object;
+}
+
 Json pod(const std::string& name, const std::string& node, bool ready) {
     return {{"metadata",
              {{"name", name},
@@ -73,9 +81,11 @@ std::string screen(const Json& object, std::optional<cli::NameLookup> lookup = {
 }
 
 TEST(StatusView, IsOneScreen) {
-    auto view = cli::viewOf(
+    const auto object =
         app({condition("Ready", "False", "ImagePullBackOff", "web: ImagePullBackOff \"shop:9\""),
-             condition("Stalled", "True", "ImagePullBackOff", "")}),
+             condition("Stalled", "True", "ImagePullBackOff", "")});
+    auto view = cli::viewOf(
+        withWebCause(object, "ImagePullBackOff"),
         {.services = {service()},
          .pods = {waiting("shop-web-b", "ImagePullBackOff"), pod("shop-web-a", "n2", true)},
          .zoneOfNode = {{"n1", "z1"}, {"n2", "z2"}}});
@@ -109,7 +119,8 @@ TEST(StatusView, OffersARollbackWhereAnEarlierImageStillServes) {
         pods[1]["spec"]["containers"][0]["image"] = "shop:1";
         auto ready =
             condition("Ready", "False", "ImagePullBackOff", "web: ImagePullBackOff \"shop:1\"");
-        return cli::text(cli::viewOf(app(Json::array({ready})), {.pods = pods}), now(), false);
+        const auto object = withWebCause(app(Json::array({ready})), "ImagePullBackOff");
+        return cli::text(cli::viewOf(object, {.pods = pods}), now(), false);
     };
     EXPECT_THAT(shown("shop:0"),
                 HasSubstr("or roll back: kubectl scalableapp release rollback shop -n ns\n"));
@@ -150,11 +161,12 @@ TEST(StatusView, AReadyAppHasNoRootCause) {
 }
 
 TEST(StatusView, AWrongPortHasARemedyWhileTheRolloutGoesOn) {
-    auto view = cli::viewOf(
+    const auto object =
         app(Json::array({condition("Ready", "False", "RollingOut",
                                    "web/z1: NotReady: GET / at port 8080 does not answer with 200 "
-                                   "to 399 (3 pods)")})),
-        {.services = {service()}, .pods = {pod("a", "n1", false)}});
+                                   "to 399 (3 pods)")}));
+    auto view = cli::viewOf(withWebCause(object, "NotReady"),
+                            {.services = {service()}, .pods = {pod("a", "n1", false)}});
     EXPECT_THAT(view.whatToDo, HasSubstr("correct `web.port`"));
     auto waits = cli::viewOf(
         app(Json::array({condition("Ready", "False", "RollingOut", "web: 2 of 3 pods ready")})),
@@ -183,7 +195,8 @@ TEST(StatusView, WhatIsOnItsWayIsNoRootCause) {
     for (size_t i : {0U, 1U}) {
         object["status"]["conditions"][i]["message"] = "web: ImagePullBackOff \"shop:9\"";
     }
-    EXPECT_THAT(screen(object), HasSubstr("✖ root cause: web: ImagePullBackOff"));
+    EXPECT_THAT(screen(withWebCause(object, "ImagePullBackOff")),
+                HasSubstr("✖ root cause: web: ImagePullBackOff"));
 }
 
 TEST(StatusView, ATrafficPathThatIsBrokenSaysWhere) {
@@ -280,6 +293,7 @@ TEST(StatusView, TheFirstBrokenHopIsTheOneWhereRequestsStop) {
     auto object = app(Json::array({condition("Ready", "False", "CrashLoopBackOff",
                                              "web: CrashLoopBackOff: exit code 2 (3 pods)"),
                                    condition("ServingStale", "True", "OriginDown", "")}));
+    object = withWebCause(object, "CrashLoopBackOff");
     object["status"]["cdn"] = {{"ready", 2}, {"summary", "2/2"}, {"entry", "Edge"}};
     auto view = cli::viewOf(object, {.services = {service()}, .pods = {pod("a", "n1", false)}});
     EXPECT_EQ(view.firstBroken, "web");

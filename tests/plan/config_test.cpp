@@ -25,9 +25,6 @@ struct ConfiguredCluster {
 
     plan::Plan look() {
         auto plan = plan::planApp(shop, seen);
-        std::erase_if(plan.annotations, [](const auto& note) {
-            return note.annotation == plan::kReleasesAnnotation;
-        });
         for (const auto& note : plan.annotations) {
             (*find(seen, note.kind, note.name))["metadata"]["annotations"][note.annotation] =
                 note.value;

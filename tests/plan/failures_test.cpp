@@ -68,7 +68,7 @@ Json unplaced(const std::string& message) {
     return out;
 }
 
-std::string told(const Json& one, const std::string& tier = "web") {
+std::optional<plan::Cause> causeInWorkloadOf(const Json& one) {
     const Json deployment = Json::object();
     plan::Workload workload{.deployment = &deployment,
                             .current = &deployment,
@@ -77,8 +77,16 @@ std::string told(const Json& one, const std::string& tier = "web") {
                             .pendingClaims = {},
                             .readyPods = {},
                             .upToDate = true};
-    auto cause = plan::rootCause(workload);
+    return plan::rootCause(workload);
+}
+
+std::string told(const Json& one, const std::string& tier = "web") {
+    const auto cause = causeInWorkloadOf(one);
     return cause ? cause->text(tier) : "";
+}
+
+plan::Told fieldsOfCause(const Json& one) {
+    return causeInWorkloadOf(one).value().told("web");
 }
 
 struct FailureCase {
@@ -260,8 +268,7 @@ TEST(Failures, AreToldWithWhatMendsThem) {
     for (const auto& one : failureCases()) {
         auto message = told(one.pod);
         EXPECT_THAT(message, AllOf(HasSubstr(one.cause), HasSubstr(one.fix))) << one.name;
-        // The plugin reads it from the message of an older operator.
-        auto parts = plan::toldIn(message);
+        const auto parts = fieldsOfCause(one.pod);
         EXPECT_THAT(parts.fix, HasSubstr(one.fix)) << one.name;
         EXPECT_THAT(parts.cause, Not(HasSubstr(one.fix))) << one.name;
         const auto* found = plan::failureIn(parts.reason, parts.cause);
@@ -323,7 +330,7 @@ TEST(Failures, AProgramThatBootsGetsNoAdvice) {
     for (const char* probe : {"connect: connection refused", "statuscode: 503", ""}) {
         const auto message = told(warned("Unhealthy", probe, booting));
         EXPECT_THAT(message, HasSubstr("web: Starting: waiting for GET /healthz at port 8080"));
-        EXPECT_EQ(plan::toldIn(message).fix, "") << probe;
+        EXPECT_EQ(fieldsOfCause(warned("Unhealthy", probe, booting)).fix, "") << probe;
     }
 }
 
@@ -446,7 +453,7 @@ TEST(Failures, NameTheContainerWhereThereAreSeveral) {
     one["status"]["initContainerStatuses"] = Json::array({migrate});
     auto message = told(one);
     EXPECT_THAT(message, HasSubstr("CrashLoopBackOff in container \"migrate\": exit code 3"));
-    EXPECT_EQ(plan::toldIn(message).container, "migrate");
+    EXPECT_EQ(fieldsOfCause(one).container, "migrate");
     // A sidecar that is not ready.
     Json ready{{"name", "web"}, {"ready", true}, {"state", {{"running", Json::object()}}}};
     Json proxy{{"name", "proxy"}, {"ready", false}, {"state", {{"running", Json::object()}}}};

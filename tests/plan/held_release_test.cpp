@@ -1,11 +1,10 @@
-// A hold that an earlier operator began, and whose serving release cannot be reconstructed.
+// A hold whose serving release is not stored.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "plan/objects.h"
 #include "plan/release/candidate.h"
 #include "plan/release/migrated.h"
-#include "plan/release/release_record.h"
 #include "plan/release/releases.h"
 
 namespace held_release_test {
@@ -48,8 +47,6 @@ class HeldRelease : public testing::TestWithParam<std::string> {
         for (const auto& intent : plan::objectsOf(first).intents) {
             add(intent.object);
         }
-        child("Deployment", "shop-web")["metadata"]["annotations"][plan::kReleasesAnnotation] =
-            plan::releasesText({{.number = 1, .settings = plan::releaseSettings(first)}});
         for (const auto& intent : plan::objectsOf(next_).intents) {
             if (intent.object["kind"] == "Job" && GetParam() != "MigrationDue") {
                 add(intent.object);

@@ -5,8 +5,10 @@
 #include "cli/release/history_commands.h"
 #include "cli/release/settings_rollback.h"
 #include "cli/status/remedies.h"
+#include "plan/common/annotations.h"
 #include "plan/objects.h"
 #include "plan/release/release_record.h"
+#include "plan/release/stored.h"
 #include "support/spec_fields.h"
 
 namespace release_history_test {
@@ -29,10 +31,8 @@ class ReleaseHistory : public testing::Test {
     plan::Plan reconcile() {
         auto out = plan::planApp(parsed(), seen_);
         resource_["status"] = out.status;
-        for (const auto& patch : out.annotations) {
-            if (patch.annotation == plan::kReleasesAnnotation) {
-                record_ = patch.value;
-            }
+        if (auto store = plan_test::object(out, plan::kReleaseStoreKind); !store.is_null()) {
+            store_ = std::move(store);
         }
         storeRecord();
         for (const auto& event : out.events) {
@@ -42,10 +42,18 @@ class ReleaseHistory : public testing::Test {
     }
 
     void storeRecord() {
-        if (auto* web = plan_test::find(seen_, "Deployment", "shop-web");
-            web != nullptr && !record_.empty()) {
-            (*web)["metadata"]["annotations"][plan::kReleasesAnnotation] = record_;
+        std::erase_if(seen_.children,
+                      [](const Json& child) { return child["kind"] == plan::kReleaseStoreKind; });
+        if (!store_.is_null()) {
+            seen_.children.insert(seen_.children.begin(), store_);
         }
+    }
+
+    std::string record() const { return plan::annotationOf(store_, plan::kReleasesAnnotation); }
+
+    void setRecord(const std::string& text) {
+        store_["metadata"]["annotations"][plan::kReleasesAnnotation] = text;
+        storeRecord();
     }
 
     void rollOut(int readyPods = -1) {
@@ -65,9 +73,7 @@ class ReleaseHistory : public testing::Test {
     }
 
     base::Result<cli::SettingsRollback> rollback(int64_t number = 0) {
-        return cli::planRollback(
-            resource_, plan::recordedReleases({plan_test::find(seen_, "Deployment", "shop-web")}),
-            number);
+        return cli::planRollback(resource_, plan::storedReleases(seen_), number);
     }
 
     void carryOut(const cli::SettingsRollback& rollback) {
@@ -107,7 +113,7 @@ class ReleaseHistory : public testing::Test {
         "spec":{"web":{"image":"shop:1"}}})")
             .value();
     plan::Observed seen_{.children = {}, .now = plan_test::clockStart()};
-    std::string record_;
+    Json store_;
     std::vector<std::string> events_;
 };
 
@@ -130,15 +136,18 @@ TEST_F(ReleaseHistory, ScalingIsNoReleaseAndASteadyApplicationCausesNoWrite) {
     release(R"({"web":{"replicas":3}})");
     EXPECT_THAT(outcomes(), ElementsAre("1 Released"));
     const Json status = resource_["status"];
+    const Json store = store_;
     seen_.now += std::chrono::hours(1);
     EXPECT_THAT(reconcile().annotations, IsEmpty());
+    EXPECT_EQ(store_, store);
     EXPECT_EQ(resource_["status"], status);
 }
 
 TEST_F(ReleaseHistory, APausedApplicationDoesNotCountUp) {
     rollOut();
     plan_test::find(seen_, "Deployment")->at("metadata").erase("annotations");
-    record_.clear();
+    store_ = nullptr;
+    storeRecord();
     edit(R"({"management":"Observe"})");
     reconcile();
     EXPECT_EQ(entries().size(), 1U);
@@ -241,11 +250,12 @@ TEST_F(ReleaseHistory, ARecordOfOperator03KeepsItsNumbersAndSaysWhatItLacks) {
     release(R"({"web":{"image":"shop:2","port":9000},"workers":[{"name":"mail"}],
         "jobs":[{"name":"report","schedule":"@daily","command":["r"]}]})");
     const auto before = outcomes();
-    record_ = R"([{"number":1,"set":{"web.image":"shop:1"}},
-                  {"number":2,"set":{"web.image":"shop:2","workers.mail.name":"mail"}}])";
-    storeRecord();
+    setRecord(R"([{"number":1,"set":{"web.image":"shop:1"}},
+                  {"number":2,"set":{"web.image":"shop:2","workers.mail.name":"mail"}}])");
     reconcile();
-    EXPECT_THAT(reconcile().annotations, IsEmpty());
+    const auto completed = record();
+    reconcile();
+    EXPECT_EQ(record(), completed);
     EXPECT_EQ(outcomes(), before);
     const auto back = rollback().value();
     EXPECT_THAT(back.changes, ElementsAre("web.image: shop:2 -> shop:1"));
@@ -261,7 +271,7 @@ TEST_F(ReleaseHistory, ARegionThatStopsItsJobsStartsNoReleaseAndARollbackKeepsTh
     draining.remembered.region.drainingSince = seen_.now;
     const auto planned = plan::planApp(draining, seen_);
     EXPECT_EQ(base::arrayAt(planned.status, "/web/releases").size(), 1U);
-    record_ = planned.annotations.at(0).value;
+    store_ = plan_test::object(planned, plan::kReleaseStoreKind);
     storeRecord();
     release(R"({"web":{"image":"shop:2"}})");
     EXPECT_THAT(rollback().value().changes, ElementsAre("web.image: shop:2 -> shop:1"));
@@ -284,9 +294,8 @@ TEST_F(ReleaseHistory, AReturnRunsNoMigrationEvenWithoutItsJobAndTheStatus) {
 TEST_F(ReleaseHistory, AReturnToAReleaseOfOperator03RunsNoMigration) {
     releaseWithMigration("shop:1");
     releaseWithMigration("shop:2");
-    record_ = R"([{"number":1,"set":{"web.image":"shop:1","migration.command":["m"]}},
-                  {"number":2,"set":{"web.image":"shop:2"}}])";
-    storeRecord();
+    setRecord(R"([{"number":1,"set":{"web.image":"shop:1","migration.command":["m"]}},
+                  {"number":2,"set":{"web.image":"shop:2"}}])");
     edit(R"({"web":{"image":"shop:1"}})");
     EXPECT_FALSE(migrates());
 }
@@ -375,14 +384,13 @@ TEST_F(ReleaseHistory, KeepsTenReleasesAndFewerLargeOnes) {
     for (const char letter : {'a', 'b', 'c', 'd', 'e'}) {
         release(R"({"env":[{"name":"BIG","value":")" + std::string(30000, letter) + "\"}]}");
     }
-    EXPECT_LT(record_.size(), 100000U);
+    EXPECT_LT(record().size(), 100000U);
     EXPECT_EQ(rollback().value().number, 16);
 }
 
 TEST_F(ReleaseHistory, AnUnreadableRecordIsReplaced) {
     release("{}");
-    record_ = R"([{"number":1,"set":7}])";
-    storeRecord();
+    setRecord(R"([{"number":1,"set":7}])");
     EXPECT_THAT(rollback().error().message, HasSubstr("no earlier release"));
     reconcile();
     release(R"({"web":{"image":"shop:2"}})");

@@ -107,7 +107,7 @@ TEST(Reconciler, DoesNotLogTheValuesOfVariables) {
     testing::internal::CaptureStderr();
     world.settle();
     EXPECT_THAT(testing::internal::GetCapturedStderr(),
-                testing::AllOf(HasSubstr("scalableapp.dev/releases"), Not(HasSubstr("hunter2"))));
+                testing::AllOf(HasSubstr("shop-release"), Not(HasSubstr("hunter2"))));
 }
 
 TEST(Reconciler, MakesADeletedChildAgain) {

@@ -226,9 +226,6 @@ std::vector<base::Json> World::children() const {
             strip(object);
             object.erase("status");
             // It is a history, so it depends on the way to the spec.
-            if (base::at(object, "/metadata/annotations") != nullptr) {
-                object["metadata"]["annotations"].erase(plan::kReleasesAnnotation);
-            }
             if (type.kind == plan::kReleaseStoreKind) {
                 object["metadata"].erase("annotations");
             }

@@ -1,4 +1,4 @@
-// What `deploy`, `plan` and the rollbacks say before they start a release.
+// What `deploy`, `plan` and `release rollback` say before they start a release.
 // Thread safety: pure functions.
 #pragma once
 

@@ -73,6 +73,12 @@ std::string imageOfMajor(const std::string& image, int64_t major) {
                : "";
 }
 
+bool warnsOf(const api::ScalableApp& app, std::string_view reason) {
+    return std::ranges::any_of(
+        base::arrayAt(app.lastStatus, "/warnings"),
+        [&](const Json& warning) { return base::viewAt(warning, "/reason") == reason; });
+}
+
 // People know when they deleted a database, which is after the last moment in its archive.
 std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
     const auto* database = earlierDatabaseAt(app.lastStatus, time);
@@ -248,8 +254,7 @@ RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, con
                               ? objectOf(named->client.get(reconcile::scalableApps(),
                                                            {named->key.namespace_, name}, {}))
                               : Json::object();
-    return releaseAt(object, plan::recordedReleases({&store}),
-                     restoredMoment(object, time, restored));
+    return releaseAt(object, plan::recordedReleases(store), restoredMoment(object, time, restored));
 }
 
 std::string asComments(const std::vector<std::string>& notes) {
@@ -490,7 +495,12 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (flags.allowDamaged) {
         spec["database"]["restore"]["allowDamaged"] = true;
     }
-    keepImageOfData(app, spec["database"]);
+    // The operator chooses an earlier default by the backup's version, and a pin would get no patches.
+    if (const auto kept = textAt(app.lastStatus, "/database/keptImage");
+        !std::ranges::contains(api::kEarlierPostgresImages, kept.substr(kept.rfind('/') + 1)) ||
+        warnsOf(app, "DefaultImageNotApplied")) {
+        keepImageOfData(app, spec["database"]);
+    }
     if (const auto major = earlierMajorAt(app.lastStatus, time)) {
         const auto present = textAt(spec, "/database/image", app.database->image);
         if (auto image = imageOfMajor(present, *major); !image.empty()) {

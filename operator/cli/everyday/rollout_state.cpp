@@ -5,8 +5,6 @@
 #include "api/object.h"
 #include "api/release_entry.h"
 #include "cli/status/causes.h"
-#include "plan/failures.h"
-#include "plan/release/candidate.h"
 #include "plan/release/release_record.h"
 #include "plan/tier.h"
 
@@ -48,13 +46,7 @@ bool isInRelease(const plan::Told& cause) {
 }
 
 bool imageIsRefused(const plan::Told& cause) {
-    if (cause.permanent || cause.reason != "ImagePullBackOff") {
-        return cause.permanent.value_or(false);
-    }
-    // Operators before 0.8 publish only the message.
-    return std::ranges::any_of(plan::failures(), [&](const plan::Failure& failure) {
-        return failure.permanent && plan::contains(cause.cause, failure.detail);
-    });
+    return cause.permanent.value_or(false);
 }
 
 const Json& lastReleaseOf(const Json& app) {
@@ -94,11 +86,9 @@ bool releaseIsHeld(const Json& app) {
     if (api::hasCondition(app, "Ready")) {
         return false;
     }
-    const auto step = base::viewAt(app, "/status/canary/step");
+    // The status lists no release before the first web Deployment exists, which a migration delays.
     return lastReleaseOf(app).contains("heldBy") ||
-           (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated")) ||
-           (base::at(app, "/spec/web/canary") != nullptr && !step.empty() &&
-            step != plan::canary_step::kIdle && !plan::canary_step::isAccepted(step));
+           (base::at(app, "/spec/migration") != nullptr && !api::hasCondition(app, "Migrated"));
 }
 
 bool isSameCause(const plan::Told& one, const plan::Told& other) {

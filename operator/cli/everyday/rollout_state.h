@@ -37,7 +37,6 @@ bool isOfServerLeftAlone(const base::Json& before, const base::Json& now, const 
 
 bool releaseServes(const base::Json& app);
 
-// Operators before 0.8 do not publish `heldBy`.
 bool releaseIsHeld(const base::Json& app);
 
 // A cause without a pod has the time when it began in its text.

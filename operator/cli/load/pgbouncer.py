@@ -1,5 +1,5 @@
 """Prints readings of the PgBouncer in this pod as "name:value" lines. Arguments: how many, the seconds between them, and the
-text that ends each. The plugin sends this file with the command, so that it also works with the pods of an older operator."""
+text that ends each. The plugin sends this file with the command."""
 import contextlib
 import sys
 import time

@@ -3,12 +3,12 @@
 #include <iostream>
 #include <vector>
 
-#include "api/labels.h"
 #include "cli/common/last_applied.h"
 #include "cli/common/lookup.h"
 #include "cli/common/stored_release.h"
 #include "cli/common/table.h"
 #include "cli/release/settings_rollback.h"
+#include "plan/release/release_record.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -42,30 +42,6 @@ void announceRollback(const std::string& name, const SettingsRollback& rollback)
 
 }  // namespace
 
-kube::ApiResult<std::vector<plan::RecordedRelease>> readReleaseRecord(const NamedApp& app,
-                                                                      const Json& store) {
-    if (auto releases = plan::recordedReleases({&store}); !releases.empty()) {
-        return releases;
-    }
-    // Operator 0.3 has no store, and the user's role may not include it.
-    kube::ListOptions options;
-    options.namespace_ = app.key.namespace_;
-    options.labelSelector =
-        std::string(api::kAppLabel) + "=" + app.key.name + "," + api::kTierLabel + "=web";
-    const auto found = app.client.list(*reconcile::childType("apps/v1", "Deployment"), options, {});
-    if (!found) {
-        return base::failWith(found.error());
-    }
-    std::vector<Json> deployments;
-    std::vector<const Json*> pointers;
-    deployments.reserve(found->items.size());
-    pointers.reserve(found->items.size());
-    for (const auto& item : found->items) {
-        pointers.push_back(&deployments.emplace_back(item->json()));
-    }
-    return plan::recordedReleases(pointers);
-}
-
 std::string releasesTable(const Json& app) {
     std::vector<std::vector<std::string>> rows{
         {"RELEASE", "STARTED", "IMAGE", "MIGRATION", "OUTCOME", "CHANGED"}};
@@ -93,18 +69,15 @@ int releaseListCommand(const Globals& globals, const HistoryFlags& flags) {
 int releaseRollbackCommand(const Globals& globals, const HistoryFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         const auto found = readReleaseStore(app.client, app.key);
-        const auto store = found ? (*found)->json() : Json::object();
-        const auto record = readReleaseRecord(app, store);
-        if (!record) {
-            return complain(record.error().str(), kFailed);
-        }
-        const auto rollback = planRollback(app.json, *record, flags.to, &store);
-        if (!rollback) {
-            const bool isHidden = !found && found.error().is(kube::ErrorKind::Forbidden);
-            return complain(isHidden
-                                ? "the record of releases cannot be read: " + found.error().str()
-                                : rollback.error().message,
+        if (!found && !found.error().is(kube::ErrorKind::NotFound)) {
+            return complain("the record of releases cannot be read: " + found.error().str(),
                             kFailed);
+        }
+        const auto store = found ? (*found)->json() : Json::object();
+        const auto rollback =
+            planRollback(app.json, plan::recordedReleases(store), flags.to, &store);
+        if (!rollback) {
+            return complain(rollback.error().message, kFailed);
         }
         const bool text = globals.output == "text";
         if (text) {

@@ -3,12 +3,10 @@
 
 #include <cstdint>
 #include <string>
-#include <vector>
 
 #include "base/json_fwd.h"
 #include "cli/common/command.h"
 #include "cli/everyday/rollout.h"
-#include "plan/release/release_record.h"
 
 namespace cli {
 
@@ -19,10 +17,6 @@ struct HistoryFlags {
     bool force = false;
     int timeoutSeconds = kDefaultRolloutSeconds;
 };
-
-// `store`: of plan/release/stored.h, or an empty object.
-kube::ApiResult<std::vector<plan::RecordedRelease>> readReleaseRecord(const NamedApp& app,
-                                                                      const base::Json& store);
 
 // `status.web.releases` as a table.
 std::string releasesTable(const base::Json& app);

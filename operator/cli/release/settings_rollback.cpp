@@ -25,7 +25,8 @@ const Json* entryOfRelease(const Json& app, int64_t number) {
     return nullptr;
 }
 
-// Operators before 0.8 could record a release that served as `Superseded`, so the user has to see them.
+// Names the releases that the rollback skips. In an entry without `servedAt`, `Superseded` can also
+// mean a release that served.
 void noteSkippedReleases(const Json& app, SettingsRollback& out) {
     const auto& entries = base::arrayAt(app, "/status/web/releases");
     std::string skipped;
@@ -72,7 +73,7 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
     }
 }
 
-// `list` is "workers" or "jobs". A record of operator 0.3 is too incomplete to add or remove one.
+// `list` is "workers" or "jobs". A short record (`hasAllSettings`) cannot add or remove one.
 void restorePrograms(Json& spec, const std::string& list, const std::vector<std::string>& paths,
                      const Json& then) {
     const bool complete = plan::hasAllSettings(then);

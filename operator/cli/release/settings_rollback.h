@@ -1,6 +1,6 @@
 // Decides what `release rollback` changes.
 //
-//   auto rollback = cli::planRollback(app, plan::recordedReleases(deployments), 0);
+//   auto rollback = cli::planRollback(app, plan::recordedReleases(store), 0);
 //   client.patch(type, key, kube::PatchType::JsonPatch, rollback->patch, {});
 //
 // Thread safety: pure functions.

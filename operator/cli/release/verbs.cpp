@@ -8,7 +8,6 @@
 #include "cli/release/maintenance_command.h"
 #include "cli/release/pause_command.h"
 #include "cli/release/restart_command.h"
-#include "cli/release/rollback_command.h"
 
 namespace cli {
 namespace {
@@ -89,17 +88,6 @@ void declareReleases(CLI::App& app, CommandLine& line) {
                "with --pending: how long to wait for each tier")
         ->needs(pending);
     addOutput(*restart, line.globals);
-    auto [rollback, rollbackFlags] = declareVerb<RollbackFlags>(
-        app, line, "rollback",
-        "restore an earlier image of the web tier; prefer `release rollback`", rollbackCommand);
-    addName(*rollback, rollbackFlags->name);
-    rollback
-        ->add_option("--to", rollbackFlags->revision, "its revision; default: the last that served")
-        ->check(CLI::Range(int64_t{1}, INT64_MAX).description(""))
-        ->type_name("REVISION");
-    addSeconds(*rollback, "--timeout", rollbackFlags->timeoutSeconds,
-               "seconds to wait for the release");
-    addOutput(*rollback, line.globals);
     declareReleaseGroup(app, line);
 }
 

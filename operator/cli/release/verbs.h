@@ -1,4 +1,4 @@
-// Declares `pause`, `resume`, `restart`, `rollback`, `release` and `maintenance`.
+// Declares `pause`, `resume`, `restart`, `release` and `maintenance`.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -72,10 +72,7 @@ std::string whyNot(const Target& target, const FollowedSecret& secret, const Jso
          ++i) {
         step = stepIn(target, secret, pod);
     }
-    return step ? ""
-                : "cannot see which logins are in force (" + step.error().message +
-                      "); a pod of an earlier operator needs `kubectl scalableapp restart " +
-                      app.name + " --tier " + secret.tier + "`";
+    return step ? "" : "cannot see which logins are in force: " + step.error().message;
 }
 
 }  // namespace

@@ -9,20 +9,17 @@ plan::Told rootCauseOf(const base::Json& app) {
         return {};
     }
     const auto* fields = base::at(app, "/status/rootCause");
-    return fields != nullptr ? plan::causeInStatus(*fields) : plan::toldIn(ready->message);
+    return fields != nullptr ? plan::causeInStatus(*fields)
+                             : plan::Told{.reason = ready->reason, .cause = ready->message};
 }
 
 plan::Told causeOfTier(const base::Json& app, const std::string& tier,
                        const api::Condition& condition) {
-    const auto& causes = base::arrayAt(app, "/status/causes");
-    for (const auto& fields : causes) {
+    for (const auto& fields : base::arrayAt(app, "/status/causes")) {
         if (auto told = plan::causeInStatus(fields);
             told.tier == tier && told.reason == condition.reason) {
             return told;
         }
-    }
-    if (causes.empty() && base::at(app, "/status/rootCause") == nullptr) {
-        return plan::toldIn(condition.message);
     }
     return {.tier = tier, .reason = condition.reason, .cause = condition.message};
 }

@@ -1,5 +1,5 @@
 // The cause behind a condition of a ScalableApp. It comes from `status.rootCause` and
-// `status.causes`; only for an operator that publishes neither is the message parsed.
+// `status.causes`. Messages are never parsed.
 //
 // Thread safety: pure functions.
 #pragma once

@@ -63,7 +63,8 @@ bool hasProgramOfSpec(const api::ScalableApp& app, const Json& deployment) {
     return wanted && running != nullptr && startsSameProgram(*wanted, *running);
 }
 
-// All that operators up to 0.6 put into the id. Stored ids depend on every key.
+// Returns the part of the digest that every release id has. Deployments and `status.canary` store
+// ids, so a changed key would make the serving release look new.
 Json firstDigestContent(const api::ScalableApp& app) {
     return {{"image", app.web.image},
             {"command", app.web.command},
@@ -163,10 +164,6 @@ RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& 
     const bool peerSaysUnmarked = verdicts.ends_with(kTimeoutsAreUnmarked);
     size_t found =
         verdicts.find(withTimeoutsMark(app, plainReleaseDigest(app), peerSaysUnmarked), 1);
-    // Operator 0.6 does not say it.
-    if (found == std::string::npos && !peerSaysUnmarked) {
-        found = verdicts.find(canaryReleaseId(app), 1);
-    }
     if (found == std::string::npos && hasNewProgram(app, observed)) {
         found = verdicts.find(programId(app), 1);
     }

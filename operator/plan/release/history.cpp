@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "api/release_entry.h"
-#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/region.h"
 #include "plan/pod/web_pods.h"
@@ -58,7 +57,7 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
     auto releases = storedReleases(observed);
     auto settings = settingsWithFacts(app, observed);
     if (!releases.empty() && isSameRelease(releases.back().settings, settings)) {
-        // This also completes a record of operator 0.3 under its number.
+        // This also completes a short record (`hasAllSettings`) under its number.
         releases.back().settings = std::move(settings);
         return {.releases = std::move(releases), .stored = true};
     }
@@ -174,19 +173,6 @@ bool isUnlistedRelease(const ScalableApp& app, const Observed& observed) {
     const auto& listed = app.remembered.release.history;
     return !listed.empty() &&
            releasesUpTo(app, observed).back().number > numberOfRelease(listed.back());
-}
-
-void recordReleases(const ScalableApp& app, const Observed& observed, TierIntents& out) {
-    const auto deployments = liveWebDeployments(observed);
-    if (deployments.empty()) {
-        return;
-    }
-    const auto text = releasesText(currentRecord(app, observed).releases);
-    for (const auto* deployment : deployments) {
-        if (annotationOf(*deployment, kReleasesAnnotation) != text) {
-            out.annotations.push_back(annotationPatch(*deployment, kReleasesAnnotation, text));
-        }
-    }
 }
 
 void reportHistory(const Releases& releases, const Observed& observed,

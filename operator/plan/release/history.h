@@ -1,6 +1,5 @@
 // The list of releases in `status.web.releases`, and their record (plan/release/release_record.h).
 //
-//   plan::recordReleases(app, observed, intents);
 //   plan::reportHistory(releases, observed, reports);
 //
 // A release begins when the spec's settings differ from the last recorded ones, even if its
@@ -21,9 +20,6 @@ std::vector<RecordedRelease> releasesUpTo(const api::ScalableApp& app, const Obs
 
 // The spec has a newer release than the last status lists.
 bool isUnlistedRelease(const api::ScalableApp& app, const Observed& observed);
-
-// Copies the record to the web Deployments, where the plugin of version 0.3 reads it.
-void recordReleases(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 // Into the report of the web tier.
 void reportHistory(const Releases& releases, const Observed& observed,

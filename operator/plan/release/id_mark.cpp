@@ -35,7 +35,7 @@ std::optional<bool> unmarkedValueOf(const Json& deployment) {
 
 }  // namespace
 
-// The canary goes first: if 0.6 is testing a release that also changes the field, that test goes on.
+// The canary's id is read first, so that a test whose id has no mark goes on.
 void recoverUnmarkedValue(const Observed& observed, Json& record) {
     for (const auto& children : {childrenOf(observed, kCanaryTier), liveWebDeployments(observed)}) {
         for (const auto* child : children) {

@@ -1,8 +1,9 @@
 // How `libpqTimeouts` counts in the id of a release.
 //
-// Operator 0.6 gave a release the same id with and without that field, and stored ids must not
-// change. So an application keeps the plain digest for the value that it had under 0.6, and the
-// other value replaces the first digit by a letter. A new application counts as having had `false`.
+// Deployments and `status.canary` store release ids, and those ids must not change. An id without a
+// mark can stand for either value, because the digest omits the field. So an application keeps the
+// plain digest for the value that its Deployments have with it, and the other value replaces the
+// first digit by a letter. A new application has the plain digest for `false`.
 // Thread safety: pure functions.
 #pragma once
 
@@ -22,8 +23,8 @@ bool timeoutsAreUnmarked(const api::ScalableApp& app);
 // `unmarked`: the value that has the plain digest.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked);
 
-// A region that was made after 0.6 can differ from its peer in that value. So the verdicts of a region
-// end with this if `true` has the plain digest there.
+// Two regions can differ in that value, because each reads its own Deployments. So the verdicts of a
+// region end with this if `true` has the plain digest there.
 inline constexpr const char* kTimeoutsAreUnmarked = "*";
 
 }  // namespace plan

@@ -16,7 +16,7 @@ using base::Json;
 
 namespace {
 
-// For a release of operator 0.3, only the status tells.
+// A short record (`hasAllSettings`) has no `migrated` fact, so the status is read too.
 bool wasMigrated(const api::ScalableApp& app, const RecordedRelease& release) {
     return release.settings.contains(release_fact::kMigrated) ||
            std::ranges::any_of(app.remembered.release.history, [&](const Json& entry) {
@@ -38,7 +38,8 @@ bool haveSameMigration(const Json& one, const Json& other) {
 std::string migrationName(const api::ScalableApp& app) {
     constexpr size_t kDigits = 10;
     Json release{{"image", app.candidate().web.image}, {"command", app.migration->command}};
-    // Another name would run a completed migration again after an upgrade of the operator.
+    // A completed Job of this name is the record of the migration. Jobs without arguments were named
+    // without this key, and another name would run them again.
     if (!app.migration->args.empty()) {
         release["args"] = app.migration->args;
     }

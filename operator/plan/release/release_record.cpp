@@ -11,7 +11,7 @@ namespace {
 using base::Json;
 
 constexpr size_t kMostReleases = 10;
-// Kubernetes allows 256 kB for all annotations of an object, and copies them to each ReplicaSet.
+// Kubernetes allows 256 kB for all annotations of an object. The serving release takes the rest.
 constexpr size_t kLongestRecord = 96 << 10;
 
 bool endsInField(const std::string& path, std::initializer_list<std::string_view> fields) {
@@ -136,15 +136,8 @@ std::vector<std::string> changedSettings(const Json& before, const Json& after) 
     return out;
 }
 
-std::vector<RecordedRelease> recordedReleases(const std::vector<const Json*>& deployments) {
-    std::vector<RecordedRelease> out;
-    for (const auto* deployment : deployments) {
-        auto releases = parseReleases(annotationOf(*deployment, kReleasesAnnotation));
-        if (!releases.empty() && (out.empty() || releases.back().number > out.back().number)) {
-            out = std::move(releases);
-        }
-    }
-    return out;
+std::vector<RecordedRelease> recordedReleases(const Json& store) {
+    return parseReleases(annotationOf(store, kReleasesAnnotation));
 }
 
 std::string releasesText(std::vector<RecordedRelease> releases) {

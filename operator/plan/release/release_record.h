@@ -1,6 +1,6 @@
 // The settings of the last releases, from which `release rollback` restores one.
 //
-//   auto record = plan::recordedReleases(webDeployments);
+//   auto record = plan::recordedReleases(store);
 //   plan::changedSettings(record.front().settings, plan::releaseSettings(app));   // "web.env.DEBUG"
 //
 // Values of variables do not belong in the status, so the record is an annotation of the object
@@ -40,8 +40,8 @@ inline constexpr const char* kReturned = "returned";
 // them again, and are no part of a release.
 base::Json releaseSettings(const api::ScalableApp& app);
 
-// False for a release that operator 0.3 recorded. It has only images, commands, arguments and
-// environment, and no jobs.
+// Returns false for a short record: a stored release that has only images, commands, arguments and
+// environment, and no jobs. Version 0.3 wrote this form, and it stays until ten releases have followed.
 bool hasAllSettings(const base::Json& settings);
 
 // The paths that differ, among those that are part of a release and that both records know.
@@ -50,8 +50,8 @@ std::vector<std::string> differingSettings(const base::Json& before, const base:
 // The same for people, with the name of each variable in place of `env`. Never values.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
-// The newest record among these objects, the oldest release first.
-std::vector<RecordedRelease> recordedReleases(const std::vector<const base::Json*>& deployments);
+// Returns the releases in the object of stored.h, the oldest first.
+std::vector<RecordedRelease> recordedReleases(const base::Json& store);
 
 // The annotation's value. It leaves out the oldest releases beyond ten, or beyond its size limit;
 // empty: not even the last one fits.

@@ -62,7 +62,7 @@ HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) 
     return heldByCanary(candidate, observed) ? HeldBy::Canary : HeldBy::Nothing;
 }
 
-// The store is outdated if it could not be written, or if an older operator has run since then.
+// The store is outdated if it could not be written.
 bool matchesRunningImage(const ScalableApp& recorded, const Observed& observed) {
     const auto pod = webTemplate(recorded, "");
     const auto deployments = liveWebDeployments(observed);
@@ -219,13 +219,6 @@ void Releases::findServingRelease(const ScalableApp& spec) {
         serveRecorded(spec, withPresentDatabase(*stored, spec));
         return;
     }
-    for (const auto& guess : guessServingReleases(spec, observed_)) {
-        serveRecorded(spec, guess);
-        if (plansExistingWorkloads(serving_, observed_)) {
-            return;
-        }
-    }
-    recorded_.reset();
     serve(spec, withExistingWorkloads(spec, observed_));
     serving_.hold.unrecorded =
         !liveWebDeployments(observed_).empty() || !spec.remembered.release.image.empty();

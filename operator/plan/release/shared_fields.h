@@ -18,7 +18,7 @@ namespace plan {
 enum class InDigest {
     IfSet,   // the digests of applications without the field stay as they are
     Always,  // since the first digest (candidate.cpp), under a key of its own
-    AsMark,  // only `libpqTimeouts`, which 0.6 left out (id_mark.h)
+    AsMark,  // only `libpqTimeouts`, which stored digests omit (id_mark.h)
     Never,
 };
 

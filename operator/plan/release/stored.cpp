@@ -4,7 +4,6 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
-#include "plan/release/candidate.h"
 
 namespace plan {
 namespace {
@@ -96,11 +95,8 @@ std::optional<ScalableApp> withOtherSpec(const ScalableApp& like, const Json& sp
 }
 
 std::vector<RecordedRelease> storedReleases(const Observed& observed) {
-    auto holders = liveWebDeployments(observed);
-    if (const auto* store = releaseStoreOf(observed)) {
-        holders.push_back(store);
-    }
-    return recordedReleases(holders);
+    const auto* store = releaseStoreOf(observed);
+    return store == nullptr ? std::vector<RecordedRelease>() : recordedReleases(*store);
 }
 
 }  // namespace plan

@@ -42,7 +42,7 @@ std::optional<api::ScalableApp> outgoingReleaseIn(const base::Json* store);
 // `like` with another spec. It keeps the default images that were resolved for its servers.
 std::optional<api::ScalableApp> withOtherSpec(const api::ScalableApp& like, const base::Json& spec);
 
-// The oldest first. Operator 0.3 kept them only on the web Deployments.
+// Returns the history, the oldest release first.
 std::vector<RecordedRelease> storedReleases(const Observed& observed);
 
 }  // namespace plan

@@ -1,17 +1,13 @@
 #include "plan/release/unrecorded.h"
 
 #include <algorithm>
-#include <map>
 #include <string_view>
-#include <utility>
 
 #include "api/labels.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_zones.h"
-#include "plan/diff.h"
 #include "plan/release/candidate.h"
-#include "plan/release/stored.h"
 
 namespace plan {
 namespace {
@@ -30,35 +26,6 @@ bool isProgramWorkload(const Json& object) {
            base::at(object, "/metadata/deletionTimestamp") == nullptr;
 }
 
-// Operator 0.3 recorded only these fields.
-void useRecordedFields(const Json& settings, const std::string& prefix, Json& program) {
-    for (const char* field : {"image", "command", "args", "env", "envFrom"}) {
-        if (settings.contains(prefix + field)) {
-            program[field] = settings.at(prefix + field);
-        } else {
-            program.erase(field);
-        }
-    }
-}
-
-Json specWithRecordedFields(Json spec, const Json& settings) {
-    useRecordedFields(settings, "", spec);
-    useRecordedFields(settings, "web.", spec["web"]);
-    auto workers = Json::array();
-    for (auto worker : base::arrayAt(spec, "/workers")) {
-        const auto prefix = "workers." + textAt(worker, "/name") + ".";
-        if (settings.contains(prefix + "name")) {
-            useRecordedFields(settings, prefix, worker);
-            workers.push_back(std::move(worker));
-        }
-    }
-    spec.erase("workers");
-    if (!workers.empty()) {
-        spec["workers"] = std::move(workers);
-    }
-    return spec;
-}
-
 void useRunningProbe(const Json& deployment, api::Web& web) {
     const std::string container = "/spec/template/spec/containers/0";
     web.port = base::intAt(deployment, container + "/ports/0/containerPort").value_or(web.port);
@@ -75,54 +42,6 @@ void useRunningProbe(const Json& deployment, api::Web& web) {
 }
 
 }  // namespace
-
-std::vector<ScalableApp> guessServingReleases(const ScalableApp& spec, const Observed& observed) {
-    const auto deployments = liveWebDeployments(observed);
-    std::vector<ScalableApp> out;
-    if (deployments.empty() || !spec.rawSpec) {
-        return out;
-    }
-    const auto add = [&](const Json& raw) {
-        if (auto guess = withOtherSpec(spec, raw)) {
-            out.push_back(std::move(*guess));
-        }
-    };
-    const auto image = textAt(*deployments.front(), "/spec/template/spec/containers/0/image");
-    auto onlyImage = *spec.rawSpec;
-    onlyImage["web"]["image"] = image;
-    add(onlyImage);
-    for (const auto& release : storedReleases(observed)) {
-        if (base::viewAt(release.settings, "/web.image") == image) {
-            add(specWithRecordedFields(*spec.rawSpec, release.settings));
-        }
-    }
-    return out;
-}
-
-bool plansExistingWorkloads(const ScalableApp& app, const Observed& observed) {
-    std::map<std::string, std::string> existing;
-    for (const auto& child : observed.children) {
-        if (isProgramWorkload(child)) {
-            existing[textAt(child, "/metadata/name")] = annotationOf(child, kHashAnnotation);
-        }
-    }
-    std::map<std::string, std::string> planned;
-    for (const auto& tier : tiers()) {
-        if (!runsServingRelease(tier.name) || !tier.wanted(app)) {
-            continue;
-        }
-        const auto wanted = tier.intents(app, observed);
-        if (!wanted.patches.empty()) {  // such as a resize, which leaves the template as it is
-            return false;
-        }
-        for (const auto& object : wanted.objects) {
-            if (isProgramWorkload(object)) {
-                planned[textAt(object, "/metadata/name")] = intentHash(object);
-            }
-        }
-    }
-    return planned == existing;
-}
 
 ScalableApp withExistingWorkloads(ScalableApp spec, const Observed& observed) {
     if (const auto deployments = liveWebDeployments(observed); !deployments.empty()) {

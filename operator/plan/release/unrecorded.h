@@ -1,10 +1,8 @@
-// A hold without a stored serving release: the first release, or a hold that operator 0.3 or an
-// earlier one began.
+// A hold without a stored serving release: that of the first release, or one whose serving release
+// was too large to store or whose store was deleted.
 //
-//   for (const auto& guess : plan::guessServingReleases(spec, observed)) { ... }
-//
-// A guess is used only if it yields exactly the workloads that exist. Otherwise those stay as they
-// are until the hold ends, so that an operator upgrade restarts no pod. Thread safety: pure functions.
+// The Deployments and CronJobs then stay as they are until the hold ends.
+// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -14,12 +12,6 @@
 #include "plan/tier.h"
 
 namespace plan {
-
-// The spec with the running image, and with what the history has of the releases of that image.
-std::vector<api::ScalableApp> guessServingReleases(const api::ScalableApp& spec,
-                                                   const Observed& observed);
-
-bool plansExistingWorkloads(const api::ScalableApp& app, const Observed& observed);
 
 // The spec with the port and health check of the running pods, and with the workers and jobs that exist.
 api::ScalableApp withExistingWorkloads(api::ScalableApp spec, const Observed& observed);

@@ -18,7 +18,6 @@
 #include "plan/pod/pod_template.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/candidate.h"
-#include "plan/release/history.h"
 #include "plan/routing.h"
 #include "plan/web/balancer_rollout.h"
 #include "plan/web/connections.h"
@@ -253,7 +252,6 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         out.objects.push_back(portsService(app));
     }
     putBudgets(app, handover, out);
-    recordReleases(app.candidate(), observed, out);
     const auto floor = floorOf(app, observed);
     out.problemOfPart = floor ? floor->problem : std::nullopt;
     auto config = configOf(app.web.env, app.web.parts);

@@ -292,11 +292,11 @@ def an_earlier_migration_is_not_shown_again(shop: Shop) -> None:
     assert "all is well" not in shop.deploy("--image", "shop:2")
 
 
-def rolls_back_after_two_failures(words: list[str], shop: Shop) -> None:
+def rolls_back_after_two_failures(shop: Shop) -> None:
     shop.deploy()
     shop.deploy("--image", "shop:crash1", code=1)
     assert f"kubectl scalableapp release rollback shop -n {shop.namespace}" in shop.deploy("--image", "shop:crash2", code=1)
-    shop.run(*words, "shop")
+    shop.run("release", "rollback", "shop")
     assert shop.running("image", "web") == {"shop:1"}
 
 
@@ -316,7 +316,7 @@ def the_next_file_removes_the_arguments_of_an_image_rollback(shop: Shop) -> None
     shop.deploy()
     del shop.spec["web"]["args"]
     shop.deploy("--image", "shop:2")
-    shop.run("rollback", "shop")
+    shop.run("release", "rollback", "shop")
     assert shop.running("args", "web") == {"old"}
     shop.deploy("--image", "shop:3")
     assert shop.running("args", "web") == {""}
@@ -427,11 +427,11 @@ def a_rollback_ends_a_hold_with_a_changed_configmap(shop: Shop) -> None:
     assert in_force()
 
 
-def a_rollback_crashes(words: list[str], shop: Shop) -> None:
+def a_rollback_crashes(shop: Shop) -> None:
     shop.deploy()
     shop.deploy("--image", "shop:2")
     shop.cluster.api.call("PATCH", "secrets", shop.namespace, "keys", {"data": {"API_KEY": base64.b64encode(b"crash").decode()}})
-    assert shop.run(*words, "shop", code=1).count(CAUSE) == 1
+    assert shop.run("release", "rollback", "shop", code=1).count(CAUSE) == 1
 
 
 def the_kubelet_has_lost_the_last_state(shop: Shop) -> None:
@@ -475,10 +475,9 @@ def cases() -> dict[str, Callable[[Shop], None]]:
                a_fix_with_a_slow_migration_follows_a_crash, the_next_file_removes_what_a_rollback_restored,
                an_edit_by_hand_is_named_and_not_promised_to_go, another_tool_has_changed_a_secret, a_secret_that_will_be_overwritten_is_set,
                additions_of_others_are_named, an_application_was_created_by_another_tool,
-               the_next_file_removes_the_arguments_of_an_image_rollback, the_kubelet_has_lost_the_last_state]
-    return {story.__name__: story for story in stories} | {
-        f"{story.__name__} ({' '.join(words)})": partial(story, words)
-        for story in (rolls_back_after_two_failures, a_rollback_crashes) for words in (["rollback"], ["release", "rollback"])}
+               the_next_file_removes_the_arguments_of_an_image_rollback, the_kubelet_has_lost_the_last_state,
+               rolls_back_after_two_failures, a_rollback_crashes]
+    return {story.__name__: story for story in stories}
 
 
 def passes(cluster: ModelCluster, number: int, name: str, case: Callable[[Shop], None]) -> bool:

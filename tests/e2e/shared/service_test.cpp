@@ -99,7 +99,7 @@ TEST_F(Service, GoesBackByTheSpecOnly) {
     }));
     EXPECT_TRUE(eventually(10s, "it is changed back", [&] { return args() == "--allow-trouble"; }));
 
-    auto back = plugin({"rollback", "shop"}, 180s);
+    auto back = plugin({"release", "rollback", "shop"}, 180s);
     ASSERT_TRUE(back.ok()) << back.err;
     EXPECT_TRUE(becomesReady("shop"));
     EXPECT_EQ(args(), "");

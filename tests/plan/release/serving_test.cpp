@@ -131,6 +131,13 @@ class ServingRelease : public testing::TestWithParam<std::string> {
         EXPECT_EQ(base::dumpJson(Json::diff(Json(one), Json(other))), "[]");
     }
 
+    void expectWorkloadsUnchanged(const api::ScalableApp& app) const {
+        for (const auto& effect : effects(app)) {
+            EXPECT_THAT(effect.first,
+                        Not(testing::ContainsRegex("^(Deployment|CronJob|patch|remove)")));
+        }
+    }
+
     plan_test::Simulation cluster_{plan_test::app()};
 };
 
@@ -262,19 +269,11 @@ TEST_P(ServingRelease, StartsAStoppedWorkerOnlyAfterTheMigration) {
     EXPECT_EQ(effects(held({kNewImage}))["scale shop-worker-old"], byCanary() ? 3 : 0);
 }
 
-TEST_P(ServingRelease, IsRecoveredFromWhatAnEarlierOperatorLeft) {
+TEST_P(ServingRelease, StaysUnchangedWithoutItsStore) {
     serve();
     deleteAll(plan::kReleaseStoreKind);
-    const auto without = effects(parsed({}));
-    expectSame(without, effects(held({kNewImage})));
-    (*cluster_.find("Deployment",
-                    "shop-web"))["metadata"]["annotations"][plan::kReleasesAnnotation] =
-        R"([{"number":1,"set":{"web.image":"shop:1","workers.old.name":"old",
-            "workers.keda.name":"keda","web.envFrom":[{"configMapRef":{"name":"settings"}}]}}])";
-    expectSame(without, effects(held({kNewImage, R"({"web":{"args":["-v"]}})"})));
-    for (const auto& effect : effects(held({kCandidate}))) {
-        EXPECT_THAT(effect.first,
-                    Not(testing::ContainsRegex("^(Deployment|CronJob|patch|remove)")));
+    for (const char* candidate : {kNewImage, kCandidate}) {
+        expectWorkloadsUnchanged(held({candidate}));
     }
 }
 
@@ -283,8 +282,7 @@ TEST_P(ServingRelease, IsNotTakenFromAnOutdatedStore) {
     const Json outdated = *plan::releaseStoreOf(cluster_.seen);
     serve(R"({"web":{"image":"shop:1.5"}})");
     *cluster_.find(plan::kReleaseStoreKind, "shop-release") = outdated;
-    EXPECT_THAT(base::dumpJson(effects(held({kNewImage}))["Deployment/shop-web"]),
-                HasSubstr("shop:1.5"));
+    expectWorkloadsUnchanged(held({kNewImage}));
 }
 
 INSTANTIATE_TEST_SUITE_P(EveryHold, ServingRelease,

@@ -111,10 +111,6 @@ TEST_F(CanaryInTwoRegions, AVerdictCountsWhicheverRegionHasTheIdsOfOperator06) {
         EXPECT_EQ(heardBy(regionWith(timeouts, false), regionWith(!timeouts, true)),
                   plan::RegionVerdict::Undecided);
     }
-    auto upgraded = regionWith(true, true);
-    upgraded.remembered.region.peerReleases = "+" + plan::canaryReleaseId(upgraded);
-    EXPECT_EQ(plan::verdictOfOtherRegion(upgraded, cluster_.seen), plan::RegionVerdict::Accepted)
-        << "the primary region still runs 0.6";
 }
 
 TEST_F(CanaryInTwoRegions, AWithdrawalOutlastsAHandoverAndAnEditOfAJob) {
