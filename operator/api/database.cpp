@@ -153,9 +153,9 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
             std::string engine = "PostgreSQL";
             from.oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
             from.text("image", database.image, {1, 512},
-                      "Container image with the binaries of PostgreSQL 14 or later. Another major "
-                      "version needs `upgradeTo`, and another operating system may need "
-                      "`collationChange`.");
+                      "Container image with the binaries of PostgreSQL 14 or later. Without this "
+                      "field, existing data keeps its major version. Another major version needs "
+                      "`upgradeTo`, and another operating system may need `collationChange`.");
             from.integer(
                 "replicas", database.replicas, 0, 4,
                 "Number of standbys in addition to the primary. One takes over when the primary "

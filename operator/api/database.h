@@ -68,6 +68,11 @@ struct Database {
     std::optional<Sharding> sharding;
     // Not part of the spec. The planner has put the data's image in place of a default that does not fit.
     bool keepsImage = false;
+    // Not part of the spec. The defaults for data of earlier major versions, and whether the planner
+    // has chosen one of them.
+    std::vector<std::string> earlierImages = {kEarlierPostgresImages.begin(),
+                                              kEarlierPostgresImages.end()};
+    bool hasEarlierImage = false;
     bool operator==(const Database&) const = default;
 };
 

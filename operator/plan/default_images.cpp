@@ -6,11 +6,13 @@
 
 #include "base/json.h"
 #include "plan/common/children.h"
+#include "plan/common/image_tag.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
 
+constexpr const Server& kPostgres = kServers[0];
 constexpr const Server& kHaproxy = kServers[3];
 
 std::string* imageOf(api::ScalableApp& app, std::string_view tier) {
@@ -39,15 +41,25 @@ bool hasRegistry(const std::string& image) {
            (image.find_first_of(".:") < slash || image.starts_with("localhost/"));
 }
 
-std::string defaultOf(const Server& server, const DefaultImages& images, bool pinned) {
-    const auto chosen = images.byTier.find(server.tier);
-    const std::string image =
-        pinned || chosen == images.byTier.end() ? server.image : chosen->second;
-    return images.registry.empty() || hasRegistry(image) ? image : images.registry + "/" + image;
+std::string inMirror(const std::string& image, const std::string& registry) {
+    return registry.empty() || hasRegistry(image) ? image : registry + "/" + image;
 }
 
-std::string fullNameOf(const Server& server) {
-    return std::string(api::kDefaultImageDomain) + api::kDefaultImageFolder + server.image;
+std::string defaultOf(const Server& server, const DefaultImages& images) {
+    const auto chosen = images.byTier.find(server.tier);
+    return inMirror(chosen == images.byTier.end() ? server.image : chosen->second, images.registry);
+}
+
+std::string fullNameOf(const std::string& image) {
+    return std::string(api::kDefaultImageDomain) + api::kDefaultImageFolder + image;
+}
+
+// Returns the built-in image that `image` names in any registry, or an empty string.
+std::string builtInImageIn(const std::string& image, const Server& server) {
+    const auto name = image.substr(image.rfind('/') + 1);
+    const bool isEarlier =
+        &server == &kPostgres && std::ranges::contains(api::kEarlierPostgresImages, name);
+    return isEarlier || name == server.image ? name : "";
 }
 
 // The name that Docker and containerd pull.
@@ -63,6 +75,27 @@ std::string pulledName(std::string image) {
     }
     const bool isOfficial = image.find('/') == std::string::npos;
     return api::kDefaultImageDomain + (isOfficial ? api::kDefaultImageFolder + image : image);
+}
+
+// Returns the defaults for data of earlier major versions. There are none if the installation has
+// chosen another repository, a variant or a digest: the official image may lack its extensions, have
+// another operating system, or not be permitted.
+std::vector<std::string> earlierPostgresImages(const DefaultImages& images) {
+    const auto chosen = images.byTier.find(kPostgres.tier);
+    const std::string newest = chosen == images.byTier.end() ? kPostgres.image : chosen->second;
+    const auto name = newest.substr(newest.rfind('/') + 1);
+    const auto folder = newest.substr(0, newest.size() - name.size());
+    const auto tag = imageTagOf(name).text;
+    const bool isOfficial =
+        pulledName(newest) == fullNameOf(name) || folder == images.registry + "/";
+    std::vector<std::string> out;
+    if (isOfficial && name == "postgres:" + tag && !tag.empty() &&
+        tag.find_first_not_of("0123456789.") == std::string::npos) {
+        for (const char* image : api::kEarlierPostgresImages) {
+            out.push_back(inMirror(folder + image, images.registry));
+        }
+    }
+    return out;
 }
 
 // CRI-O has refused a short name, for which the full one is the remedy.
@@ -113,12 +146,16 @@ void useDefaultImages(api::ScalableApp& app, const base::Json& object,
                       const DefaultImages& images) {
     for (const auto& server : kServers) {
         auto* image = imageOf(app, server.tier);
-        if (image != nullptr && *image == server.image) {
-            *image = defaultOf(server, images, isNamed(object, server));
+        if (image != nullptr && *image == builtInImageIn(*image, server)) {
+            *image = isNamed(object, server) ? inMirror(*image, images.registry)
+                                             : defaultOf(server, images);
         }
     }
+    if (app.database) {
+        app.database->earlierImages = earlierPostgresImages(images);
+    }
     if (app.cache) {
-        app.cache->proxyImage = defaultOf(kHaproxy, images, false);
+        app.cache->proxyImage = defaultOf(kHaproxy, images);
     }
 }
 
@@ -127,19 +164,24 @@ void useFullImageNames(api::ScalableApp& app, const base::Json& object,
     const auto spell = [&](std::string& image, const Server& server, const char* tier, bool named) {
         auto running = runningSpelling(image, tier, children, registry);
         // useDefaultImages() has put the mirror before a pin of the built-in image.
-        if (running.empty() && named && image == registry + "/" + server.image) {
+        if (running.empty() && named && image == registry + "/" + builtInImageIn(image, server)) {
             running = runningSpelling(base::textAt(object, std::string("/spec/") + tier + "/image"),
                                       tier, children, registry);
         }
         if (!running.empty()) {
             image = std::move(running);
-        } else if (!named && image == server.image) {
-            image = fullNameOf(server);
+        } else if (!named && image == builtInImageIn(image, server)) {
+            image = fullNameOf(image);
         }
     };
     for (const auto& server : kServers) {
         if (auto* image = imageOf(app, server.tier)) {
             spell(*image, server, server.tier, isNamed(object, server));
+        }
+    }
+    if (app.database) {
+        for (auto& image : app.database->earlierImages) {
+            spell(image, kPostgres, kPostgres.tier, false);
         }
     }
     if (app.cache) {
@@ -159,14 +201,18 @@ KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observe
         }
         auto& fitted = out.app ? *out.app : out.app.emplace(app);
         auto& image = *imageOf(fitted, tier.name);
-        out.warnings[tier.name] = {.reason = "DefaultImageNotApplied",
-                                   .message = "the default image " + image +
-                                              " does not fit the stored data, and the pods keep " +
-                                              kept->image +
-                                              " without further fixes: " + kept->step};
+        const bool isEarlierDefault = kept->step.empty();
+        if (!isEarlierDefault) {
+            out.warnings[tier.name] = {
+                .reason = "DefaultImageNotApplied",
+                .message = "the default image " + image +
+                           " does not fit the stored data, and the pods keep " + kept->image +
+                           " without further fixes: " + kept->step};
+        }
         image = kept->image;
         if (fitted.database && &image == &fitted.database->image) {
-            fitted.database->keepsImage = true;
+            fitted.database->keepsImage = !isEarlierDefault;
+            fitted.database->hasEarlierImage = isEarlierDefault;
         }
     }
     return out;
@@ -190,13 +236,13 @@ DefaultImages imagesSeen(const base::Json& object, const std::vector<base::Json>
             }
             const auto image = base::textAt(containers.front(), "/image");
             const auto named = base::textAt(object, std::string("/spec/") + server.tier + "/image");
-            const std::string end = std::string("/") + server.image;
-            if (image == fullNameOf(server)) {
+            const auto builtIn = builtInImageIn(image, server);
+            if (image == builtIn || image == fullNameOf(builtIn)) {
                 continue;
             }
-            if (image.ends_with(end) && image != named) {
-                out.registry = image.substr(0, image.size() - end.size());
-            } else if (!isNamed(object, server) && image != server.image) {
+            if (!builtIn.empty() && image != named) {
+                out.registry = image.substr(0, image.rfind('/'));
+            } else if (!isNamed(object, server)) {
                 out.byTier[server.tier] = image;
             }
         }

@@ -51,7 +51,8 @@ struct KeptImages {
     std::map<std::string, Warning> warnings;  // by tier
 };
 
-// For the tiers whose default image cannot use their stored data.
+// For the tiers whose default image cannot use their stored data. A database gets the default of its
+// data's major version if there is one, and then no warning.
 KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observed);
 
 // HAProxy beside other programs, whose configuration is written for the default version.

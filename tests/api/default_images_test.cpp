@@ -37,9 +37,10 @@ TEST(DefaultImages, AreFullVersions) {
     }
 }
 
-// Applications that name none have data of this version.
-TEST(DefaultImages, TheDatabaseKeepsItsMajorVersion) {
-    EXPECT_EQ(defaultImages()["database"].substr(0, 12), "postgres:17.");
+// Databases of release 0.8 that name no image have data of this version.
+TEST(DefaultImages, IncludeOneForPostgres17) {
+    EXPECT_THAT(api::Database().earlierImages,
+                testing::Contains(testing::MatchesRegex("postgres:17[.][0-9]+")));
 }
 
 // What the API server stores would stay when the operator has another one.
@@ -51,7 +52,7 @@ TEST(DefaultImages, AreToldToPeopleAndNotStored) {
     }
 }
 
-TEST(DefaultImages, ProxiesStoredWithTheFormerDefaultsGetTodays) {
+TEST(DefaultImages, DoNotReplaceATagWithoutAMinorVersion) {
     Json object{{"apiVersion", "scalableapp.dev/v1alpha1"},
                 {"kind", "ScalableApp"},
                 {"metadata", {{"name", "shop"}, {"namespace", "ns"}}},
@@ -63,13 +64,8 @@ TEST(DefaultImages, ProxiesStoredWithTheFormerDefaultsGetTodays) {
                     {"paths", Json::array({{{"match", "/a"}, {"ttlSeconds", 1}}})}}}}}};
     auto app = api::parseScalableApp(object);
     ASSERT_TRUE(app) << app.error().message;
-    EXPECT_EQ(app->loadBalancer.image, defaultImages()["loadBalancer"]);
-    EXPECT_EQ(app->cdn->image, defaultImages()["cdn"]);
-    object["spec"]["loadBalancer"]["image"] = "images.example/haproxy:2";
-    object["spec"]["cdn"]["image"] = "nginx:1.28";
-    app = api::parseScalableApp(object);
-    EXPECT_EQ(app->loadBalancer.image, "images.example/haproxy:2");
-    EXPECT_EQ(app->cdn->image, "nginx:1.28");
+    EXPECT_EQ(app->loadBalancer.image, "haproxy:2");
+    EXPECT_EQ(app->cdn->image, "nginx:1");
 }
 
 }  // namespace

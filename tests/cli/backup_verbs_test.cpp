@@ -181,6 +181,22 @@ TEST(Restore, GetsTheImageThatTheOriginalKeepsForItsData) {
     EXPECT_EQ(base::textAt(manifest.value(), "/spec/database/image"), "postgres:16.9");
 }
 
+TEST(Restore, DoesNotPinTheDefaultOfAnEarlierMajorVersion) {
+    Json object = *base::parseJson(kBackedUpApp);
+    object["spec"]["database"].erase("image");
+    const auto kept = std::string("images.example/") + api::kPostgres17Image;
+    object["status"]["database"]["keptImage"] = kept;
+    const auto image = [&] {
+        const auto manifest =
+            cli::restoreManifest(object, *api::parseScalableApp(object, api::UnknownFields::Ignore),
+                                 {.name = "shop", .file = "", .time = "", .newName = ""});
+        return base::textAt(manifest.value(), "/spec/database/image");
+    };
+    EXPECT_EQ(image(), "");
+    object["status"]["warnings"] = Json::array({{{"reason", "DefaultImageNotApplied"}}});
+    EXPECT_EQ(image(), kept) << "the installation has no default for that version";
+}
+
 TEST(Restore, AnOwnBucketComesAlongWithItsPassphrase) {
     const cli::RestoreFlags flags{.name = "shop", .file = "", .time = "", .newName = ""};
     Json object;

@@ -136,7 +136,7 @@ INSTANTIATE_TEST_SUITE_P(
     Of, DefaultImageChange,
     testing::ValuesIn(std::vector<ChangeOfDefault>{
         {"PostgresPatch", "database", "postgres:17.11", "images.example/pg:17.12", ""},
-        {"PostgresMajor", "database", "postgres:17.11", "postgres:18.1", "upgradeTo` to 18"},
+        {"PostgresMajor", "database", "postgres:16.9", "postgres:18.1", "upgradeTo` to 18"},
         {"PostgresEarlierMajor", "database", "pgvector:0.8.0-pg17", "postgres:16.9", "downgraded"},
         {"PostgresWithADigest", "database", "postgres:17.11@sha256:" + std::string(64, 'a'),
          "postgres:18.1@sha256:" + std::string(64, 'b'), "upgradeTo` to 18"},
@@ -144,6 +144,7 @@ INSTANTIATE_TEST_SUITE_P(
         {"PostgresOnAnotherDebian", "database", "postgres:17.11", "postgres:17.20-forky",
          "collationChange"},
         {"RedisLaterSeries", "cache", "redis:7.4.11", "redis:8", ""},
+        {"RedisOfTheLastRelease", "cache", "redis:7.4.12", api::kRedisImage, ""},
         {"RedisEarlierPatch", "cache", "redis:7.4.11", "redis:7.4.7", ""},
         {"RedisEarlierSeries", "cache", "redis:7.4.11", "redis:7.2.16", "an older series"},
         {"RedisToValkey", "cache", "redis:7.4.11", "valkey/valkey:9.1.0", "Valkey"},

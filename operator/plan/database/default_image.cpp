@@ -4,24 +4,14 @@
 
 #include "plan/common/image_tag.h"
 #include "plan/database/observed.h"
+#include "plan/database/origin.h"
 #include "plan/database/pods.h"
+#include "plan/database/sets.h"
 #include "plan/stateful/data_image.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
-
-// The tags 17.12, 17-3.5, pg17 and 2.17.0-pg17 all mean 17. 0: not known.
-int64_t majorOfImage(const std::string& image) {
-    constexpr int64_t kOldest = 10;
-    constexpr int64_t kNewest = 99;
-    const auto tag = imageTagOf(image);
-    const size_t marked = ("-" + tag.text).find("-pg");
-    auto version = marked == std::string::npos ? Version() : versionIn(tag.text.substr(marked + 2));
-    if (version.empty()) {
-        version = tag.version;
-    }
-    return !version.empty() && version[0] >= kOldest && version[0] <= kNewest ? version[0] : 0;
-}
 
 // Empty: the tag names none.
 std::string systemOfImage(const std::string& image) {
@@ -100,15 +90,88 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
     return "";
 }
 
+// Returns the major version of the primary region while this region has never had data, or 0.
+int64_t majorOfPrimaryRegion(const Cluster& db, const Observed& observed) {
+    constexpr std::string_view kRuns = " runs PostgreSQL ";  // operator/patroni/regions/view.py
+    if (!db.app.geo || db.remembered.database.timeline > 0) {
+        return 0;
+    }
+    for (const auto& member : databaseCluster(db, observed).members) {
+        const auto& region = member.tags.region;
+        if (region && region->noData && region->reason == "VersionMismatch") {
+            const auto message = region->message.value_or("");
+            const size_t at = message.find(kRuns);
+            const auto version =
+                at == std::string::npos ? Version() : versionIn(message.substr(at + kRuns.size()));
+            return version.empty() ? 0 : version[0];
+        }
+    }
+    return 0;
+}
+
+// Returns the default for an earlier major version, or null if `major` has none.
+const std::string* earlierDefaultOf(const api::Database& spec, int64_t major) {
+    const auto found = std::ranges::find(spec.earlierImages, major, majorOfImage);
+    return found == spec.earlierImages.end() || major == majorOfImage(spec.image) ? nullptr
+                                                                                  : &*found;
+}
+
 }  // namespace
+
+int64_t majorOfImage(const std::string& image) {
+    constexpr int64_t kOldest = 10;
+    constexpr int64_t kNewest = 99;
+    const auto tag = imageTagOf(image);
+    const size_t marked = ("-" + tag.text).find("-pg");
+    auto version = marked == std::string::npos ? Version() : versionIn(tag.text.substr(marked + 2));
+    if (version.empty()) {
+        version = tag.version;
+    }
+    return !version.empty() && version[0] >= kOldest && version[0] <= kNewest ? version[0] : 0;
+}
 
 std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& observed) {
     const auto stepTo = [&](const std::string& dataImage, const std::string& image) {
         return stepToPostgres(db, observed, dataImage, image);
     };
+    const auto& spec = db.spec;
     const auto& known = db.remembered.database;
-    return imageToKeep(observed, db.tier(), db.spec.image, stepTo,
-                       known.timeline > 0 || known.majorVersion > 0);
+    const bool hasData = known.timeline > 0 || known.majorVersion > 0;
+
+    // The version of a backup, of another region or of an unmarked PVC is known only once a member
+    // has met it.
+    const auto view = observeSet(databaseSet(db), observed);
+    int64_t needed = majorOfRefusedData(view);
+    needed = needed > 0 ? needed : majorOfPrimaryRegion(db, observed);
+    if (const auto* earlier = earlierDefaultOf(spec, needed)) {
+        return KeptImage{.image = *earlier, .step = ""};
+    }
+    if (needed > 0 && needed == majorOfImage(spec.image)) {
+        return std::nullopt;
+    }
+    // The first start ends on that version, also if `upgradeTo` names a later one.
+    if (const auto present = templateImageOf(observed, db.tier());
+        view.statefulSet != nullptr && !hasRun(db, view) && !hasNamedImage(*view.statefulSet) &&
+        std::ranges::contains(spec.earlierImages, present) &&
+        earlierDefaultOf(spec, majorOfImage(present)) != nullptr) {
+        return KeptImage{.image = present, .step = ""};
+    }
+
+    if (const auto* target = spec.upgradeTo ? earlierDefaultOf(spec, *spec.upgradeTo) : nullptr) {
+        return imageToKeep(observed, db.tier(), *target, stepTo, hasData)
+            .value_or(KeptImage{.image = *target, .step = ""});
+    }
+    // The template counts as evidence here even if no member has been ready, because one may have
+    // written data. An image other than the official one may have extensions that the data needs.
+    if (const auto kept = imageToKeep(observed, db.tier(), spec.image, stepTo, true)) {
+        const auto* earlier = earlierDefaultOf(spec, majorOfImage(kept->image));
+        if (earlier != nullptr && imageTagOf(kept->image).program == "postgres" &&
+            !imageToKeep(observed, db.tier(), *earlier, stepTo, true) &&
+            (spec.reindexes || systemOfImage(kept->image) == systemOfImage(*earlier))) {
+            return KeptImage{.image = *earlier, .step = ""};
+        }
+    }
+    return imageToKeep(observed, db.tier(), spec.image, stepTo, hasData);
 }
 
 }  // namespace plan

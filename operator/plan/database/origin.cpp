@@ -6,8 +6,10 @@
 
 #include "api/pod.h"
 #include "base/text.h"
+#include "plan/database/default_image.h"
 #include "plan/database/names.h"
 #include "plan/database/settings.h"
+#include "plan/stateful/kept_template.h"
 #include "plan/stateful/operation.h"
 
 namespace plan {
@@ -63,7 +65,11 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
         }
     }
     out.progress += step;
-    if (auto why = lastWords(view, kRestoreFailed); !why.empty()) {
+    // A member that has refused the backup's version is about to get an image of that version.
+    const int64_t refused = majorOfRefusedData(view);
+    const bool getsOtherImage = hasDefaultImage(db.app, kDatabaseTier) && refused > 0 &&
+                                refused == majorOfImage(db.spec.image);
+    if (auto why = lastWords(view, kRestoreFailed); !why.empty() && !getsOtherImage) {
         out.cause = failedRestore(db, view, why);
         out.cause->detail += step;
     } else if (why = lastWords(view, "initdb failed: "); !why.empty()) {
@@ -119,6 +125,21 @@ int64_t restoreNeedsGiB(const SetView& view) {
     if (const auto found = why.rfind(kNeeds); found != std::string::npos) {
         const auto number = std::string_view(why).substr(found + kNeeds.size());
         std::from_chars(number.begin(), number.end(), out);
+    }
+    return out;
+}
+
+int64_t majorOfRefusedData(const SetView& view) {
+    int64_t out = 0;
+    if (view.statefulSet == nullptr ||
+        base::intAt(*view.statefulSet, "/status/readyReplicas") > 0) {
+        return out;
+    }
+    // From check_version in operator/patroni/member.py and operator/patroni/backup/recovery.py.
+    for (const char* prefix :
+         {"the data is of PostgreSQL ", "restore failed: the backup is of PostgreSQL "}) {
+        const auto rest = lastWords(view, prefix);
+        std::from_chars(rest.data(), rest.data() + rest.size(), out);
     }
     return out;
 }

@@ -18,6 +18,10 @@ namespace plan {
 // The size that a member has asked for, whose restore did not fit; 0 if none has.
 int64_t restoreNeedsGiB(const SetView& view);
 
+// Returns the major version of the PVC or backup that a member has refused because its image has
+// another one. Returns 0 if no member has, or if any member is ready.
+int64_t majorOfRefusedData(const SetView& view);
+
 // `settings`: those in force, if a primary has answered.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, base::WallTime now, TierState& out);

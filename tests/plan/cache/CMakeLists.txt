@@ -1,6 +1,7 @@
-sa_test(cache_test SOURCES members.cpp members_test.cpp clients_test.cpp healthy_test.cpp repair_test.cpp tier_test.cpp
+sa_test(cache_test SOURCES members.cpp members_test.cpp clients_test.cpp healthy_test.cpp repair_test.cpp series_test.cpp tier_test.cpp
         LINK sa_reconcile test_processes)
-target_compile_definitions(cache_test PRIVATE CACHE_SCRIPTS="${PROJECT_SOURCE_DIR}/operator/plan/cache")
+target_compile_definitions(cache_test PRIVATE CACHE_SCRIPTS="${PROJECT_SOURCE_DIR}/operator/plan/cache"
+                                              FETCH_SERVER="${PROJECT_SOURCE_DIR}/tests/servers/fetch")
 # For tests/bench/cache.
 add_executable(cache_writer EXCLUDE_FROM_ALL writer.cpp)
 target_link_libraries(cache_writer PRIVATE Threads::Threads)

@@ -88,6 +88,10 @@ std::vector<std::string> Members::command(size_t place, const std::string& scrip
     return out;
 }
 
+void Members::useProgramsIn(const std::string& folder) {
+    settings_.environment.push_back("PATH=" + folder + ":/usr/bin:/bin");
+}
+
 void Members::start() {
     for (size_t i = 0; i < redis_.size(); ++i) {
         start(i);

@@ -52,6 +52,8 @@ class Members {
     bool renewsLinks(size_t place, size_t other);
     // As if the tier had been removed and come back: other addresses for the same folders.
     void move();
+    // Members that start from now on run the Redis in this folder, as with another image.
+    void useProgramsIn(const std::string& folder);
 
     // Of the Redis that clients see; "" when there is none.
     std::string ask(size_t place, const std::vector<std::string>& words);

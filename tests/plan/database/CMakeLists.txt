@@ -15,6 +15,7 @@ add_test(NAME unit.DatabaseMembers.JudgeTheirPrimary COMMAND python3 -B ${CMAKE_
 add_test(NAME unit.DatabaseMembers.LeaveHealthyTrafficAlone COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/healthy_traffic_test.py)
 add_test(NAME unit.DatabaseMembers.KnowTheWalOfABackup COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/backup_catalog_test.py)
 add_test(NAME unit.DatabaseMembers.AgreeOnThePrimaryRegion COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/regions_test.py)
+add_test(NAME unit.DatabaseMembers.NameTheVersionThatTheyRefuse COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/refused_version_test.py)
 add_test(NAME unit.DatabaseMembers.ChangeRegionsTogether COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/region_clusters_test.py)
 add_test(NAME unit.DatabaseMembers.KeepEveryShardInAForcedFailover COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/region_moves_test.py)
 add_test(NAME unit.DatabaseMembers.SwitchVersionsWhereverTheJobIsKilled
@@ -26,4 +27,5 @@ set_tests_properties(unit.DatabaseMembers.ThePrimaryHandsOverBeforeItStops unit.
                      unit.DatabaseMembers.JudgeTheirPrimary unit.DatabaseMembers.KnowTheWalOfABackup
                      unit.DatabaseMembers.ChangeRegionsTogether unit.DatabaseMembers.KeepEveryShardInAForcedFailover
                      unit.DatabaseMembers.LeaveHealthyTrafficAlone unit.DatabaseMembers.ReadTheirLogWithAnyPrefix
+                     unit.DatabaseMembers.NameTheVersionThatTheyRefuse
                      PROPERTIES LABELS unit TIMEOUT 180 ENVIRONMENT PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/bundle)

@@ -16,8 +16,8 @@ using base::Json;
 using testing::HasSubstr;
 using testing::Not;
 
-const plan::DefaultImages kNextRelease{.byTier = {{"database", "postgres:17.99"},
-                                                  {"cache", "redis:7.4.99"},
+const plan::DefaultImages kNextRelease{.byTier = {{"database", "postgres:18.99"},
+                                                  {"cache", "redis:8.8.99"},
                                                   {"queue", "rabbitmq:4.3.99"},
                                                   {"loadBalancer", "haproxy:3.4.99"},
                                                   {"cdn", "nginx:1.30.99"}}};
@@ -90,32 +90,32 @@ TEST_F(NewDefaultImages, WaitForARestartInEveryTier) {
         child["metadata"]["annotations"][plan::kRestartRequested] = "now";
     }
     settle(kNextRelease);
-    EXPECT_EQ(imageOf("shop-pg"), "postgres:17.99");
+    EXPECT_EQ(imageOf("shop-pg"), "postgres:18.99");
     EXPECT_THAT(base::dumpJson(Json(templates())), Not(HasSubstr(api::kHaproxyImage)));
     EXPECT_THAT(base::dumpJson(Json(templates())), Not(HasSubstr(api::kRedisImage)));
 }
 
 TEST_F(NewDefaultImages, ComeWithTheNextChangeOfThePodsAndEndWithADowngrade) {
     const plan::DefaultImages withDigest{
-        .byTier = {{"database", "postgres:17.2@sha256:" + std::string(64, 'a')}}};
+        .byTier = {{"database", "postgres:18.2@sha256:" + std::string(64, 'a')}}};
     settle(withDigest);
     const auto before = templates();
-    settle({.byTier = {{"database", "postgres:17.99"}}});
+    settle({.byTier = {{"database", "postgres:18.99"}}});
     EXPECT_EQ(templates(), before);
     settle(withDigest);
     EXPECT_THAT(status(), Not(HasSubstr("RestartPending")));
     settle(kNextRelease);
     object_["spec"]["database"]["resources"]["limits"]["memory"] = "3Gi";
     settle(kNextRelease);
-    EXPECT_EQ(imageOf("shop-pg"), "postgres:17.99");
+    EXPECT_EQ(imageOf("shop-pg"), "postgres:18.99");
 }
 
 TEST_F(NewDefaultImages, AreNotWhatTheSpecAsksFor) {
     settle({});
     const auto before = templates();
-    object_["spec"]["database"]["image"] = "postgres:17.2";
+    object_["spec"]["database"]["image"] = "postgres:18.2";
     settle({});
-    EXPECT_EQ(imageOf("shop-pg"), "postgres:17.2");
+    EXPECT_EQ(imageOf("shop-pg"), "postgres:18.2");
     object_["spec"]["database"].erase("image");
     settle({});
     EXPECT_EQ(templates().at("shop-pg"), before.at("shop-pg"));
@@ -137,7 +137,7 @@ TEST_F(NewDefaultImages, APinOfTheRunningImageChangesNothing) {
                              : std::vector{name, "library/" + name, imageOf("shop-pg")};
         for (const auto& spelling : spellings) {
             object_["spec"]["database"]["image"] = spelling;
-            settle({.registry = registry, .byTier = {{"database", "postgres:17.99"}}});
+            settle({.registry = registry, .byTier = {{"database", "postgres:18.99"}}});
             EXPECT_EQ(templates(), before) << spelling;
             EXPECT_THAT(status(), Not(HasSubstr("RestartPending")));
         }
@@ -145,21 +145,21 @@ TEST_F(NewDefaultImages, APinOfTheRunningImageChangesNothing) {
 }
 
 TEST_F(NewDefaultImages, APinOfAnEarlierDefaultStaysInTheMirror) {
-    settle({.registry = "images.example", .byTier = {{"database", "postgres:17.2"}}});
-    object_["spec"]["database"]["image"] = "postgres:17.2";
+    settle({.registry = "images.example", .byTier = {{"database", "postgres:18.2"}}});
+    object_["spec"]["database"]["image"] = "postgres:18.2";
     settle({.registry = "images.example"});
-    EXPECT_EQ(imageOf("shop-pg"), "images.example/postgres:17.2");
+    EXPECT_EQ(imageOf("shop-pg"), "images.example/postgres:18.2");
 }
 
 TEST_F(NewDefaultImages, TheFullNameReplacesAShortOneThatTheRuntimeRefuses) {
-    object_["spec"]["database"]["image"] = "postgres:17.2";
+    object_["spec"]["database"]["image"] = "postgres:18.2";
     settle({});
-    const auto full = std::string(api::kDefaultImageDomain) + "library/postgres:17.2";
+    const auto full = std::string(api::kDefaultImageDomain) + "library/postgres:18.2";
     object_["spec"]["database"]["image"] = full;
     settle({});
-    EXPECT_EQ(imageOf("shop-pg"), "postgres:17.2");
+    EXPECT_EQ(imageOf("shop-pg"), "postgres:18.2");
     seen_.children.push_back(Json::parse(R"({"kind": "Pod", "metadata": {"name": "shop-pg-0"},
-        "status": {"containerStatuses": [{"image": "postgres:17.2",
+        "status": {"containerStatuses": [{"image": "postgres:18.2",
                                           "state": {"waiting": {"reason": "ImageInspectError"}}}]}})"));
     settle({});
     EXPECT_EQ(imageOf("shop-pg"), full);

@@ -187,19 +187,26 @@ TEST_F(Upgrade, ToTheDefaultImageNeedsOnlyTheField) {
     settle();
     EXPECT_EQ(state(), " postgres:15 3");
     EXPECT_EQ(last_.status["database"]["keptImage"], "postgres:15");
-    EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("set `database.upgradeTo` to 17"));
-    spec_ = R"({"backup":{},"upgradeTo":17})";
+    EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("set `database.upgradeTo` to 18"));
+    spec_ = R"({"backup":{},"upgradeTo":18})";
     settle();
     EXPECT_EQ(state(), "Checking postgres:15 3");
     EXPECT_THAT(jobs_.at(0).dump(), HasSubstr(api::kPostgresImage));
 }
 
+TEST_F(Upgrade, ToAnEarlierMajorVersionWithADefaultNeedsOnlyTheField) {
+    spec_ = R"({"backup":{},"upgradeTo":17})";
+    settle();
+    EXPECT_EQ(state(), "Checking postgres:15 3");
+    EXPECT_THAT(jobs_.at(0).dump(), HasSubstr(api::kPostgres17Image));
+}
+
 TEST_F(Upgrade, ARevertToTheDefaultImageKeepsTheMembersAndTheWayBack) {
-    runs_ = 18;
-    tags_ = R"({"major":18,"keptMajor":17})";
+    runs_ = 19;
+    tags_ = R"({"major":19,"keptMajor":18})";
     spec_ = R"({"backup":{}})";
     settle();
-    EXPECT_EQ(state(), " postgres:18 3");
+    EXPECT_EQ(state(), " postgres:19 3");
     EXPECT_THAT(duties(), Not(HasSubstr("confirmedMajor")));
     EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("to go back"));
 }
@@ -233,17 +240,17 @@ class DefaultPostgres : public testing::Test {
 };
 
 TEST_F(DefaultPostgres, OnAnotherSystemWaitsOnlyIfTheIndexesDependOnItsLibraries) {
-    runs("postgres:17-bookworm", R"({"major":17,"collation":{"uses":["icu"]}})");
+    runs("postgres:18-bookworm", R"({"major":18,"collation":{"uses":["icu"]}})");
     EXPECT_TRUE(isKept(app(R"({"replicas":0})")));
     EXPECT_FALSE(isKept(app(R"({"replicas":0,"collationChange":"Reindex"})")));
-    runs("postgres:17-bookworm", R"({"major":17,"collation":{"uses":["C.UTF-8"]}})");
+    runs("postgres:18-bookworm", R"({"major":18,"collation":{"uses":["C.UTF-8"]}})");
     EXPECT_FALSE(isKept(app(R"({"replicas":0})")));
 }
 
 TEST_F(DefaultPostgres, OnAnotherSystemDoesNotWithdrawAnUpgradeWhenTheMembersHaveStopped) {
     runs("postgres:16.9-bookworm", R"({"major":16,"collation":{"uses":[]}})");
     stops();
-    auto spec = app(R"({"replicas":0,"backup":{},"upgradeTo":17})");
+    auto spec = app(R"({"replicas":0,"backup":{},"upgradeTo":18})");
     spec.remembered.clusters[0].database.majorVersion = 16;
     EXPECT_FALSE(isKept(spec));
 }

@@ -1,0 +1,93 @@
+// A new database that meets data of PostgreSQL 17 gets the default image of that version.
+#include <gmock/gmock.h>
+
+#include "plan/database/members.h"
+#include "plan/stateful/kept_template.h"
+
+namespace first_start_test {
+namespace {
+
+using base::Json;
+using base::textAt;
+using testing::HasSubstr;
+using testing::Not;
+
+// A new database, whose only member has started with the default for new ones and is not ready.
+class FirstStart : public testing::Test {
+  protected:
+    void start(const std::string& database, const std::string& spec = "{}",
+               const std::string& tags = "") {
+        app_ = database_test::app(database, spec);
+        database_test::Member member{"replica", {.ready = false, .state = "stopped"}};
+        seen_ = database_test::running(app_, {member});
+        ASSERT_EQ(plan::imageInputOf(members()), api::kPostgresImage);
+        member.condition.tags = tags;
+        seen_.answers = database_test::running(app_, {member}).answers;
+    }
+
+    void exitsWith(const std::string& message) {
+        (*database_test::find(seen_, "Pod", "shop-pg-0"))["status"]["containerStatuses"] =
+            Json::array(
+                {{{"name", "postgres"},
+                  {"lastState", {{"terminated", {{"exitCode", 1}, {"message", message}}}}}}});
+    }
+
+    // Applies a plan, and returns the members' image.
+    std::string reconcile() {
+        last_ = plan::planApp(app_, seen_);
+        const auto& planned = *database_test::find(last_, "StatefulSet", "shop-pg");
+        members()["spec"] = planned["spec"];
+        members()["metadata"]["annotations"] = planned["metadata"]["annotations"];
+        return textAt(planned, "/spec/template/spec/containers/0/image");
+    }
+
+    void expectEarlierFromNowOn() {
+        EXPECT_EQ(reconcile(), api::kPostgres17Image);
+        EXPECT_THAT(last_.status.dump(), Not(HasSubstr("RestoreFailed")));
+        EXPECT_THAT(last_.status.dump(), Not(HasSubstr("DefaultImageNotApplied")));
+        std::erase_if(seen_.children, [](const Json& child) { return child["kind"] == "Pod"; });
+        seen_.answers.clear();
+        EXPECT_EQ(reconcile(), api::kPostgres17Image) << "the pod with the message is gone";
+    }
+
+    Json& members() { return *database_test::find(seen_, "StatefulSet", "shop-pg"); }
+
+    api::ScalableApp app_;
+    plan::Observed seen_;
+    plan::Plan last_;
+};
+
+TEST_F(FirstStart, OfARestoreTakesTheVersionOfTheBackup) {
+    for (const std::string more : {"", R"(, "backup": {}, "upgradeTo": 18)"}) {
+        start(R"({"replicas": 0, "restore": {"from": {"application": "old"}})" + more + "}");
+        exitsWith("restore failed: the backup is of PostgreSQL 17, and the image has 18: set");
+        expectEarlierFromNowOn();
+    }
+}
+
+TEST_F(FirstStart, OfARestoreFailsForAVersionWithoutADefault) {
+    start(R"({"replicas": 0, "restore": {"from": {"application": "old"}}})");
+    exitsWith("restore failed: the backup is of PostgreSQL 16, and the image has 18: set");
+    EXPECT_EQ(reconcile(), api::kPostgresImage);
+    EXPECT_EQ(database_test::conditionOf(last_, "DatabaseReady"), "RestoreFailed");
+}
+
+TEST_F(FirstStart, OnAnUnmarkedVolumeTakesTheVersionOfItsData) {
+    start(R"({"replicas": 0})");
+    app_.remembered.clusters[0].database.timeline = 1;  // the template is kept, as on an old PVC
+    exitsWith("the data is of PostgreSQL 17, and the image has 18: choose");
+    expectEarlierFromNowOn();
+}
+
+TEST_F(FirstStart, OfAStandbyRegionTakesTheVersionOfThePrimaryRegion) {
+    start(R"({"replicas": 0})", R"({"loadBalancer": {"algorithm": "LeastConnections"},
+        "geo": {"region": "west", "primary": {"region": "east", "term": 1}, "regions": [
+            {"name": "east", "database": "db.east.example:5432", "web": "https://east.example"},
+            {"name": "west", "database": "db.west.example:5432", "web": "https://west.example"}]}})",
+          R"({"region": {"state": "CannotFollow", "reason": "VersionMismatch", "noData": true,
+                         "message": "east runs PostgreSQL 17, and this region 18"}})");
+    expectEarlierFromNowOn();
+}
+
+}  // namespace
+}  // namespace first_start_test
