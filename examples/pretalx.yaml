@@ -1,6 +1,6 @@
-# pretalx 2025.2, a Django application with Celery on Redis. It has run on the local cluster, but no test repeats that.
+# pretalx 2026.2, a Django application with Celery on Redis. No test runs it, and only 2025.2 has run on the local cluster.
 #
-# Build an image with the Python packages pretalx[postgres,redis] and gunicorn, and with the collected static files. Then create:
+# Build an image with Python 3.14, the packages pretalx[postgres] and gunicorn, and the files of `python -m pretalx rebuild`. Then create:
 # - the PVC pretalx-media, with ReadWriteMany;
 # - the Secret pretalx-keys, with the file pretalx.cfg. pretalx takes its secret key only from there.
 apiVersion: scalableapp.dev/v1alpha1
@@ -12,7 +12,7 @@ spec:
   fsGroup: 999
   libpqTimeouts: true
   web:
-    image: pretalx:2025.2.2
+    image: pretalx:2026.2.1
     command: [gunicorn, --threads=4, --bind=:8080, pretalx.wsgi]
     health:
       headers: [{name: Host, value: talks.example}]

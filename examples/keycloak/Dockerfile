@@ -1,7 +1,7 @@
 ARG BUILDER=maven:3.10-eclipse-temurin-25
 ARG BASE=eclipse-temurin:25-jre
 FROM ${BUILDER} AS download
-ARG KEYCLOAK=26.5.6
+ARG KEYCLOAK=26.7.3
 RUN mvn -B -q dependency:unpack -Dartifact="org.keycloak:keycloak-quarkus-dist:${KEYCLOAK}:tar.gz" -DoutputDirectory=/opt \
     && mv "/opt/keycloak-${KEYCLOAK}" /opt/keycloak
 

@@ -12,7 +12,7 @@ spec:
     - {name: KC_HTTP_ENABLED, value: "true"}
     - {name: KC_PROXY_HEADERS, value: xforwarded}
   web:
-    image: keycloak:26.5.6
+    image: keycloak:26.7.3
     rollout: Recreate                   # it migrates as it starts, and minor versions may not run together
     health: {port: 9000, path: /health/ready, livenessPath: /health/live, startupSeconds: 300}
     resources: {requests: {cpu: 200m, memory: 512Mi}, limits: {memory: 1Gi}}

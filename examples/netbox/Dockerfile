@@ -1,7 +1,7 @@
 # NetBox 4.7 supports Python up to 3.14.
 ARG BASE=python:3.14-slim
 FROM ${BASE}
-ARG NETBOX=4.7.0
+ARG NETBOX=4.7.8
 RUN useradd --uid 1000 --create-home netbox
 WORKDIR /opt/netbox
 COPY requirements.txt .

@@ -7,7 +7,7 @@ spec:
   env: [{name: ALLOWED_HOSTS, value: netbox.example.com}]
   envFrom: [{secretRef: {name: netbox-keys}}]
   web:
-    image: netbox:4.7.0
+    image: netbox:4.7.8
     health: {path: /static/netbox.ico, startupSeconds: 180}    # NetBox's pages query the database
     resources: &size {requests: {cpu: 250m, memory: 256Mi}, limits: {memory: 1Gi}}
     canary: {}

@@ -123,6 +123,7 @@ def watched(site: Site) -> Iterator[list[tuple[float, Response]]]:
 def manifest() -> Any:
     app = yaml.safe_load((ROOT / "examples/keycloak/app.yaml").read_text())
     app["metadata"]["labels"] = {"scalableapp.dev/chaos": "allowed"}
+    app["spec"]["web"]["image"] = f"keycloak:{OLD}"
     for field in ("exposure", "host", "tlsSecretName"):
         del app["spec"]["loadBalancer"][field]
     # The optimizing compiler would take most of the test machine's CPUs.
