@@ -34,8 +34,7 @@ go_build() {
     shift
     go=$(go_command)
     # No debug information is kept: not to make any takes a sixth off the time.
-    # With Go 1.27's encoding/json/v2, the kube-openapi of Kubernetes 1.36 writes invalid schemas, and kubectl cannot validate.
-    (cd "$HERE/tools" && GOEXPERIMENT=nojsonv2 with_go_env with_progress "binaries: compiling" "$CACHE/go-build.log" "$go" build -buildvcs=false -trimpath \
+    (cd "$HERE/tools" && with_go_env with_progress "binaries: compiling" "$CACHE/go-build.log" "$go" build -buildvcs=false -trimpath \
         -gcflags=all=-dwarf=false -ldflags "$(linker_flags)" -o "$out/" "$@") ||
         die "compiling failed: $(grep -v '^go: downloading' "$CACHE/go-build.log" | tail -n 3)"
 }

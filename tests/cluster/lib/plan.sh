@@ -2,8 +2,8 @@
 # shellcheck disable=SC2034  # used by the files that are sourced after this one
 
 # The version in tools/go.mod, and those that conda-forge has, oldest first.
-KUBERNETES_VERSION=v1.36.2
-COMPILED_KUBERNETES=1.36
+KUBERNETES_VERSION=v1.37.4
+COMPILED_KUBERNETES=1.37
 PACKAGED_KUBERNETES="1.31 1.32 1.33 1.34"
 GO_VERSION=1.27.5
 
