@@ -56,6 +56,14 @@ sections:
       ProgressDeadlineExceeded: "The application has not become ready within `progressDeadlineSeconds`."
       Paused: "The application is [paused](status.md#pause)."
       PodTemplateOutdated: ["Pods still have the template of an [earlier operator](upgrading.md#what-an-upgrade-restarts) (`RestartPending`).", "run the command in the message when a restart suits you"]
+      ServersTooOld: ["The application has servers from [before the previous release](upgrading.md#older-servers), so the operator only observes it.", "take the steps in the message"]
+      SafetyRestartQueued: "Servers lack a [safety fix](upgrading.md#safety-fixes), and other applications restart first (`SafetyFixPending`)."
+      SafetyRestartDelayed: "Servers lack a safety fix, but the application is unhealthy or in an operation (`SafetyFixPending`)."
+      SafetyRestartManual: ["Servers lack a safety fix, and the chart's `concurrentSafetyRestarts` is 0 (`SafetyFixPending`).", "run the command in the message"]
+      SafetyRestartRunning: "Servers are restarting for a safety fix (`SafetyFixPending`)."
+      SafetyRestartFailed: ["The restart for a safety fix has not finished, so no other application restarts.", "correct the cause that `kubectl scalableapp status` names"]
+      SafetyRestartsHalted: ["Servers lack a safety fix, and the restart of another application has failed (`SafetyFixPending`).", "`kubectl scalableapp check` names that application"]
+      SafetyFixApplied: "The servers have restarted with a safety fix."
   - title: Web pods, workers and jobs
     reasons:
       ScaledToZero: "The spec asks for no web pods."
@@ -203,7 +211,6 @@ sections:
       RegionBehind: "The link or the standby is too slow."
       VersionMismatch: "The regions run different major versions of PostgreSQL."
       LimitTooLow: "`max_connections` or a similar limit is lower than in the primary region."
-      OlderBundle: "A member of a sharded database has the bundle of 0.3 or earlier. No shard moves and no handover begins until it has restarted."
       UpgradePending: "Only one region has had its [major upgrade](regions.md#major-upgrade)."
       ForeignData: "The regions have databases of different origin. Neither is overwritten."
       AwaitingHandover: "This region is to become the primary one, but the other has not handed over."
@@ -320,9 +327,6 @@ sections:
       AtMaxReplicas: "The web tier or a worker runs `maxReplicas` pods, and its load needs more."
       LoadNotMeasured: "At least half of the web pods are under five minutes old and fail their readiness probe, so scaling by CPU ignores them."
       ScalingHeld: "Requests pile up, but [more web pods would not help](#held-scaling)."
-      BalancerConfigOutdated: "The load balancers keep the configuration of an [earlier operator](upgrading.md#what-an-upgrade-restarts)."
-      BalancerLosesRequests: "That configuration meets a [bug of the HAProxy version](upgrading.md#from-07) that runs."
-      EdgeConfigOutdated: "The edges keep the configuration of an earlier operator."
       BalancerNearlyFull: "A load balancer uses 80 % of a [limit](load-balancer.md#connection-limits), or refuses requests."
       RateLimitShadowed: "An earlier [rate limit](load-balancer.md#rate-limits) matches the requests of a later one."
       EdgeNearlyFull: "An edge uses 80 % of a [limit](cdn.md#connection-limits), or refuses requests."
@@ -347,7 +351,7 @@ sections:
       BucketClientsNearLimit: "The bucket refuses requests, or has 80 % of the [connections that it admits](bucket.md#connection-limits)."
       PoolerCutOff: "A pooler pod cannot reach the database."
       PooledSessionState: "Clients use session-level advisory locks or `LISTEN` [through the pooler](clients.md#through-the-pooler), or a driver lost its [unnamed statement](pooler.md#statement-protection). The latter is found only in an English server log."
-      StatementsUnprotected: "Pooler pods lack the [statement protection](pooler.md#statement-protection), because the database's bundle is older than 0.5. Restart the database, and then the pooler."
+      StatementsUnprotected: "Pooler pods lack the [statement protection](pooler.md#statement-protection), although it is turned on. If this outlasts their rollout, restart the pooler."
       PodNotAnswering: "A ready pooler pod or broker has not answered the operator for 15 s."
       ReservedName: "An entry of `database.databases` has a name that the pooler uses."
       WayBackClosed: "A cluster of shards has no data from [before the major upgrade](moving.md#with-shards-or-a-second-region)."
@@ -372,11 +376,11 @@ sections:
       NoFilesRestored: "A restore found no [snapshot of the uploaded files](backup.md#uploaded-files)."
       EarlierFiles: "The repository has snapshots of a volume that was lost."
       VolumeAlmostFull: "A PVC of the database, the queue, the bucket or the backups is [80 % full](../operator/plan/README.md#what-can-run-out), or 95 % if it should have grown."
-      UploadsNotSynced: "The bucket's file system cannot write synchronously, so a power failure may lose the latest uploads. Use ext4 or XFS."
+      UploadsNotSynced: "The bucket's pod is of release 0.8 and its file system cannot write synchronously, so a power failure may lose the latest uploads. Run `restart --pending`."
       BucketNotServed: "Browsers cannot reach the bucket, because there is a host but no load balancer, or `publicEndpoint` but no host."
       SchemasDiffer: "A column, an index or a constraint is not in every shard."
       RowsInWrongDatabase: "A sharded table has rows in `app`, or a shard has rows of another shard."
-      UnshardedTableWritten: "A shard that 0.2 split off has rows in its copy of an unsharded table."
+      UnshardedTableWritten: "A shard has rows in its copy of an unsharded table."
       ShardNotChecked: "A shard could not be read or locked for its check, which is tried again."
   - title: Events
     text: "`kubectl describe scalableapp NAME` lists events. They have the reasons above, or one of these."

@@ -154,7 +154,7 @@ class Files(Lab):
         self.assertEqual(self.restored(), {"a": b"first", "b/c": b"second"})
 
 
-class OnAVolume(Files):
+class WithAServer(Files):
     backup = {"retentionDays": 3}
     source = {"application": "shop"}
 
@@ -168,6 +168,42 @@ class OnAVolume(Files):
         self.copier.evaluate("from scalableapp.backup.files import restic\nrestic.on_volume(contract.Location(host='shop-backup.ns.svc'))"
                              ".run(*values[1:], cwd=values[0])", self.volume, *arguments)
 
+
+class FirstRestic(WithAServer):
+    """A repository that restic 0.18.1 wrote, which is the version of all releases up to 0.8."""
+
+    def install(self, variable: str) -> None:
+        program = os.path.join(self.folder, "bucket", "bin", "restic")
+        os.remove(program)
+        shutil.copy(os.environ[variable], program)
+
+    def test_its_copies_are_restored_and_continued(self) -> None:
+        self.install("FIRST_RESTIC")
+        files = {"deleted": b"old", "pictures/größe": os.urandom(3 << 20)}
+        for name, content in files.items():
+            self.put(name, content)
+        os.setxattr(self.volume + "/files/deleted", "user.content-type", b"text/plain")
+        self.start_server()
+        self.start_copier()
+        self.await_first_copy()
+        eventually("it is idle", lambda: not self.status()["running"])
+        self.end(self.copier_process)
+
+        self.install("RESTIC")
+        volume = self.new_volume()
+        self.assertEqual(self.restore(volume)["files"], 2)
+        self.assertTrue(contents_of(volume + "/files") == files)
+        self.assertEqual(os.getxattr(volume + "/files/deleted", "user.content-type"), b"text/plain")
+        os.remove(self.volume + "/files/deleted")
+        self.put("later", b"new")
+        self.start_copier()
+        self.await_first_copy()
+        self.assertEqual(self.ask()["files"], 2)
+        self.assertTrue(self.restored() == {"later": b"new", "pictures/größe": files["pictures/größe"]})
+        self.restic("check", "--read-data", "--no-lock")
+
+
+class OnAVolume(WithAServer):
     def test_a_deleted_file_comes_back_with_its_metadata(self) -> None:
         self.put(".sgwtmp/unfinished", b"part")
         gateway = self.start_gateway(self.volume)

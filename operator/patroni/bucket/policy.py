@@ -1,5 +1,5 @@
-"""The bucket's policy, which only the operator sets. With a policy versitygw ignores the bucket's owner, so one that the application
-wrote could lock it out for good."""
+"""The bucket's policy, which only the operator sets. The application has all its rights from the policy, so one that it wrote could
+lock it out, or publish its files."""
 import json
 
 ARN = "arn:aws:s3:::"
@@ -12,10 +12,10 @@ def statement(effect: str, principal: str, actions: list[str], resources: list[s
     return {"Effect": effect, "Principal": {"AWS": principal}, "Action": actions, "Resource": [ARN + one for one in resources]}
 
 
-def document(name: str, owner: str, public_prefixes: list[str]) -> bytes:
-    """The owner's statements name no bucket, so they also hold under its earlier names."""
-    statements = [statement("Allow", owner, ["s3:*"], ["*"]), statement("Deny", owner, RESERVED_ACTIONS, ["*"]),
-                  statement("Deny", owner, ["s3:PutObject", "s3:DeleteObject"], RESERVED_KEYS)]
+def document(name: str, key_id: str, public_prefixes: list[str]) -> bytes:
+    """The application's statements name no bucket, so they also hold under its earlier names."""
+    statements = [statement("Allow", key_id, ["s3:*"], ["*"]), statement("Deny", key_id, RESERVED_ACTIONS, ["*"]),
+                  statement("Deny", key_id, ["s3:PutObject", "s3:DeleteObject"], RESERVED_KEYS)]
     if public_prefixes:
         statements.append(statement("Allow", "*", ["s3:GetObject"], [f"{name}/{prefix}*" for prefix in public_prefixes]))
     return json.dumps({"Version": "2012-10-17", "Statement": statements}, separators=(",", ":")).encode()

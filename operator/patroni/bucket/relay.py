@@ -1,17 +1,16 @@
-"""Passes TCP connections on to versitygw, and never lets it see a client's end of stream.
+"""Passes TCP connections on to versitygw, limits their number, and notices when the gateway is nearly full.
 
-versitygw 1.8.0 takes the end of the stream for the end of an upload, whatever Content-Length says, and stores the fragment. After a
-reset it stores nothing. Connections to it therefore always end with a reset, even if this process is killed."""
+The relay also keeps the sockets' buffers small, for which versitygw has no option. A paused download would otherwise hold megabytes of
+the pod's memory."""
 import contextlib
 import resource
 import selectors
 import socket
-import struct
 import time
 
 CHUNK_BYTES = 128 << 10
 SEGMENT_BYTES = 7000
-LINGER_SECONDS = 5  # of silence, after one side has stopped sending
+LINGER_SECONDS = 5  # of silence, after the gateway has stopped sending
 KEEPALIVE_SECONDS = 15
 SPARE_FILES = 64  # for the status port
 NEARLY_FULL, REPORT_SECONDS = 0.8, 60
@@ -66,7 +65,7 @@ class Link:
             data = side.receive()
             self.was_refused |= side is self.gateway and data.startswith(SLOW_DOWN)
             other.send(data)
-            if side is self.gateway and side.ended:
+            if side.ended:
                 # Closing with a part of a refused upload unread could destroy the response.
                 with contextlib.suppress(OSError):
                     other.socket.shutdown(socket.SHUT_WR)
@@ -74,7 +73,7 @@ class Link:
     def is_over(self) -> bool:
         client, gateway = self.client, self.gateway
         is_silent = time.monotonic() - self.active_at > LINGER_SECONDS and not client.unsent
-        return client.broken or (client.ended and gateway.ended) or ((client.ended or gateway.ended) and is_silent)
+        return client.broken or (client.ended and gateway.ended) or (gateway.ended and is_silent)
 
 
 def listen(port: int) -> socket.socket:
@@ -91,8 +90,7 @@ def listen(port: int) -> socket.socket:
 def connect(address: tuple[str, int]) -> socket.socket:
     out = socket.socket()
     out.setblocking(False)
-    out.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
-    # With the defaults of loopback, each paused download would hold megabytes of the pod's memory.
+    # Small segments also keep the gateway's send buffer small.
     out.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, CHUNK_BYTES // 4)
     out.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, SEGMENT_BYTES)
     out.connect_ex(address)  # a failure shows in the first read

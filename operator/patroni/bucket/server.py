@@ -47,7 +47,6 @@ def prepare(volume: str, name: str, key_id: str, report: dict[str, Any]) -> None
             time.sleep(RETRY_SECONDS)
         else:
             report.pop("problem", None)
-            report["synchronous"] = volumes.write_synchronously(os.path.join(volume, "files"))
             return
 
 
@@ -57,8 +56,10 @@ def start_gateway(command: list[str], volume: str, key_id: str, key: str) -> sub
     paths.write_private("accounts/users.json", json.dumps({"accessAccounts": {key_id: account}}))
     # versitygw needs a root key. Nothing uses it, so nobody learns it.
     root = {"ROOT_ACCESS_KEY": os.urandom(10).hex(), "ROOT_SECRET_KEY": os.urandom(32).hex()}
+    # The gateway is alone on its volume, so its locks can be in memory. With lock files it would not start on a full volume.
+    storage = ["posix", "--bucketlinks", "--fsync", "--object-lock-mode", "local", os.path.join(volume, "buckets")]
     return subprocess.Popen([*command, "--iam-dir", os.path.join(paths.WORK, "accounts"), "--disable-acl",
-                             "posix", "--bucketlinks", os.path.join(volume, "buckets")], env={**os.environ, **root})
+                             "--list-buckets-scope", "accessible", *storage], env={**os.environ, **root})
 
 
 def gateway_listens() -> bool:

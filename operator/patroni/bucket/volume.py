@@ -1,45 +1,17 @@
 """The bucket's volume. `files` has the objects, and `buckets` a link to it for each name that the bucket has had.
 
 A new `bucket.path` therefore moves nothing, and pods of the previous release keep working under the old name."""
-import array
 import contextlib
 import errno
-import fcntl
 import json
 import os
 
 OWNER_ATTRIBUTE = "user.acl"  # where versitygw keeps a bucket's owner
 POLICY_ATTRIBUTE = "user.policy"
-GET_FLAGS, SET_FLAGS, SYNCHRONOUS = 0x80086601, 0x40086602, 0x8  # of linux/fs.h on amd64 and arm64
+# No account has this name. versitygw always lets a bucket's owner replace the policy, so the application must not be the owner.
+FINAL_OWNER = "operator"
 PERCENT_STEP = 5  # so that the application's status does not change with every upload
 LEAST_FREE_BYTES = 16 << 20
-
-
-def _flags(folder: str, add: int = 0) -> int:
-    descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
-    try:
-        flags = array.array("l", [0])
-        fcntl.ioctl(descriptor, GET_FLAGS, flags)
-        if add & ~flags[0]:
-            flags[0] |= add
-            fcntl.ioctl(descriptor, SET_FLAGS, flags)
-        return flags[0]
-    finally:
-        os.close(descriptor)
-
-
-def write_synchronously(files: str) -> bool:
-    """As `chattr +S` on each folder, which new files inherit. versitygw never calls fsync, so a loss of power would otherwise
-    lose acknowledged uploads. False if the file system lacks the flag."""
-    try:
-        if not _flags(files) & SYNCHRONOUS:
-            # A restore may have made folders. The top one is last, so that an interrupted walk is repeated.
-            for folder, _, _ in os.walk(files, topdown=False):
-                _flags(folder, add=SYNCHRONOUS)
-            os.sync()
-        return True
-    except OSError:
-        return False
 
 
 def _ensure_attribute(path: str, name: str, wanted: bytes) -> None:
@@ -49,8 +21,13 @@ def _ensure_attribute(path: str, name: str, wanted: bytes) -> None:
     os.setxattr(path, name, wanted)
 
 
+def _set_owner(files: str, owner: str) -> None:
+    _ensure_attribute(files, OWNER_ATTRIBUTE, json.dumps({"Owner": owner}).encode())
+
+
 def set_policy(volume: str, policy: bytes) -> bool:
-    """False if the volume is too full for its first policy. The bucket is private then, and has to start so that files can be deleted."""
+    """Sets the policy and the final owner. Returns False if the volume is too full for that, unless an outdated policy would stay in
+    force. The bucket has to start then, so that files can be deleted."""
     files = os.path.join(volume, "files")
     try:
         _ensure_attribute(files, POLICY_ATTRIBUTE, policy)
@@ -58,16 +35,23 @@ def set_policy(volume: str, policy: bytes) -> bool:
         if error.errno != errno.ENOSPC or POLICY_ATTRIBUTE in os.listxattr(files):
             raise
         return False
+    try:
+        _set_owner(files, FINAL_OWNER)
+    except OSError as error:
+        if error.errno != errno.ENOSPC:
+            raise
+        return False
     return True
 
 
-def prepare(volume: str, name: str, owner: str) -> None:
+def prepare(volume: str, name: str, key_id: str) -> None:
     """Writes only what is missing, so that the gateway also starts on a full volume."""
     files = os.path.join(volume, "files")
     link = os.path.join(volume, "buckets", name)
     os.makedirs(files, exist_ok=True)
     os.makedirs(os.path.dirname(link), exist_ok=True)
-    _ensure_attribute(files, OWNER_ATTRIBUTE, json.dumps({"Owner": owner}).encode())
+    if POLICY_ATTRIBUTE not in os.listxattr(files):
+        _set_owner(files, key_id)  # without a policy, only the owner has access
     if not os.path.islink(link):
         os.symlink("../files", link)
 

@@ -158,12 +158,15 @@ void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState
             base::oneLine(base::cutUtf8(problem, kLongestProblem)),
             "the bucket needs a writable ext4 or XFS volume with free space, or `bucket.external`");
     }
+    // Only a pod of release 0.8 reports this. Later gateways call fsync.
     if (!base::boolAt(report, "/synchronous").value_or(true)) {
         out.warnings.push_back(
             {.reason = "UploadsNotSynced",
              .message = "the file system of PVC " + bucketClaimName(app) +
                         " cannot be set to write synchronously, so a node that loses power may "
-                        "lose its latest uploads; ext4, XFS or `bucket.external` avoids that"});
+                        "lose its latest uploads; to get a gateway that syncs each upload, run "
+                        "`kubectl scalableapp restart " +
+                        app.name + " -n " + app.namespace_ + " --pending`"});
     }
 }
 

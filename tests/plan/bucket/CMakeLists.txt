@@ -1,7 +1,7 @@
 # The planned pod's command in the files of its image, with real clients.
 add_executable(planned-bucket planned.cpp)
 target_link_libraries(planned-bucket PRIVATE sa_plan)
-foreach(class Access Balancer Browser Volume Kills LargeUpload Django JavaScript)
+foreach(class Access Balancer Browser Volume Interruptions FirstGateway Kills LargeUpload Django JavaScript)
   add_test(NAME component.Gateway.${class}
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run ${PROJECT_BINARY_DIR}/images $<TARGET_FILE:planned-bucket> ${class})
   set_tests_properties(component.Gateway.${class} PROPERTIES LABELS component TIMEOUT 1800)

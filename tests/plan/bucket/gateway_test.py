@@ -5,7 +5,10 @@ import http.client
 import io
 import json
 import os
+import shutil
+import signal
 import socket
+import struct
 import subprocess
 import sys
 import time
@@ -58,6 +61,63 @@ class GatewayTest(pod.PodTest):
         with self.assertRaises(botocore.exceptions.ClientError) as refusal:
             call(**arguments)
         self.assertEqual(refusal.exception.response["Error"]["Code"], code)
+
+
+class Interruptions(GatewayTest):
+    @staticmethod
+    def open_uploads():
+        return sum(".sgwtmp" in os.path.realpath(one) for one in glob.glob("/proc/[0-9]*/fd/*"))
+
+    def begin(self, method, url, body=bytes(200000), headers=None):
+        """Returns a connection on which all but the last 100,000 bytes were sent."""
+        before, sender = self.open_uploads(), socket.create_connection(("127.0.0.1", 7070), timeout=30)
+        lines = [f"{name}: {value}" for name, value in {"Host": "shop.example", "Content-Length": len(body), **(headers or {})}.items()]
+        sender.sendall("\r\n".join([f"{method} {url.removeprefix(PUBLIC)} HTTP/1.1", *lines, "", ""]).encode() + body[:-100000])
+        pod.wait_for("the gateway writes it", lambda: self.open_uploads() > before)
+        return sender
+
+    def begin_upload(self, key):
+        return self.begin("PUT", self.link("put_object", key))
+
+    def begin_form(self, key):
+        post = self.client(PUBLIC).generate_presigned_post("uploads", key)
+        return self.begin("POST", post["url"], *form(post["fields"], "x" * 200000))
+
+    def assertStored(self, sizes):
+        pod.wait_for("the gateway has ended the uploads", lambda: self.open_uploads() == 0)
+        self.assertEqual({os.path.basename(one): os.path.getsize(one) for one in glob.glob(self.volume + "/files/*")}, sizes)
+
+    def test_an_unfinished_upload_or_form_stores_nothing(self):
+        self.start()
+        self.client().put_object(Bucket="uploads", Key="a", Body=b"whole")
+        for begin in (self.begin_upload, self.begin_form):
+            for key in ("a", "new"):
+                with begin(key) as sender:
+                    sender.shutdown(socket.SHUT_WR)
+                    self.assertIn(b" 400 ", sender.recv(100))
+                with begin(key) as sender:
+                    sender.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))  # ends with a reset
+                self.assertStored({"a": 5})
+        with self.begin_upload("complete") as complete:
+            complete.sendall(bytes(100000))
+            complete.shutdown(socket.SHUT_WR)
+            self.assertIn(b" 200 ", complete.recv(100))
+        self.assertStored({"a": 5, "complete": 200000})
+        with self.begin_upload("a"), self.begin_form("new"):
+            self.process.kill()  # only the relay's process
+            try:
+                self.assertStored({"a": 5, "complete": 200000})
+            finally:
+                os.killpg(self.process.pid, signal.SIGKILL)
+
+    def test_an_unfinished_part_is_not_listed(self):
+        self.start()
+        upload = {"Bucket": "uploads", "Key": "a"}
+        upload["UploadId"] = self.client().create_multipart_upload(**upload)["UploadId"]
+        with self.begin("PUT", self.client(PUBLIC).generate_presigned_url("upload_part", {**upload, "PartNumber": 1})) as sender:
+            sender.shutdown(socket.SHUT_WR)
+            self.assertIn(b" 400 ", sender.recv(100))
+        self.assertNotIn("Parts", self.client().list_parts(**upload))
 
 
 class Access(GatewayTest):
@@ -130,37 +190,12 @@ class Access(GatewayTest):
         self.assertRefused("AccessDenied", s3.put_object, Bucket="uploads", Key=".sgwtmp", Body=b"")
         self.assertRefused("AccessDenied", s3.put_object_lock_configuration, Bucket="uploads",
                            ObjectLockConfiguration={"ObjectLockEnabled": "Enabled"})
-        s3.delete_objects(Bucket="uploads", Delete={"Objects": [{"Key": "/"}, {"Key": "."}]})
+        for key in ("/", "."):
+            self.assertRefused("400", s3.delete_objects, Bucket="uploads", Delete={"Objects": [{"Key": key}]})
         s3.put_bucket_cors(Bucket="uploads", CORSConfiguration={"CORSRules": [{"AllowedMethods": ["GET"], "AllowedOrigins": ["*"]}]})
         s3.put_object(Bucket="uploads", Key="folder/")
         s3.put_object(Bucket="uploads", Key="a", Body=b"stored")
         self.assertEqual(self.read("a"), b"stored")
-
-    def begin_upload(self, key):
-        def uploads():
-            return sum(".sgwtmp" in os.path.realpath(one) for one in glob.glob("/proc/[0-9]*/fd/*"))
-
-        before, sender = uploads(), socket.create_connection(("127.0.0.1", 7070))
-        head = f"PUT {self.link('put_object', key).removeprefix(PUBLIC)} HTTP/1.1\r\nHost: shop.example\r\nContent-Length: 200000\r\n\r\n"
-        sender.sendall(head.encode() + bytes(100000))
-        pod.wait_for("the gateway writes it", lambda: uploads() > before)
-        return sender
-
-    def test_an_unfinished_upload_stores_nothing(self):
-        self.start()
-        self.client().put_object(Bucket="uploads", Key="a", Body=b"whole")
-        pod.wait_for("it is logged", lambda: "| PUT |" in self.output())
-        with self.begin_upload("a"), self.begin_upload("new"), self.begin_upload("complete") as complete:
-            complete.sendall(bytes(100000))
-            complete.shutdown(socket.SHUT_WR)
-            self.assertIn(b" 200 ", complete.recv(100))
-        pod.wait_for("the gateway has ended them", lambda: self.output().count("| PUT |") == 4)
-        with self.begin_upload("a"):
-            self.process.kill()  # only the relay's process
-            pod.wait_for("the gateway has ended it", lambda: self.output().count("| PUT |") == 5)
-        os.killpg(self.process.pid, 9)
-        self.assertEqual({os.path.basename(one): os.path.getsize(one) for one in glob.glob(self.volume + "/files/*")},
-                         {"a": 5, "complete": 200000})
 
     def test_the_key_reaches_no_other_bucket(self):
         with open(os.path.join(self.made("volume/buckets/other"), "a"), "w") as file:
@@ -258,7 +293,6 @@ class Volume(GatewayTest):
         os.chown(self.made("disk/files"), 999, 999)
         os.chown(self.made("disk/files/restored"), 999, 999)
         self.start()
-        self.assertTrue(self.status()["synchronous"])
         s3 = self.client()
         files = {"parts": os.urandom(9 << 20), "top": b"1", "restored/a": os.urandom(5000), "new/folder/b": os.urandom(70000)}
         for key, content in files.items():
@@ -294,6 +328,68 @@ class Volume(GatewayTest):
         pod.wait_for("a problem is reported", lambda: "problem" in self.status())
         self.assertEqual(self.status()["problem"], "its file system has no extended attributes")
         self.assertFalse(pod.listens(7070))
+
+
+class FirstGateway(GatewayTest):
+    """A volume that versitygw 1.8.0 wrote, which is the gateway of all releases up to 0.8."""
+
+    def start_first_gateway(self):
+        self.start()
+        self.kill()
+        # As those releases prepared the volume.
+        pod.run("chattr", "+S", self.volume + "/files")
+        os.setxattr(self.volume + "/files", "user.acl", json.dumps({"Owner": self.binding["access-key-id"]}).encode())
+        accounts = self.made("accounts")
+        with open(accounts + "/users.json", "w") as file:
+            account = {"access": self.binding["access-key-id"], "secret": pod.PASSWORD, "role": "user"}
+            json.dump({"accessAccounts": {account["access"]: account}}, file)
+        program = shutil.copy(os.environ["FIRST_GATEWAY"], accounts)
+        pod.run("chown", "-R", "999:999", self.folder + "/accounts")
+        os.chmod(self.folder, 0o755)
+        self.process = subprocess.Popen(
+            [program, "--port", pod.ADDRESS, "--region", self.binding["region"], "--quiet", "--iam-dir", accounts, "--disable-acl",
+             "posix", "--bucketlinks", self.volume + "/buckets"], env={"ROOT_ACCESS_KEY": "root", "ROOT_SECRET_KEY": "unused"},
+            user=999, group=999, cwd=accounts, stdout=subprocess.DEVNULL, start_new_session=True)
+        pod.wait_for("the first gateway listens", lambda: pod.listens(7070))
+
+    def contents(self):
+        s3 = self.client()
+        listed = s3.list_objects_v2(Bucket="uploads")["Contents"]
+        out = {"cors": s3.get_bucket_cors(Bucket="uploads")["CORSRules"]}
+        for item in listed:
+            stored = s3.get_object(Bucket="uploads", Key=item["Key"], ChecksumMode="ENABLED")
+            out[item["Key"]] = [item["Size"], item["ETag"], hashlib.sha256(stored["Body"].read()).hexdigest(),
+                                s3.get_object_tagging(Bucket="uploads", Key=item["Key"])["TagSet"],
+                                *map(stored.get, ("ETag", "LastModified", "ContentType", "CacheControl", "Metadata", "ChecksumCRC32"))]
+        return out
+
+    def test_its_volume_opens_whole(self):
+        self.start_first_gateway()
+        s3 = self.client()
+        s3.put_bucket_cors(Bucket="uploads", CORSConfiguration={"CORSRules": [{"AllowedMethods": ["GET"], "AllowedOrigins": ["*"]}]})
+        s3.put_object(Bucket="uploads", Key="pictures/größe 1+1.png", Body=b"picture", ContentType="image/png", Metadata={"owner": "7"},
+                      CacheControl="max-age=60", Tagging="kind=avatar")
+        s3.put_object(Bucket="uploads", Key="folder/")
+        s3.put_object(Bucket="uploads", Key="empty")
+        s3.upload_fileobj(io.BytesIO(os.urandom(9 << 20)), "uploads", "parts")
+        post = self.client(PUBLIC).generate_presigned_post("uploads", "posted")
+        self.assertEqual(browse("POST", post["url"], *form(post["fields"], "form"))[0], 204)
+        upload, first = {"Bucket": "uploads", "Key": "resumed"}, os.urandom(5 << 20)
+        upload["UploadId"] = s3.create_multipart_upload(**upload)["UploadId"]
+        tags = [s3.upload_part(**upload, PartNumber=1, Body=first)["ETag"]]
+        before = self.contents()
+        self.assertEqual(len(before), 6)
+        self.kill()
+
+        self.start()
+        self.assertEqual(self.contents(), before)
+        self.assertRefused("AccessDenied", s3.delete_bucket_policy, Bucket="uploads")
+        tags.append(s3.upload_part(**upload, PartNumber=2, Body=b"last")["ETag"])
+        parts = [{"PartNumber": number, "ETag": tag} for number, tag in enumerate(tags, 1)]
+        s3.complete_multipart_upload(**upload, MultipartUpload={"Parts": parts})
+        self.assertTrue(self.read("resumed") == first + b"last")
+        s3.put_object(Bucket="uploads", Key="posted", Body=b"replaced")
+        self.assertEqual(self.read("posted"), b"replaced")
 
 
 class Kills(GatewayTest):
@@ -335,6 +431,18 @@ class LargeUpload(GatewayTest):
         back = io.BytesIO()
         self.client().download_fileobj("uploads", "large", back)
         self.assertTrue(back.getvalue() == content)
+
+    def test_a_paused_download_holds_little_memory(self):
+        self.start()
+        self.client().put_object(Bucket="uploads", Key="video", Body=bytes(30 << 20))
+        request = f"GET {self.link('get_object', 'video').removeprefix(PUBLIC)} HTTP/1.1\r\nHost: shop.example\r\n\r\n"
+        for _ in range(10):
+            player = self.enterContext(socket.create_connection(("127.0.0.1", 7070), timeout=30))
+            player.sendall(request.encode())
+            self.assertEqual(len(self.enterContext(player.makefile("rb")).read(2 << 20)), 2 << 20)
+        # All but the players' own sockets. A download holds 1 to 1.5 MiB, and over 3 MiB without the relay.
+        sockets = subprocess.check_output(["ss", "-Htn", "state", "established", "dport != :7070"], text=True).splitlines()
+        self.assertLess(sum(int(size) for line in sockets for size in line.split()[:2]), 25 << 20, sockets)
 
 
 class Django(GatewayTest):
