@@ -173,13 +173,14 @@ void declare(CLI::App& app, ChaosFlags& flags) {
 struct Parts {
     Parts(runtime::Manager& manager, const runtime::ProcessOptions& options,
           const reconcile::ExposureSettings& exposure, const WatchFlags& config,
-          const ChaosFlags& flags)
+          const ChaosFlags& flags, size_t safetyRestarts)
         : operator_(manager, {.namespaces = options.namespaces,
                               .workers = options.workers,
                               .chaosRuns = flags.watch,
                               .secrets = config.secrets,
                               .nodeLeases = config.nodeLeases,
-                              .exposure = exposure}) {
+                              .exposure = exposure,
+                              .concurrentSafetyRestarts = safetyRestarts}) {
         if (flags.nodes || flags.policies) {
             chaos::SweepOptions what;
             what.nodes = flags.nodes;
@@ -203,6 +204,7 @@ int main(int argc, char** argv) {
     reconcile::ExposureSettings exposure;
     WatchFlags config;
     ChaosFlags flags;
+    size_t safetyRestarts = reconcile::kDefaultConcurrentRestarts;
     return runtime::runProcess(
         argc, argv,
         {.name = "scalableapp-operator",
@@ -214,8 +216,14 @@ int main(int argc, char** argv) {
             declare(app, exposure);
             declare(app, config);
             declare(app, flags);
+            app.add_option("--concurrent-safety-restarts", safetyRestarts,
+                           "number of applications that restart their servers for a safety fix at "
+                           "the same time; 0: none does so by itself; default: 2")
+                ->check(CLI::Range(0, 100))
+                ->type_name("N");
         },
         [&](runtime::Manager& manager, const runtime::ProcessOptions& options) {
-            return std::make_shared<Parts>(manager, options, exposure, config, flags);
+            return std::make_shared<Parts>(manager, options, exposure, config, flags,
+                                           safetyRestarts);
         });
 }

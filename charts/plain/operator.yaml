@@ -615,6 +615,7 @@ spec:
             - --gateway-https-port=443
             - --patroni-image=$(PATRONI_IMAGE)
             - --bucket-image=$(BUCKET_IMAGE)
+            - --concurrent-safety-restarts=2
             - --watch-node-leases
             - --watch-chaos-runs
             - --log-format=json

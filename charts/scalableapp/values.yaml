@@ -9,7 +9,7 @@ image:
   digest: ""           # "sha256:..."; overrides the tag
   pullPolicy: IfNotPresent
 imageRegistry: ""      # HOST/PATH of a mirror for the chart's images and the default images, unless they name a registry
-defaultImages:         # for applications that set no image; empty: the operator's own default. A change restarts their servers
+defaultImages:         # for applications that set no image; empty: the operator's own default. A change waits for a restart
   postgres: ""
   redis: ""
   rabbitmq: ""
@@ -26,6 +26,8 @@ crds:
 watchNamespaces: []    # empty: all namespaces, with a ClusterRole. Otherwise a Role in each listed namespace, which must exist
 watchSecrets: false    # roll pods when a Secret they use changes, as for ConfigMaps. Grants the operator read access to Secrets
 watchNodeLeases: true  # take the pods of a lost node out of their Services within seconds. No effect with watchNamespaces
+
+concurrentSafetyRestarts: 2  # applications that restart their servers for a safety fix at the same time; 0: you restart them
 
 replicas: 2
 workers: 64            # applications reconciled concurrently; after a node is lost, each waits 1.2 s for its pods

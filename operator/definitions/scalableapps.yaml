@@ -99,6 +99,7 @@ spec:
                     completed. `CanaryReady`: the release was not withdrawn. `JobsSucceeded`: no job's last run has failed. `ChaosRunning`: a chaos run is testing the
                     application. `HighErrorRate`: many responses have a 5xx status. `InMaintenance`: `maintenance` is in
                     force. `RestartPending`: servers still have the pod template of an earlier operator version.
+                    `SafetyFixPending`: they have yet to restart for a safety fix.
                     `BucketReady`: the bucket serves. `CopyReady`: a copy has its data, masked if it has a mask. `Expired`: a copy
                     has expired. `ScalingHeld`: requests pile up, but more web pods would not help.
                   type: array
@@ -322,7 +323,7 @@ spec:
                         request: {description: "The last cutover or cancellation that was answered.", type: string, maxLength: 64}
                     majorVersion: {<<: *count, description: "Major version of the data. Present with `upgradeTo`, `sharding` or `keptMajorVersion`."}
                     keptMajorVersion: {<<: *count, description: "Major version of the data that an upgrade left beside it, until `upgradeTo` is removed."}
-                    keptImage: {description: "The image that the members keep, because the default image does not fit their data.", type: string, maxLength: 1024}
+                    keptImage: {description: "The image that the members get in place of the default for new databases, which does not fit their data.", type: string, maxLength: 1024}
                     failedUpgrade:
                       description: "The upgrade that failed. It is not repeated while `upgradeTo` and `image` stay the same."
                       type: object
@@ -344,8 +345,8 @@ spec:
                           role: {description: "Role of the member.", type: string, enum: [Primary, SynchronousStandby, Standby, StandbyLeader]}
                           state: {description: "State reported by Patroni: `running` for a healthy primary, `streaming` for a healthy standby.", type: string, maxLength: 64}
                           zone: {description: "Zone of the member, if pods have a zone label.", type: string, maxLength: 63}
-                          bundleVersion: {description: "Version of the image scalableapp-patroni that it runs. Absent before 0.3.", type: string, maxLength: 64}
-                          login: {description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` until a member of an earlier operator version is restarted.", type: string, maxLength: 64}
+                          bundleVersion: {description: "Version of the image scalableapp-patroni that it runs.", type: string, maxLength: 64}
+                          login: {description: "Of the primary: `Works` if the application's login does, otherwise the reason. `Checking` just after a promotion; `NotChecked` while the member reports no result.", type: string, maxLength: 64}
                           timeline: {<<: *count, description: "PostgreSQL timeline of the member."}
                           lagMiB: {<<: *count, description: "Replication lag of this standby, in coarse steps; 0 below 64 MiB."}
                           divergedWal:

@@ -388,6 +388,8 @@ std::vector<Failure> unmade() {
         {Spec, "", "", "MemoryTooSmall", "", "raise `$MEMORY` as the message says", ""},
         {Spec, "", "", "ProgressDeadlineExceeded", "", "see what its pods wait for",
          "kubectl scalableapp tree $APP -n $NS"},
+        {Spec, "", "", "ServersTooOld", "", "take the steps in the message",
+         "kubectl scalableapp check --pre"},
         {Spec, "", "", "Paused", "", "resume reconciliation",
          "kubectl scalableapp resume $APP -n $NS"},
     };

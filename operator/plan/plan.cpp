@@ -26,6 +26,7 @@
 #include "plan/release/migrated.h"
 #include "plan/release/releases.h"
 #include "plan/release/unrecorded.h"
+#include "plan/restarts/older_servers.h"
 #include "plan/servers_in_use.h"
 #include "plan/stateful/data_image.h"
 #include "plan/stateful/kept_template.h"
@@ -183,7 +184,8 @@ class Planner {
             letBe();
         }
         retainClaims();
-        auto verdict = judge(app_, reports, undone_, observed_.now, observed_.chaos);
+        auto verdict = judge(app_, reports, undone_, observed_);
+        std::ranges::move(verdict.restartRequests, std::back_inserter(plan_.annotations));
         plan_.status = std::move(verdict.status);
         if (app_.platform != api::Platform()) {
             plan_.status["platform"] = api::platformStatus(app_.platform);
@@ -463,6 +465,11 @@ std::vector<PodRequest> pollsOf(const ScalableApp& whole, const Observed& observ
 }
 
 Plan planApp(const ScalableApp& app, const Observed& observed) {
+    if (app.management != api::Management::Observe && !olderServers(observed.children).empty()) {
+        auto unmanaged = app;
+        unmanaged.management = api::Management::Observe;
+        return planApp(unmanaged, observed);
+    }
     const auto kept = keepImagesOfData(app, observed);
     const Releases releases(kept.app ? *kept.app : app, observed);
     return Planner(releases, observed, gateOf(app, observed), kept).plan();

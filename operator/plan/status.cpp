@@ -1,11 +1,14 @@
 #include "plan/status.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "plan/common/requeue.h"
 #include "plan/release/candidate.h"
+#include "plan/restarts/older_servers.h"
+#include "plan/restarts/pending.h"
+#include "plan/restarts/safety_restart.h"
 #include "plan/stage.h"
-#include "plan/stateful/kept_template.h"
 #include "plan/wiring.h"
 
 namespace plan {
@@ -149,7 +152,37 @@ class Judge {
     Judge(const ScalableApp& app, const std::string& undone, base::WallTime now)
         : app_(app), undone_(undone), now_(now), conditions_(app.conditions) {}
 
-    void judge(const std::vector<TierReport>& reports) {
+    // `olderServers`: the result of stepsForOlderServers().
+    void judge(const std::vector<TierReport>& reports, const std::string& olderServers) {
+        if (olderServers.empty()) {
+            judgeWhole(reports);
+        } else {
+            refuseOlderServers(olderServers);
+        }
+        std::vector<EventIntent> ofTiers;
+        for (const auto& report : reports) {
+            setTier(report);
+            ofTiers.insert(ofTiers.end(), report.state.events.begin(), report.state.events.end());
+        }
+        events_.insert(events_.begin(), ofTiers.begin(), ofTiers.end());
+    }
+
+    const api::Conditions& conditions() const { return conditions_; }
+    const Json& rootCause() const { return rootCause_; }  // null while Ready
+    const std::vector<EventIntent>& events() const { return events_; }
+    std::optional<std::chrono::milliseconds> requeueAfter() const { return lookAgain_; }
+
+  private:
+    // Unlike a pause, this state is nobody's wish, so the application is also Stalled.
+    void refuseOlderServers(const std::string& steps) {
+        set("Ready", false, kServersTooOld, steps);
+        api::removeCondition(conditions_, "Reconciling");
+        set("Stalled", true, kServersTooOld, steps);
+        set(kPaused, true, kServersTooOld, steps);
+        rootCause_ = statusOfCause({.reason = kServersTooOld, .cause = steps});
+    }
+
+    void judgeWhole(const std::vector<TierReport>& reports) {
         auto trouble = worst(reports, false);
         auto own = worst(reports, true);
         own = own && !own->serving && !atRest(*own) ? own : trouble;
@@ -172,19 +205,9 @@ class Judge {
         }
         only("Stalled", stalled_, own);
         setPaused();
-        for (const auto& report : reports) {
-            setTier(report);
-            events_.insert(events_.end(), report.state.events.begin(), report.state.events.end());
-        }
         tell(ready, trouble);
     }
 
-    const api::Conditions& conditions() const { return conditions_; }
-    const Json& rootCause() const { return rootCause_; }  // null while Ready
-    const std::vector<EventIntent>& events() const { return events_; }
-    std::optional<std::chrono::milliseconds> requeueAfter() const { return lookAgain_; }
-
-  private:
     void set(const char* type, bool value, const std::string& reason, const std::string& message) {
         set(type, value ? api::kTrue : api::kFalse, reason, message);
     }
@@ -428,74 +451,32 @@ void tellOfChaos(api::Conditions& conditions, const ScalableApp& app,
                       now);
 }
 
-constexpr const char* kRestartPending = "RestartPending";
-
-void tellOfPendingRestarts(api::Conditions& conditions, const ScalableApp& app,
-                           const std::vector<TierReport>& reports, base::WallTime now) {
-    std::string tiers;
-    std::string commands;
-    for (const auto& report : reports) {
-        if (report.restartPending) {
-            tiers += (tiers.empty() ? "" : ", ") + std::string(report.tier->name);
-            commands += (commands.empty() ? "" : "; ") + restartAdvice(app, report.tier->name);
-        }
-    }
-    if (tiers.empty()) {
-        api::removeCondition(conditions, kRestartPending);
-        return;
-    }
-    api::setCondition(conditions,
-                      {.type = kRestartPending,
-                       .status = api::kTrue,
-                       .reason = "PodTemplateOutdated",
-                       .message = tiers +
-                                  ": the operator has a newer pod template, which takes effect "
-                                  "with the next change that restarts these pods, or with: " +
-                                  commands,
-                       .observedGeneration = app.generation,
-                       .lastTransitionTime = ""},
-                      now);
-}
-
-// Images carry security fixes, so a restart must not wait for ever unnoticed.
-void warnOfOverdueRestart(Verdict& out, const api::Conditions& conditions, const ScalableApp& app,
-                          const std::vector<TierReport>& reports, base::WallTime now) {
-    constexpr std::chrono::days kLongestPending{30};
-    const auto* pending = api::findCondition(conditions, kRestartPending);
-    const auto first = std::ranges::find(reports, true, &TierReport::restartPending);
-    base::WallTime since;
-    if (pending == nullptr || first == reports.end() ||
-        !base::parseTime(pending->lastTransitionTime, since)) {
-        return;
-    }
-    if (now < since + kLongestPending) {
-        sooner(out.requeueAfter, untilAfter(since + kLongestPending, now));
-        return;
-    }
-    putWarning(out.status, first->tier->name,
-               {.reason = "RestartOverdue",
-                .message = "a restart has been pending for more than 30 days, so pods may lack "
-                           "security fixes: kubectl scalableapp restart " +
-                           app.name + " -n " + app.namespace_ + " --pending"});
-}
-
 }  // namespace
 
 Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
-              const std::string& undone, base::WallTime now, const std::optional<ChaosRun>& chaos) {
+              const std::string& undone, const Observed& observed) {
+    const auto now = observed.now;
+    const auto& chaos = observed.chaos;
     Judge judge(app, undone, now);
-    judge.judge(reports);
+    judge.judge(reports, stepsForOlderServers(app, observed.children));
     auto conditions = judge.conditions();
     dropOldTiers(conditions, reports);
     tellOfChaos(conditions, app, chaos, now);
-    tellOfPendingRestarts(conditions, app, reports, now);
+    auto pending = reportPendingRestarts(app, reports, now, conditions);
+    auto safety = stepSafetyRestart(app, reports, observed, conditions);
     sortConditions(conditions);
     Verdict out;
+    out.restartRequests = std::move(safety.requests);
     out.status = {{"observedGeneration", app.generation},
                   {"stage", stageOf(app)},
                   {"conditions", api::toJson(conditions)}};
     if (!judge.rootCause().is_null()) {
         out.status["rootCause"] = judge.rootCause();
+    }
+    for (const auto& warning : {safety.warning, pending.warning}) {
+        if (warning) {
+            putWarning(out.status, warning->first, warning->second);
+        }
     }
     for (const auto& report : reports) {
         putTier(out.status, report);
@@ -507,11 +488,13 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
         }
     }
     out.events = judge.events();
+    std::ranges::move(safety.events, std::back_inserter(out.events));
     out.requeueAfter = judge.requeueAfter();
     for (const auto& report : reports) {
         sooner(out.requeueAfter, report.state.requeueAfter);
     }
-    warnOfOverdueRestart(out, conditions, app, reports, now);
+    sooner(out.requeueAfter, pending.requeueAfter);
+    sooner(out.requeueAfter, safety.requeueAfter);
     if (chaos) {
         sooner(out.requeueAfter, untilAfter(chaos->mustEndBy, now));
     }

@@ -16,6 +16,7 @@
 //   ChaosRunning True while a chaos run puts the app to the test; else absent.
 //   RestartPending True while servers run with the pod template of an earlier operator version;
 //                else absent. It does not affect Ready.
+//   SafetyFixPending True until such servers have restarted for a safety fix; else absent.
 // Thread safety: pure functions.
 #pragma once
 
@@ -37,6 +38,7 @@ struct Verdict {
     base::Json status;
     std::vector<EventIntent> events;
     std::optional<std::chrono::milliseconds> requeueAfter;
+    std::vector<AnnotationPatch> restartRequests;
 };
 
 // The reason of what waits for the operator to go on, and the condition that says that it does not.
@@ -44,7 +46,6 @@ inline constexpr const char* kPaused = "Paused";
 
 // `undone`: what the operator would do and does not, because it only observes; empty: nothing.
 Verdict judge(const api::ScalableApp& app, const std::vector<TierReport>& reports,
-              const std::string& undone, base::WallTime now,
-              const std::optional<ChaosRun>& chaos = {});
+              const std::string& undone, const Observed& observed);
 
 }  // namespace plan

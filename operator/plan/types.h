@@ -31,6 +31,21 @@ struct GatewaySettings {
     bool routeTimeouts = false;  // a controller without them refuses the whole route
 };
 
+// A change of a tier's pods that prevents a wrong result, a loss or a leak (restarts/safety_fixes.cpp).
+struct SafetyFix {
+    std::string tier;
+    std::string release;  // the first version that has the fix
+    std::string harm;     // what can happen without the fix
+};
+
+// Whether an application may begin a restart for a safety fix.
+enum class RestartTurn {
+    Queued,   // other applications come first
+    Granted,  // now
+    Halted,   // the restart of an application has failed
+    Manual,   // the team restarts its applications itself
+};
+
 // What is so outside of an app and decides about it: how the operator was set up, what the cluster
 // offers, and what the app refers to.
 struct Environment {
@@ -58,6 +73,8 @@ struct Environment {
     // Peers that may read the metrics of databases, poolers, caches and queues.
     base::Json scrapers = base::Json::array();
     api::Platform platform = {};
+    std::vector<SafetyFix> safetyFixes = {};
+    RestartTurn restartTurn = RestartTurn::Queued;
 };
 
 // The operator's own log-in at a pod. Its password is derived where it is used: no plan holds one.

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <condition_variable>
+#include <iterator>
 #include <mutex>
 
 #include "api/labels.h"
+#include "plan/restarts/safety_restart.h"
 #include "plan/routing.h"
 #include "reconcile/heartbeats.h"
 #include "reconcile/password_salt.h"
@@ -69,6 +71,7 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
               [this, &manager](const kube::ResourceType& type, const ConfigWatch::Users& users) {
                   return watchConfig(manager, type, users);
               }),
+      restartTurns_(options.concurrentSafetyRestarts),
       passwords_(keyInSecret(manager.client(), manager.homeNamespace()),
                  saltInConfigMap(manager.client())),
       poller_(passwords_, manager.clock(),
@@ -117,16 +120,20 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
     manager.whileLeading([this](const std::stop_token& stop) { findMissingSecrets(stop); });
 }
 
+void Operator::wakeAll(const std::vector<kube::ObjectKey>& apps) {
+    for (const auto& app : apps) {
+        reconciler_.wake(app);
+        controller_.enqueue(app);
+    }
+}
+
 // Not in a reconcile, which an application at rest never gets.
 void Operator::findMissingSecrets(const std::stop_token& stop) {
     std::mutex mutex;
     std::condition_variable_any stopped;
     std::unique_lock lock(mutex);
     while (!stopped.wait_for(lock, stop, 20s, [&] { return stop.stop_requested(); })) {
-        for (const auto& app : reconciler_.missingSecrets().checkDue(stop)) {
-            reconciler_.wake(app);
-            controller_.enqueue(app);
-        }
+        wakeAll(reconciler_.missingSecrets().checkDue(stop));
     }
 }
 
@@ -142,16 +149,17 @@ void Operator::watchApps(runtime::Manager& manager, const std::string& namespace
                                        .fieldSelector = ""});
     observer_.watch(scalableApps(), namespace_, informer.store());
     informer.onChange([this](const runtime::Store::Change& change, bool /*initial*/) {
-        if (!mayChangeHosts(change)) {
-            return;
-        }
         const auto& key = (change.after ? change.after : change.before)->meta().key;
-        for (const auto& app : hosts_.update(key, change.after ? claimedHosts(change.after->json())
-                                                               : std::set<std::string>())) {
-            reconciler_.wake(app);
-            controller_.enqueue(app);
+        auto affected = restartTurns_.update(key, safetyRestartReason(change.after));
+        if (mayChangeHosts(change)) {
+            auto hosts =
+                change.after ? claimedHosts(change.after->json()) : std::set<std::string>();
+            std::ranges::move(hosts_.update(key, std::move(hosts)), std::back_inserter(affected));
         }
+        wakeAll(affected);
     });
+    restartTurns_.expectList();
+    informer.onSynced([this] { wakeAll(restartTurns_.listEnded()); });
     runtime::relate(informer, controller_, runtime::itself());
 }
 
@@ -201,10 +209,7 @@ void Operator::watchNodeLeases(runtime::Manager& manager) {
         const auto lease = informer.store().get(key);
         const auto result =
             reconciler_.nodeLeases().check(key.name, lease ? lease->json() : base::Json());
-        for (const auto& app : result.affected) {
-            reconciler_.wake(app);
-            controller_.enqueue(app);
-        }
+        wakeAll(result.affected);
         return result.dueIn ? runtime::Outcome::after(*result.dueIn) : runtime::Outcome::done();
     };
     runtime::relate(informer, manager.controller("node-lease", {.workers = 1}, check),
@@ -232,6 +237,8 @@ Reconciler::EnvironmentOrOutcome Operator::look(const api::ScalableApp& app,
     }
     environment->configVersions = config_.versionsFor(app);
     environment->sharedAddresses = hosts_.sharedBy({app.namespace_, app.name});
+    environment->safetyFixes = plan::safetyFixes();
+    environment->restartTurn = restartTurns_.turnOf({app.namespace_, app.name});
     return std::move(environment).value();
 }
 
@@ -256,12 +263,7 @@ std::vector<const runtime::Store*> Operator::watchConfig(runtime::Manager& manag
                             return apps;
                         },
                         {.firstList = true, .burst = kBurst});
-        informer.onSynced([this] {
-            for (const auto& app : config_.appsThatNeedConfig()) {
-                reconciler_.wake(app);
-                controller_.enqueue(app);
-            }
-        });
+        informer.onSynced([this] { wakeAll(config_.appsThatNeedConfig()); });
         manager.start(informer);
     }
     return out;

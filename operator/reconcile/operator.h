@@ -18,6 +18,7 @@
 #include "reconcile/observe.h"
 #include "reconcile/poller.h"
 #include "reconcile/reconciler.h"
+#include "reconcile/restart_turns.h"
 #include "reconcile/standby.h"
 #include "runtime/informer.h"
 #include "runtime/manager.h"
@@ -31,6 +32,7 @@ struct OperatorOptions {
     bool secrets = false;     // it may watch them, to have changed ones reach the pods
     bool nodeLeases = false;  // it may watch them, and patch the status of pods
     ExposureSettings exposure = {};
+    size_t concurrentSafetyRestarts = kDefaultConcurrentRestarts;
 };
 
 class Operator {
@@ -41,6 +43,7 @@ class Operator {
     Operator& operator=(const Operator&) = delete;
 
   private:
+    void wakeAll(const std::vector<kube::ObjectKey>& apps);
     void watchApps(runtime::Manager& manager, const std::string& namespace_);
     void watchChildren(runtime::Manager& manager, const kube::ResourceType& type,
                        const std::string& namespace_);
@@ -62,6 +65,7 @@ class Operator {
     EnvironmentReader environment_;
     ConfigWatch config_;
     HostClaims hosts_;
+    RestartTurns restartTurns_;
     Passwords passwords_;
     Poller poller_;
     Reconciler reconciler_;

@@ -69,8 +69,6 @@ class KeptTemplate : public testing::TestWithParam<const char*> {
         return std::string("{\"") + GetParam() + "\":" + fields + "}";
     }
 
-    void asOfTheFirstRelease() { running_["metadata"].erase("annotations"); }
-
     Json running_;
 };
 
@@ -105,22 +103,6 @@ TEST_P(KeptTemplate, GoesOnRequestAndOnlyOnceForEach) {
     EXPECT_TRUE(keeps("{}"));
     request("2026-01-02T00:00:00Z");
     EXPECT_FALSE(keeps("{}"));
-}
-
-TEST_P(KeptTemplate, OfTheFirstReleaseStaysUnlessTheSpecChangedMeanwhile) {
-    asOfTheFirstRelease();
-    EXPECT_TRUE(keeps("{}"));
-    EXPECT_FALSE(keeps(inTier(R"({"overrides":{"nodeSelector":{"disk":"fast"}}})")));
-    running_ = setIn(planOf("{}"));
-    EXPECT_TRUE(keeps("{}"));
-    EXPECT_NE(pendingIn(planOf("{}")), "");
-}
-
-TEST_P(KeptTemplate, OfTheFirstReleaseStaysForANewDefaultImageAndNotForANamedOne) {
-    asOfTheFirstRelease();
-    running_[Json::json_pointer(kServer)]["image"] = "earlier:1";
-    EXPECT_TRUE(keeps("{}"));
-    EXPECT_FALSE(keeps(inTier(R"({"image":"named:1"})")));
 }
 
 INSTANTIATE_TEST_SUITE_P(Tiers, KeptTemplate, testing::Values("database", "cache", "queue"),

@@ -16,6 +16,7 @@
 {{- if not $policy.from }}{{ fail "networkPolicy.from is empty, so the NetworkPolicies of databases, caches and queues would keep Prometheus out. Name its namespace, for example: --set-json 'networkPolicy.from=[{\"namespaceSelector\":{\"matchLabels\":{\"kubernetes.io/metadata.name\":\"monitoring\"}}}]'" }}{{ end -}}
 {{- $args = append $args (printf "--metrics-from=%s" (toJson $policy.from) | quote) -}}
 {{- end -}}
+{{- if hasKey .Values "concurrentSafetyRestarts" }}{{ $args = append $args (printf "--concurrent-safety-restarts=%d" (int .Values.concurrentSafetyRestarts)) }}{{ end -}}
 {{- if .Values.watchSecrets }}{{ $args = append $args "--watch-secrets" }}{{ end -}}
 {{- if include "scalableapp.watchesNodeLeases" . }}{{ $args = append $args "--watch-node-leases" }}{{ end -}}
 {{- if .Values.chaos.enabled }}{{ $args = append $args "--watch-chaos-runs" }}{{ end -}}

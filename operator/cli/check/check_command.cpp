@@ -16,6 +16,7 @@
 #include "cli/check/platform_checks.h"
 #include "cli/check/pooler_checks.h"
 #include "cli/check/production_checks.h"
+#include "cli/check/upgrade_checks.h"
 #include "cli/common/lookup.h"
 #include "cli/status/out_of_date.h"
 #include "reconcile/resources.h"
@@ -200,6 +201,31 @@ void askForProperties(const Session& session, Questions& ask) {
     std::ranges::move(propertyChecks(cluster), std::back_inserter(ask.checks));
 }
 
+// A cluster without the CRD has nothing to upgrade.
+void askForUpgrade(kube::Client& client, Questions& ask) {
+    const kube::ResourceType statefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
+    std::vector<base::Json> apps;
+    std::vector<base::Json> workloads;
+    for (const auto& type : {reconcile::scalableApps(), statefulSets, kDeployments}) {
+        const bool isApp = type.kind == api::kKind;
+        if (ask.error || (!isApp && apps.empty())) {
+            return;
+        }
+        const auto found = client.list(type, {.labelSelector = isApp ? "" : api::kAppLabel}, {});
+        if (!found) {
+            if (!found.error().is(kube::ErrorKind::NotFound)) {
+                ask.add({Verdict::Warning, "not checked: whether the applications can be upgraded",
+                         found.error().str()});
+            }
+            return;
+        }
+        for (const auto& item : found->items) {
+            (isApp ? apps : workloads).push_back(item->json());
+        }
+    }
+    std::ranges::move(upgradeChecks(apps, workloads), std::back_inserter(ask.checks));
+}
+
 void askForCluster(Questions& ask) {
     ask.add(serverCheck(ask.raw("/version")));
     ask.add(nodesCheck(ask.list(chaos::kNodes, "")));
@@ -321,6 +347,7 @@ int checkCommand(const Globals& globals, const CheckFlags& flags) {
         askForInstallation(ask);
         askForPlatform(*session->client, ask);
         askForProperties(*session, ask);
+        askForUpgrade(*session->client, ask);
     } else {
         askForInstalled(ask, session->namespace_);
         if (!ask.error) {

@@ -12,6 +12,7 @@
 #include "cli/common/lookup.h"
 #include "cli/common/tier_lists.h"
 #include "cli/release/restart_pending.h"
+#include "plan/restarts/older_servers.h"
 #include "plan/stateful/kept_template.h"
 
 namespace cli {
@@ -97,6 +98,10 @@ int restartCommand(const Globals& globals, const RestartFlags& flags) {
         return complain("name is required: name a ScalableApp, or use --pending");
     }
     return withApp(globals, flags.name, [&](const NamedApp& app) {
+        if (const auto* ready = api::conditionOf(app.json, "Ready");
+            ready != nullptr && base::viewAt(*ready, "/reason") == plan::kServersTooOld) {
+            return complain(base::textAt(*ready, "/message"), kFailed);
+        }
         auto names = restartWorkloads(app.client, app.key, flags.tier);
         if (!names) {
             return complain(names.error().message, kFailed);

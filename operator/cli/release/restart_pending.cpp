@@ -17,6 +17,7 @@
 #include "cli/common/tier_lists.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/restarts/safety_restart.h"
 #include "plan/stateful/kept_template.h"
 #include "reconcile/resources.h"
 
@@ -53,15 +54,6 @@ std::vector<std::string> pendingTiersOf(const std::vector<Json>& workloads) {
         });
     });
     return out;
-}
-
-bool hasOnlyNewPods(const Json& workload) {
-    const auto count = [&](const char* field) { return base::intAt(workload, field).value_or(0); };
-    const auto wanted = count("/spec/replicas");
-    return !plan::restartPending(workload) &&
-           count("/status/observedGeneration") >= count("/metadata/generation") &&
-           count("/status/replicas") == wanted && count("/status/updatedReplicas") == wanted &&
-           count("/status/readyReplicas") == wanted;
 }
 
 // Empty: it is Ready.
@@ -213,7 +205,8 @@ class PendingRestarts {
             if (why.empty() && !workloads) {
                 why = workloads.error().str();
             } else if (why.empty() && std::ranges::any_of(*workloads, [&](const Json& workload) {
-                           return plan::tierOf(workload) == tier && !hasOnlyNewPods(workload);
+                           return plan::tierOf(workload) == tier &&
+                                  !plan::hasFinishedRestart(workload);
                        })) {
                 why = "not all of its pods are new and ready";
             }

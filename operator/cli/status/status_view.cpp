@@ -478,6 +478,9 @@ std::string text(const AppView& view, base::WallTime now, bool colour) {
         pending != nullptr && pending->status == api::kTrue) {
         out += "restart pending: " + pending->message + "\n";
     }
+    if (const auto* fix = api::findCondition(view.conditions, "SafetyFixPending")) {
+        out += "safety fix: " + fix->message + "\n";
+    }
     out += "\n" + paint.title("Traffic") + "\n";
     const auto marker = view.firstBroken == "web" && !view.progress.empty()
                             ? "  <- not serving yet"

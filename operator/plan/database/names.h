@@ -32,8 +32,6 @@ inline constexpr const char* kPatroniUser = "operator";
 inline constexpr const char* kPromoteAnnotation = "scalableapp.dev/promote";
 inline constexpr const char* kAcceptDataLoss = "accept-data-loss";
 
-// On the members' pod template: the version of the operator that chose its bundle. Absent before 0.3.
-inline constexpr const char* kBundleAnnotation = "scalableapp.dev/bundle-of";
 
 inline constexpr const char* kPostgresContainer = "postgres";
 inline constexpr const char* kInstallContainer = "patroni";  // the init container

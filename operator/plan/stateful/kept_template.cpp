@@ -4,9 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "api/condition.h"
-#include "api/default_images.h"
 #include "plan/common/annotations.h"
+#include "plan/common/image_tag.h"
 #include "plan/diff.h"
 
 namespace plan {
@@ -20,8 +19,8 @@ constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
 // On the workload: the spec chose its image, so a return to the default is a change of the spec.
 constexpr const char* kNamedImage = "scalableapp.dev/named-image";
-// On a proxy's workload: a request that 0.3 or 0.4 answered, which left no mark on the template.
-constexpr const char* kAnsweredRequest = "scalableapp.dev/restart-answered";
+// On the workload: the value of templateRelease().
+constexpr const char* kTemplateRelease = "scalableapp.dev/template-release";
 // On the template: the request that it answers.
 constexpr const char* kRestartedAt = "scalableapp.dev/restarted-at";
 
@@ -54,43 +53,13 @@ Json overridesAsInput(const api::Overrides& overrides) {
             {"podTemplatePatch", overrides.podTemplatePatch}};
 }
 
-// The first release recorded no inputs. What was changed while the operator was being upgraded shows
-// in the server's container, or is a field that the first release did not have.
-bool changedSinceFirstRelease(const Json& running, const Json& inputs) {
-    const std::string server = "/spec/template/spec/containers/0";
-    if (inputs.contains("overrides") || inputs.contains("parameters") ||
-        inputs.contains("exporter")) {
-        return true;
-    }
-    if (inputs.contains("replicas") &&
-        base::intAt(inputs, "/replicas") != base::intAt(running, "/spec/replicas")) {
-        return true;
-    }
-    const auto* given = base::at(inputs, "/resources");
-    const auto* there = base::at(running, server + "/resources");
-    return given != nullptr && (there == nullptr || differs(*given, *there));
+std::string templateAnnotation(const Json& workload, const char* annotation) {
+    const auto* pod = base::at(workload, "/spec/template");
+    return pod == nullptr ? "" : annotationOf(*pod, annotation);
 }
 
-// A template that is already the current one needs no adoption, and leaves no restart pending.
-bool adoptsProxy(const Json& pod, const Json& runningPod, const ProxyTemplate& proxy) {
-    return proxy.adoptable && differs(pod, runningPod);
-}
-
-// Marks `set` with the latest request for a restart, and returns whether that request is new.
-bool answerRestartRequest(Json& set, const Json& running, const Json& runningPod, bool isProxy) {
-    const auto request = annotationOf(running, kRestartRequested);
-    const auto before = annotationOf(runningPod, kRestartedAt);
-    const bool answeredEarlier = isProxy && !request.empty() &&
-                                 (annotationOf(running, kInputsHash).empty() ||
-                                  annotationOf(running, kAnsweredRequest) == request);
-    if (answeredEarlier) {
-        set["metadata"]["annotations"][kAnsweredRequest] = request;
-    }
-    const auto& latest = request.empty() || answeredEarlier ? before : request;
-    if (!latest.empty()) {
-        set["spec"]["template"]["metadata"]["annotations"][kRestartedAt] = latest;
-    }
-    return latest != before;
+std::string answeredRequest(const Json& workload) {
+    return templateAnnotation(workload, kRestartedAt);
 }
 
 struct ImageInput {
@@ -143,8 +112,7 @@ Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) 
 }  // namespace
 
 bool namesImage(const Json& spec, const std::string& tier) {
-    const auto image = base::textAt(spec, "/" + tier + "/image");
-    return !image.empty() && image != api::kFormerHaproxyImage && image != api::kFormerNginxImage;
+    return !base::viewAt(spec, "/" + tier + "/image").empty();
 }
 
 bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier) {
@@ -174,14 +142,20 @@ Json templateInputs(const std::string& image, const api::Resources& resources,
             {"overrides", overridesAsInput(overrides)}};
 }
 
-bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition) {
-    const auto* ready = api::findCondition(app.conditions, condition);
-    return ready != nullptr && ready->status == api::kTrue &&
-           ready->observedGeneration == app.generation;
+Json withRequestedRestart(Json workload, const Json* running) {
+    if (running == nullptr) {
+        return workload;
+    }
+    const auto request = annotationOf(*running, kRestartRequested);
+    if (const auto latest = request.empty() ? answeredRequest(*running) : request;
+        !latest.empty()) {
+        workload["spec"]["template"]["metadata"]["annotations"][kRestartedAt] = latest;
+    }
+    return workload;
 }
 
 Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
-                      std::optional<ProxyTemplate> proxy) {
+                      const std::string& release) {
     Json given = withoutEmpty(inputs);
     const bool hasImage = inputs.contains(kImageIsDefault);
     const bool wasNamed = running != nullptr && hasNamedImage(*running);
@@ -190,33 +164,29 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
         given.erase(kImageIsDefault);
     }
     const auto* kept = running == nullptr ? nullptr : base::at(*running, "/spec/template");
-    const bool requested =
-        kept != nullptr && answerRestartRequest(set, *running, *kept, proxy.has_value());
+    set = withRequestedRestart(std::move(set), running);
     const std::string inputsHash = intentHash(given);
     const std::string templateHash = intentHash(set["spec"]["template"]);
     set["metadata"]["annotations"][kInputsHash] = inputsHash;
     set["metadata"]["annotations"][kTemplateHash] = templateHash;
+    set["metadata"]["annotations"][kTemplateRelease] = release;
     if (hasImage && !imageIsDefault) {
         set["metadata"]["annotations"][kNamedImage] = "true";
     }
     recordImageInputs(set, given);
 
-    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash || requested ||
-        (proxy && proxy->mustBeCurrent)) {
+    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash ||
+        answeredRequest(set) != answeredRequest(*running)) {
+        return set;
+    }
+    const auto releaseBefore = templateRelease(*running);
+    if (!isManageableRelease(releaseBefore) && isScaledToZero(*running)) {
         return set;
     }
     const std::string inputsBefore = annotationOf(*running, kInputsHash);
     const Json inForce =
         inputsBefore == inputsHash ? given : withRunningDefaults(given, *running, imageIsDefault);
-    bool sameInputs = inputsBefore == intentHash(inForce);
-    if (inputsBefore.empty()) {
-        // A new default image waits here too.
-        const bool sameImage = imageIsDefault || imageInTemplate(set, kImageInputs[0]) ==
-                                                     imageInTemplate(*running, kImageInputs[0]);
-        sameInputs = sameImage && (proxy ? adoptsProxy(set["spec"]["template"], *kept, *proxy)
-                                         : !changedSinceFirstRelease(*running, given));
-    }
-    if (!sameInputs) {
+    if (inputsBefore != intentHash(inForce)) {
         return set;
     }
     set["spec"]["template"] = *kept;
@@ -224,9 +194,9 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
     auto& annotations = set["metadata"]["annotations"];
     annotations[kInputsHash] = intentHash(inForce);
     annotations[kPending] = "true";
-    // It goes on describing the template in force, so a downgrade finds nothing pending.
-    const std::string hashBefore = annotationOf(*running, kTemplateHash);
-    annotations[kTemplateHash] = hashBefore.empty() ? "unknown" : hashBefore;
+    // Both describe the template in force, so a downgrade finds nothing pending.
+    annotations[kTemplateHash] = annotationOf(*running, kTemplateHash);
+    annotations[kTemplateRelease] = releaseBefore;
     return set;
 }
 
@@ -240,6 +210,29 @@ bool hasNamedImage(const Json& set) {
 
 bool restartPending(const Json& set) {
     return !annotationOf(set, kPending).empty();
+}
+
+std::string templateRelease(const Json& workload) {
+    for (auto recorded : {annotationOf(workload, kTemplateRelease),
+                          templateAnnotation(workload, kBundleAnnotation)}) {
+        if (!recorded.empty()) {
+            return recorded;
+        }
+    }
+    // 0.8 records no release, but marks each template that it has kept from an earlier one. Every
+    // operator but the first records the inputs.
+    const bool lacksInputs = !annotationOf(workload, kHashAnnotation).empty() &&
+                             annotationOf(workload, kInputsHash).empty();
+    return restartPending(workload) || lacksInputs ? "" : "0.8.0";
+}
+
+bool isManageableRelease(const std::string& release) {
+    return versionIn(release) >= versionIn(kPreviousRelease);
+}
+
+bool isScaledToZero(const Json& workload) {
+    return base::intAt(workload, "/spec/replicas") == 0 &&
+           base::intAt(workload, "/status/replicas").value_or(0) == 0;
 }
 
 std::string restartAdvice(const api::ScalableApp& app, const std::string& tier) {

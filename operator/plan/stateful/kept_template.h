@@ -1,7 +1,7 @@
-// Keeps the pod template of running servers and proxies across operator upgrades. A new limit, probe
-// or script of the operator must not restart every database in the cluster, or end every WebSocket.
-// So a workload gets the current template only when the spec changes its pods, or on
-// `kubectl scalableapp restart --tier`.
+// Keeps the pod template of running servers and poolers across operator upgrades. A new limit, probe
+// or script of the operator must not restart every database in the cluster at once. So a workload
+// gets the current template only when the spec changes its pods, or when a restart is requested: by
+// `kubectl scalableapp restart --tier`, or for a safety fix (restarts/safety_restart.h).
 //
 //   Json inputs = plan::templateInputs(queue.image, queue.resources, queue.overrides);
 //   inputs["replicas"] = queue.replicas;   // the brokers' list of peers depends on it
@@ -10,26 +10,31 @@
 // Thread safety: pure functions.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "api/pod_fields.h"
 #include "api/scalable_app.h"
 #include "base/json.h"
+#include "base/version.h"
 
 namespace plan {
 
-// On a workload. The plugin sets it to the current time; each new value restarts the pods.
+// The annotation of a workload that requests a restart. Each new value, a time, restarts the pods.
 inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-requested";
+
+// The annotation of the database's pods with the version of the operator that chose their bundle.
+inline constexpr const char* kBundleAnnotation = "scalableapp.dev/bundle-of";
+
+// The release from which this one upgrades.
+inline constexpr const char* kPreviousRelease = "0.8";
 
 // Empty values do not count, so a later release can add an input that is empty by default. For a
 // field with another default, add the input only when the value differs from that default.
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
-// Whether the spec chooses the image of that tier. Earlier CRDs stored their default, which does not
-// count.
+// Whether the spec chooses the image of that tier.
 bool namesImage(const base::Json& spec, const std::string& tier);
 bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);
 
@@ -43,19 +48,14 @@ base::Json imageIsDefaultInput(const api::ScalableApp& app, const std::string& t
 
 base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
 
-// Up to 0.4, proxies recorded no inputs, so their tier has to judge such a template.
-struct ProxyTemplate {
-    bool adoptable = false;      // an earlier operator rendered it from today's inputs
-    bool mustBeCurrent = false;  // no earlier template will do
-};
-
-// Whether the tier with that condition was ready with the spec as it is now.
-bool wasReadyWithThisSpec(const api::ScalableApp& app, const char* condition);
-
 // `set` with the template of `running` instead of its own, unless `inputs` changed or a restart was
-// requested. The server has to be the first container of the template.
+// requested. The server has to be the first container of the template. `release` is the version whose
+// programs the template of `set` runs.
 base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs,
-                            std::optional<ProxyTemplate> proxy = std::nullopt);
+                            const std::string& release = base::version());
+
+// Returns `workload` with the latest restart request of `running` on its pod template.
+base::Json withRequestedRestart(base::Json workload, const base::Json* running);
 
 // The image of the first container as it was given, with its tag also beside a digest.
 std::string imageInputOf(const base::Json& set);
@@ -65,6 +65,15 @@ bool hasNamedImage(const base::Json& set);
 
 // True for a workload whose template is older than the one that the operator would give it.
 bool restartPending(const base::Json& set);
+
+// The version of the operator that rendered the workload's template. Empty: 0.7 or an earlier one.
+std::string templateRelease(const base::Json& workload);
+
+// Whether this operator can manage pods of that version, which is true from the previous release on.
+bool isManageableRelease(const std::string& release);
+
+// Whether the workload has no pods and asks for none.
+bool isScaledToZero(const base::Json& workload);
 
 // The command that ends a pending restart.
 std::string restartAdvice(const api::ScalableApp& app, const std::string& tier);

@@ -1,0 +1,33 @@
+// The condition RestartPending: servers keep a pod template that is older than the operator's.
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "api/condition.h"
+#include "plan/tier.h"
+
+namespace plan {
+
+// The name of a tier, and a warning about that tier.
+using TierWarning = std::pair<std::string, Warning>;
+
+struct PendingRestarts {
+    std::optional<TierWarning> warning;  // the restart is overdue
+    std::optional<std::chrono::milliseconds> requeueAfter;
+};
+
+// Sets or removes the condition in `conditions`.
+PendingRestarts reportPendingRestarts(const api::ScalableApp& app,
+                                      const std::vector<TierReport>& reports, base::WallTime now,
+                                      api::Conditions& conditions);
+
+// The command that restarts every pending tier of the application.
+std::string restartPendingAdvice(const api::ScalableApp& app);
+
+}  // namespace plan

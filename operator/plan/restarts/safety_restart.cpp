@@ -1,0 +1,324 @@
+#include "plan/restarts/safety_restart.h"
+
+#include <algorithm>
+#include <array>
+#include <boost/algorithm/string/join.hpp>
+#include <map>
+#include <set>
+
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/image_tag.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/names.h"
+#include "plan/common/rollout.h"
+#include "plan/database/names.h"
+#include "plan/stateful/kept_template.h"
+#include "plan/stateful/operation.h"
+#include "plan/status.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+// The conditions under which a Ready application is too weak or too busy for a restart.
+constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const char*>>({
+    {"Ready", api::kFalse},
+    {kPaused, api::kTrue},
+    {"ChaosRunning", api::kTrue},
+    {"InMaintenance", api::kTrue},
+    {"HighErrorRate", api::kTrue},
+    {"CircuitOpen", api::kTrue},
+    {"ZonesSatisfied", api::kFalse},
+    {"RegionsInSync", api::kFalse},
+    {"DatabaseImported", api::kFalse},
+});
+
+// The conditions that protect the data, and do not affect Ready. None may be False before a restart,
+// or after it.
+constexpr std::array kRedundancyConditions{"ReplicationHealthy", "ShardsReplicated",
+                                           "ArchiveHealthy"};
+
+bool isServerReport(const TierReport& report) {
+    return report.tier->pods && report.tier->pods->role == PodRole::Server;
+}
+
+// A tier that lacks a safety fix.
+struct UnfixedTier {
+    std::string name;
+    std::set<std::string> harms;
+    std::set<const Json*> workloads;
+};
+
+class SafetyRestart {
+  public:
+    SafetyRestart(const api::ScalableApp& app, const std::vector<TierReport>& reports,
+                  const Observed& observed, api::Conditions& conditions)
+        : app_(app),
+          reports_(reports),
+          observed_(observed),
+          conditions_(conditions),
+          recorded_(api::findCondition(app.conditions, kSafetyFixPending)) {
+        if (recorded_ != nullptr) {
+            base::parseTime(recorded_->lastTransitionTime, began_);
+        }
+    }
+
+    SafetyRestartStep step() {
+        const auto requested = requestedWorkloads();
+        const bool isUnderWay = was(kSafetyRestartFailed) || !requested.empty();
+        if (isUnderWay && !hasRecovered(requested)) {
+            follow(requested);
+        } else if (const auto unfixed = unfixedTiers(); !unfixed.empty()) {
+            awaitOrRequest(unfixed);
+        } else {
+            api::removeCondition(conditions_, kSafetyFixPending);
+            if (isUnderWay) {
+                addEvent(false, "SafetyFixApplied", "the servers have restarted with the fix");
+            }
+        }
+        return std::move(out_);
+    }
+
+  private:
+    bool was(const char* reason) const {
+        return recorded_ != nullptr && recorded_->reason == reason;
+    }
+
+    const api::Condition* having(const char* type, const char* status) const {
+        const auto* found = api::findCondition(conditions_, type);
+        return found != nullptr && found->status == status ? found : nullptr;
+    }
+
+    std::vector<const Json*> workloadsOf(const TierReport& report) const {
+        auto out = childrenOf(observed_, report.tier->name);
+        std::erase_if(out, [](const Json* child) {
+            const auto kind = base::viewAt(*child, "/kind");
+            return kind != "StatefulSet" && kind != "Deployment";
+        });
+        return out;
+    }
+
+    // Returns the tiers in the order of `restart`, which has the database before its pooler.
+    std::multimap<int, UnfixedTier> unfixedTiers() const {
+        std::multimap<int, UnfixedTier> out;
+        for (const auto& report : reports_) {
+            if (!report.restartPending || !isServerReport(report)) {
+                continue;
+            }
+            UnfixedTier tier{.name = report.tier->name, .harms = {}, .workloads = {}};
+            for (const auto* workload : workloadsOf(report)) {
+                for (const auto& fix : observed_.environment.safetyFixes) {
+                    if (fix.tier == tier.name && restartPending(*workload) &&
+                        versionIn(templateRelease(*workload)) < versionIn(fix.release)) {
+                        tier.harms.insert(fix.harm);
+                        tier.workloads.insert(workload);
+                    }
+                }
+            }
+            if (!tier.workloads.empty()) {
+                out.emplace(report.tier->pods->restartRank, std::move(tier));
+            }
+        }
+        return out;
+    }
+
+    // Returns the servers whose restart was requested in this turn.
+    std::vector<const Json*> requestedWorkloads() const {
+        std::vector<const Json*> out;
+        if (!was(kSafetyRestartRunning) && !was(kSafetyRestartFailed)) {
+            return out;
+        }
+        for (const auto& report : reports_) {
+            for (const auto* workload : workloadsOf(report)) {
+                base::WallTime at;
+                if (isServerReport(report) &&
+                    base::parseTime(annotationOf(*workload, kRestartRequested), at) &&
+                    at >= began_) {
+                    out.push_back(workload);
+                }
+            }
+        }
+        return out;
+    }
+
+    const api::Condition* lostRedundancy() const {
+        for (const char* type : kRedundancyConditions) {
+            if (const auto* lost = having(type, api::kFalse)) {
+                return lost;
+            }
+        }
+        return nullptr;
+    }
+
+    // Ready is not required, so that one team's broken release does not hold up every other team.
+    bool hasRecovered(const std::vector<const Json*>& requested) const {
+        const auto works = [](const TierReport& report) {
+            const auto& state = report.state;
+            if (isServerReport(report)) {
+                return state.serving && state.settled;
+            }
+            const auto& pods = report.tier->pods;
+            return runsRelease(*report.tier)
+                       ? state.serving
+                       : state.settled || !pods || pods->role != PodRole::Support;
+        };
+        return std::ranges::all_of(requested,
+                                   [](const Json* one) { return hasFinishedRestart(*one); }) &&
+               lostRedundancy() == nullptr &&
+               (having("Ready", api::kTrue) != nullptr || std::ranges::all_of(reports_, works));
+    }
+
+    // The planner's Stalled misses lost redundancy, and a template that the API server refuses.
+    bool isOverdue(const std::vector<const Json*>& requested) const {
+        const bool isUnapplied =
+            std::ranges::any_of(requested, [](const Json* one) { return restartPending(*one); });
+        const auto* bad = isUnapplied ? having("Ready", api::kFalse) : nullptr;
+        if (bad == nullptr && having("Ready", api::kTrue) != nullptr) {
+            bad = lostRedundancy();
+        }
+        base::WallTime since;
+        return bad != nullptr && base::parseTime(bad->lastTransitionTime, since) &&
+               observed_.now >= since + std::chrono::seconds(app_.progressDeadlineSeconds);
+    }
+
+    void follow(const std::vector<const Json*>& requested) {
+        std::set<std::string> names;
+        for (const auto* workload : requested) {
+            names.insert(tierOf(*workload));
+        }
+        if (!was(kSafetyRestartFailed) && having("Stalled", api::kTrue) == nullptr &&
+            having(kPaused, api::kTrue) == nullptr && !isOverdue(requested)) {
+            out_.requeueAfter = std::chrono::seconds(30);
+            record(kSafetyRestartRunning,
+                   "restarting for a safety fix: " + boost::algorithm::join(names, ", "));
+            return;
+        }
+        const auto message =
+            "the restart for a safety fix has not finished, and no other application restarts "
+            "until this one has recovered; for the cause: kubectl scalableapp status " +
+            app_.name + " -n " + app_.namespace_;
+        record(kSafetyRestartFailed, message);
+        out_.warning = {names.empty() ? "web" : *names.begin(),
+                        {.reason = kSafetyRestartFailed, .message = message}};
+        if (!was(kSafetyRestartFailed)) {
+            addEvent(true, kSafetyRestartFailed, message);
+        }
+    }
+
+    // Returns why the application must not restart now. Empty: nothing speaks against it.
+    std::string obstacle() const {
+        for (const auto& [type, status] : kRestartObstacles) {
+            if (having(type, status) != nullptr) {
+                return std::string(type) + " is " + status;
+            }
+        }
+        if (const auto* lost = lostRedundancy()) {
+            return lost->type + " is False";
+        }
+        for (const auto& report : reports_) {
+            if (report.tier->name == std::string_view(kBackupTier) &&
+                report.state.summary.contains("running")) {
+                return "a backup is running";
+            }
+            for (const auto& operation : report.state.operations) {
+                if (const auto step = base::viewAt(operation, "/step");
+                    step != kSucceeded && step != kFailed) {
+                    return "the operation " + base::textAt(operation, "/kind") + " is running";
+                }
+            }
+        }
+        // The user's own jobs do not count: with a dense schedule, one of them always runs.
+        for (const auto& child : observed_.children) {
+            if (base::viewAt(child, "/kind") == "Job" && tierOf(child) != kJobsTier &&
+                !isFinished(child)) {
+                return "the Job " + base::textAt(child, "/metadata/name") + " is running";
+            }
+        }
+        return "";
+    }
+
+    void awaitOrRequest(const std::multimap<int, UnfixedTier>& unfixed) {
+        std::vector<std::string> names;
+        std::set<std::string> harms;
+        for (const auto& [rank, tier] : unfixed) {
+            names.push_back(tier.name);
+            harms.insert(tier.harms.begin(), tier.harms.end());
+        }
+        const auto lacking = boost::algorithm::join(names, ", ") + ": a safety fix is missing (" +
+                             boost::algorithm::join(harms, "; ") + "). ";
+        const auto byHand = "; to restart now: " + restartPendingAdvice(app_);
+        const auto turn = observed_.environment.restartTurn;
+        if (turn == RestartTurn::Manual) {
+            record("SafetyRestartManual",
+                   lacking + "The chart's `concurrentSafetyRestarts` is 0" + byHand);
+        } else if (const auto why = obstacle(); !why.empty()) {
+            record("SafetyRestartDelayed", lacking + "The restart waits while " + why);
+        } else if (turn == RestartTurn::Halted && !was(kSafetyRestartFailed)) {
+            record(kSafetyRestartsHalted, lacking +
+                                              "The restart of another application has failed, "
+                                              "which `kubectl scalableapp check` names" +
+                                              byHand);
+        } else if (turn != RestartTurn::Granted) {
+            record(kSafetyRestartQueued, lacking + "Other applications restart first" + byHand);
+        } else {
+            request(unfixed.begin()->second, lacking);
+        }
+    }
+
+    // The request is the time at which the turn began, so a plan that repeats it restarts nothing twice.
+    void request(const UnfixedTier& tier, const std::string& lacking) {
+        if (was(kSafetyRestartRunning)) {
+            for (const auto* workload : tier.workloads) {
+                out_.requests.push_back(
+                    annotationPatch(*workload, kRestartRequested, recorded_->lastTransitionTime));
+            }
+        } else {
+            api::removeCondition(conditions_, kSafetyFixPending);
+            addEvent(false, kSafetyRestartRunning, lacking + "The restart begins");
+        }
+        record(kSafetyRestartRunning, "restarting for a safety fix: " + tier.name);
+    }
+
+    void record(const char* reason, std::string message) {
+        api::setCondition(conditions_,
+                          {.type = kSafetyFixPending,
+                           .status = api::kTrue,
+                           .reason = reason,
+                           .message = std::move(message),
+                           .observedGeneration = app_.generation,
+                           .lastTransitionTime = ""},
+                          observed_.now);
+    }
+
+    void addEvent(bool warning, const char* reason, std::string note) {
+        out_.events.push_back(
+            {.warning = warning, .reason = reason, .action = "Restart", .note = std::move(note)});
+    }
+
+    const api::ScalableApp& app_;
+    const std::vector<TierReport>& reports_;
+    const Observed& observed_;
+    api::Conditions& conditions_;
+    const api::Condition* recorded_;  // in the last status; null: none
+    base::WallTime began_;
+    SafetyRestartStep out_;
+};
+
+}  // namespace
+
+SafetyRestartStep stepSafetyRestart(const api::ScalableApp& app,
+                                    const std::vector<TierReport>& reports,
+                                    const Observed& observed, api::Conditions& conditions) {
+    return SafetyRestart(app, reports, observed, conditions).step();
+}
+
+bool hasFinishedRestart(const Json& workload) {
+    const auto wanted = base::intAt(workload, "/spec/replicas").value_or(0);
+    return !restartPending(workload) && hasOnlyCurrentPods(workload) &&
+           base::intAt(workload, "/status/replicas").value_or(0) == wanted &&
+           base::intAt(workload, "/status/readyReplicas").value_or(0) == wanted;
+}
+
+}  // namespace plan
