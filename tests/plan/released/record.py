@@ -1,9 +1,8 @@
 """Records what a release plans for the example applications, for released_test.cpp. Run it in a checkout of that release:
 
-    python3 tests/plan/released/record.py build/dev/tests/bundle/planned-objects tests/plan/released/VERSION
+    /usr/bin/python3 tests/plan/released/record.py build/dev/tests/bundle/planned-objects tests/plan/released/VERSION
 
-Each file has the ScalableApp in its first line, and one planned object in each further line. The files of 0.2 and 0.3 are
-tests/cli/golden/tiers-plan.yaml of those releases in this form."""
+Each file has the ScalableApp in its first line, and one planned object in each further line."""
 import json
 import pathlib
 import subprocess

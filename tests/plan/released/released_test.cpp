@@ -1,15 +1,20 @@
-// An operator upgrade restarts no pod. Today's planner observes what a release planned for the
-// example applications (record.py), and has to leave every pod template as it is.
+// An operator upgrade by itself restarts no server and no program. Today's planner observes what the
+// previous release planned for the example applications (record.py).
 #include <gmock/gmock.h>
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <set>
 
 #include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/image_tag.h"
 #include "plan/default_images.h"
 #include "plan/plan.h"
+#include "plan/restarts/older_servers.h"
+#include "plan/restarts/safety_restart.h"
 #include "plan/stateful/kept_template.h"
 
 namespace {
@@ -54,13 +59,13 @@ class RecordedApp {
         std::string line;
         std::getline(in, line);
         resource = base::parseJson(line).value();
-        resource["status"]["conditions"] = Json::array(
-            {condition("Ready"), condition("LoadBalancerReady"), condition("CDNReady")});
+        resource["status"]["conditions"] = Json::array({condition("Ready")});
         while (std::getline(in, line)) {
             seen_.children.push_back(running(base::parseJson(line).value()));
         }
         seen_.environment.patroniImage = "scalableapp-patroni:next";
         seen_.environment.bucketImage = "scalableapp-bucket:next";
+        seen_.environment.safetyFixes = plan::safetyFixes();
     }
 
     // Applies one plan, and returns the workloads that it changes, adds or no longer wants.
@@ -75,7 +80,7 @@ class RecordedApp {
             }
         }
         EXPECT_FALSE(changed.empty());
-        const auto planned = plan::planApp(app, seen_);
+        planned = plan::planApp(app, seen_);
         for (const auto& [object] : planned.intents) {
             const auto there = std::ranges::find(seen_.children, idOf(object), idOf);
             if (hasPods(object)) {
@@ -118,47 +123,132 @@ class RecordedApp {
         return out;
     }
 
-    void requestRestart(const std::string& workload, const char* value) {
-        const auto there = std::ranges::find(seen_.children, workload, idOf);
-        ASSERT_TRUE(there != seen_.children.end()) << workload;
-        (*there)["metadata"]["annotations"][plan::kRestartRequested] = value;
+    Json& child(const std::string& id) { return *std::ranges::find(seen_.children, id, idOf); }
+
+    std::set<std::string> withoutProxies(std::set<std::string> workloads) {
+        std::erase_if(workloads, [&](const std::string& id) {
+            const auto tier = plan::tierOf(child(id));
+            return tier == "loadBalancer" || tier == "cdn";
+        });
+        return workloads;
+    }
+
+    Json statusCondition(const char* type) const {
+        const auto& all = base::arrayAt(planned.status, "/conditions");
+        const auto found =
+            std::ranges::find(all, type, [](const Json& one) { return textAt(one, "/type"); });
+        return found == all.end() ? Json() : *found;
     }
 
     Json resource;
+    plan::Plan planned;
 
   private:
     plan::Observed seen_{.children = {}, .now = {}, .assumeServing = true};
 };
 
-TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamples) {
+constexpr const char* kEveryTier = RELEASED "/0.8/demo.d-shop.jsonl";
+
+TEST(OperatorUpgrade, HasTheFixturesOfThePreviousRelease) {
+    EXPECT_TRUE(std::filesystem::exists(std::string(RELEASED "/") + plan::kPreviousRelease));
+    auto previous = plan::versionIn(plan::kPreviousRelease);
+    ++previous.back();
+    EXPECT_EQ(plan::seriesText(previous), plan::seriesText(plan::versionIn(base::version())));
+}
+
+TEST(OperatorUpgrade, ChangesNoPodTemplateOfTheExamplesExceptForProxies) {
     int examples = 0;
     for (const auto& file : std::filesystem::recursive_directory_iterator(RELEASED)) {
         if (file.path().extension() != ".jsonl") {
             continue;
         }
         ++examples;
+        SCOPED_TRACE(file.path());
         RecordedApp app(file.path());
         const auto selected = app.selectedWorkloads();
         EXPECT_FALSE(selected.empty());
-        EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path();
-        EXPECT_THAT(app.selectedWorkloads(), testing::IsSupersetOf(selected)) << file.path();
-        EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << file.path() << ", second reconcile";
+        EXPECT_THAT(app.withoutProxies(app.reconcile()), testing::IsEmpty());
+        EXPECT_THAT(app.selectedWorkloads(), testing::IsSupersetOf(selected));
+        EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << "second reconcile";
+        EXPECT_TRUE(app.statusCondition("Paused").is_null());
     }
-    EXPECT_GE(examples, 99);
+    EXPECT_GE(examples, 26);
 }
 
-TEST(OperatorUpgrade, RestartsProxiesOnlyForANewRequest) {
-    for (const std::string release : {"0.2", "0.3", "0.4"}) {
-        for (const char* workload : {"Deployment/shop-lb", "Deployment/shop-edge-z1"}) {
-            RecordedApp app(RELEASED "/" + release + "/proxies.jsonl");
-            app.requestRestart(workload, "true");
-            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
-            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
-            app.requestRestart(workload, "2027-01-01T00:00:00Z");
-            EXPECT_THAT(app.reconcile(), testing::ElementsAre(workload)) << release;
-            EXPECT_THAT(app.reconcile(), testing::IsEmpty()) << release;
-        }
+TEST(OperatorUpgrade, ReplacesProxiesThatKeptAnOlderTemplate) {
+    for (const char* workload : {"Deployment/shop-lb", "Deployment/shop-edge-z1"}) {
+        RecordedApp app(RELEASED "/0.8/proxies.jsonl");
+        app.child(workload)["metadata"]["annotations"]["scalableapp.dev/restart-pending"] = "true";
+        app.child(workload)["spec"]["template"]["metadata"]["annotations"]["old"] = "rule";
+        EXPECT_THAT(app.reconcile(), testing::Contains(workload));
+        EXPECT_FALSE(plan::restartPending(app.child(workload)));
+        app.child(workload)["metadata"]["annotations"][plan::kRestartRequested] = "now";
+        EXPECT_THAT(app.reconcile(), testing::ElementsAre(workload));
+        EXPECT_THAT(app.reconcile(), testing::IsEmpty());
     }
+}
+
+TEST(OperatorUpgrade, FindsTheDatabaseWithoutThisReleasesSafetyFix) {
+    RecordedApp app(kEveryTier);
+    app.reconcile();
+    app.reconcile();
+    EXPECT_THAT(textAt(app.statusCondition("SafetyFixPending"), "/message"),
+                testing::HasSubstr("database"));
+}
+
+// The ways in which the objects show a server from before the previous release.
+TEST(OperatorUpgrade, OnlyObservesOlderServersUntilTheyAreStopped) {
+    using Pointer = Json::json_pointer;
+    const Pointer marks("/metadata/annotations");
+    const std::vector<std::pair<std::string, std::function<void(Json&)>>> ages{
+        {"shop-redis", [&](Json& set) { set[marks]["scalableapp.dev/restart-pending"] = "true"; }},
+        {"shop-rabbitmq", [&](Json& set) { set[marks].erase("scalableapp.dev/template-inputs"); }},
+        {"shop-redis",
+         [&](Json& set) { set[marks]["scalableapp.dev/template-release"] = "0.7.0"; }},
+        {"shop-pg", [](Json& set) {
+             set[Pointer("/spec/template/metadata/annotations")][plan::kBundleAnnotation] = "0.7.0";
+         }}};
+    for (const auto& [name, age] : ages) {
+        SCOPED_TRACE(name);
+        const auto id = "StatefulSet/" + name;
+        RecordedApp app(kEveryTier);
+        app.child(id)[marks]["scalableapp.dev/template-hash"] = "of an older template";
+        app.child(id)["spec"]["template"]["metadata"]["annotations"]["old"] = "script";
+        age(app.child(id));
+        app.reconcile();
+        EXPECT_THAT(app.planned.intents, testing::IsEmpty());
+        EXPECT_THAT(app.planned.removals, testing::IsEmpty());
+        EXPECT_THAT(app.planned.annotations, testing::IsEmpty());
+        EXPECT_THAT(app.planned.commands, testing::IsEmpty());
+        for (const char* type : {"Ready", "Stalled", "Paused"}) {
+            EXPECT_EQ(textAt(app.statusCondition(type), "/reason"), plan::kServersTooOld) << type;
+        }
+        EXPECT_THAT(
+            textAt(app.planned.status, "/rootCause/message"),
+            testing::AllOf(
+                testing::HasSubstr("restart shop -n default --pending"),
+                testing::EndsWith("kubectl scale --replicas=0 -n default statefulset/" + name)));
+
+        app.child(id)["spec"]["replicas"] = 0;
+        app.reconcile();
+        EXPECT_THAT(app.planned.intents, testing::IsEmpty()) << "its pods still run";
+        app.child(id)["status"]["replicas"] = 0;
+        EXPECT_THAT(app.reconcile(), testing::Contains(id));
+        EXPECT_EQ(plan::templateRelease(app.child(id)), base::version());
+        EXPECT_GT(base::intAt(app.child(id), "/spec/replicas"), 0);
+        EXPECT_TRUE(app.statusCondition("Paused").is_null());
+    }
+}
+
+TEST(OperatorUpgrade, FindsAMemberThatAnUnfinishedRestartLeftBehind) {
+    const auto member = [](const char* bundle) {
+        return Json{
+            {"kind", "Pod"},
+            {"metadata",
+             {{"name", "shop-pg-1"}, {"annotations", {{plan::kBundleAnnotation, bundle}}}}}};
+    };
+    EXPECT_THAT(plan::olderServers({member("0.7.0")}), testing::ElementsAre("statefulset/shop-pg"));
+    EXPECT_THAT(plan::olderServers({member("0.8.0"), member("0.10.0")}), testing::IsEmpty());
 }
 
 TEST(OperatorUpgrade, StillAppliesAChangedSpecToEachTier) {
@@ -168,7 +258,8 @@ TEST(OperatorUpgrade, StillAppliesAChangedSpecToEachTier) {
                                          {"database", "StatefulSet/shop-pg"},
                                          {"cache", "StatefulSet/shop-redis"},
                                          {"queue", "StatefulSet/shop-rabbitmq"}}) {
-        RecordedApp app(RELEASED "/0.4/demo.d-shop.jsonl");
+        RecordedApp app(kEveryTier);
+        app.reconcile();
         app.resource["metadata"]["generation"] = 2;
         app.resource["spec"][tier]["overrides"]["nodeSelector"]["pool"] = "new";
         EXPECT_THAT(app.reconcile(), testing::Contains(workload));
