@@ -41,6 +41,7 @@ struct NextRelease {
     static plan::Observed afterFirst() {
         auto first = app(R"({"image":"shop:1"})");
         auto out = seenAfter(first);
+        out.children.push_back(object(plan::planApp(first, out), plan::kReleaseStoreKind));
         auto job = object(plan::planApp(app(R"({"image":"shop:1"})", kMigrates), out), "Job");
         endJob(job, "Complete");
         out.children.push_back(job);
