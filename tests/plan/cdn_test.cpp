@@ -452,7 +452,8 @@ TEST(Cdn, EdgesThatRunAreAskedReadyOrNot) {
         }
         return out;
     };
-    const std::vector<std::string> all{"cdn/epoch/a", "cdn/tally/a", "cdn/origin/0/a"};
+    const std::vector<std::string> all{"cdn/usage/a", "cdn/epoch/a", "cdn/tally/a",
+                                       "cdn/origin/0/a"};
     EXPECT_EQ(ids(), all);
     status["conditions"][0]["status"] = "False";
     EXPECT_EQ(ids(), all) << "it may wait for an origin that nobody else knows of";

@@ -75,16 +75,23 @@ class NewDefaultImages : public testing::Test {
     std::optional<std::chrono::milliseconds> requeueAfter_;
 };
 
-TEST_F(NewDefaultImages, WaitForARestartInEveryTier) {
+TEST_F(NewDefaultImages, ReachProxiesAtOnceAndServersAtTheirRestart) {
     settle({});
     const auto before = templates();
     ASSERT_GE(before.size(), 8U);
     settle(kNextRelease);
     for (const auto& [name, pod] : templates()) {
-        EXPECT_EQ(Json::diff(before.at(name), pod), Json::array()) << name;
+        if (name != "shop-lb" && name != "shop-edge") {
+            EXPECT_EQ(Json::diff(before.at(name), pod), Json::array()) << name;
+        }
     }
-    for (const auto& server : plan::kServers) {
-        EXPECT_THAT(status(), HasSubstr(std::string("--tier ") + server.tier));
+    EXPECT_EQ(imageOf("shop-lb"), "haproxy:3.4.99");
+    EXPECT_EQ(imageOf("shop-edge"), "nginx:1.30.99");
+    for (const std::string tier : {"database", "cache", "queue"}) {
+        EXPECT_THAT(status(), HasSubstr("--tier " + tier));
+    }
+    for (const std::string tier : {"loadBalancer", "cdn"}) {
+        EXPECT_THAT(status(), Not(HasSubstr("--tier " + tier)));
     }
     for (auto& child : seen_.children) {
         child["metadata"]["annotations"][plan::kRestartRequested] = "now";
