@@ -45,6 +45,8 @@ class EarlierMajor : public testing::Test {
 
     void settle(const plan::DefaultImages& images) {
         cluster_.spec(parsed(images, workloads()));
+        // While its only member restarts, only the status tells that the database has run.
+        cluster_.app.remember(cluster_.last.status);
         cluster_.settle();
     }
 
