@@ -9,7 +9,7 @@ from member_lab import MEMBER, Member, MemberLab, main, planned_members
 # The main thread stops in the middle of its next cycle once the file `hang` exists.
 HANGS = """
 import os, threading
-from patroni.ha import Ha
+from scalableapp.wiring import Ha
 def load_or_hang(ha, load=Ha.load_cluster_from_dcs):
     if os.path.exists("hang") and threading.current_thread() is threading.main_thread():
         os.rename("hang", "hangs")
