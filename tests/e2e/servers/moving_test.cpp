@@ -12,7 +12,8 @@ using testing::HasSubstr;
 
 constexpr const char* kSmallRequests = "resources: {requests: {cpu: 50m, memory: 64Mi}}";
 
-// A server that the operator does not run, with a login that is no superuser.
+// A server that the operator does not run, with a login that is no superuser. It has the default
+// version, because 18.6 cannot load a schema of 17.12 (docs/database.md#image-and-pods).
 constexpr const char* kSource = R"yaml(apiVersion: v1
 kind: Pod
 metadata: {name: source, labels: {name: source}}
@@ -21,7 +22,7 @@ spec:
   securityContext: {runAsNonRoot: true, runAsUser: 999, seccompProfile: {type: RuntimeDefault}}
   containers:
   - name: postgres
-    image: postgres:17
+    image: postgres:18
     imagePullPolicy: IfNotPresent
     securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
     env: [{name: PGHOST, value: /tmp}, {name: PGDATA, value: /tmp/data}]
