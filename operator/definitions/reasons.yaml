@@ -170,6 +170,7 @@ sections:
       ImportBlocked: "The import cannot continue."
       Imported: "The cutover is complete."
       Cancelled: "The import was cancelled."
+      UpgradeNotConfirmed: ["A [major upgrade](moving.md#major-upgrade) still keeps the old data, because the spec names neither `upgradeTo` nor an image.", "name the new image to confirm it, or go back"]
       UpgradeRefused: "`upgradeTo` is lower than the data's version and no old data is kept, or the last upgrade is not confirmed. Nothing has changed."
       UpgradeFailed: "The database runs the old version with all its data. The Job's log has the output of `pg_upgrade` for an hour."
   - title: Backups

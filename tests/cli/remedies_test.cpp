@@ -179,6 +179,8 @@ TEST(Remedies, EveryCauseOfThePlannerHasOne) {
                                 "RemovalPending",
                                 "ProgramsOnRestoredData",
                                 "RestartOverdue",
+                                "SafetyRestartFailed",
+                                "UpgradeNotConfirmed",
                                 "DataDamaged",
                                 "SoundBackupKept",
                                 "ExpiryFailed",

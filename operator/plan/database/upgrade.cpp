@@ -18,6 +18,7 @@
 #include "plan/database/upgrade_job.h"
 #include "plan/database/upgrade_order.h"
 #include "plan/release/migrated.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -386,13 +387,14 @@ void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& vi
     }
 }
 
-// Reverting the whole change removes `upgradeTo` too, and must not delete the way back.
+// Reverting the whole change removes `upgradeTo` too, and must not delete the way back. So only a
+// spec that names the new image confirms.
 int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
     const auto* primary = cluster.primary();
-    if (db.spec.upgradeTo || db.spec.keepsImage || first == nullptr || primary == nullptr ||
-        !first->tags.keptMajor || versionsDiffer(db.app)) {
+    if (db.spec.upgradeTo || hasDefaultImage(db.app, "database") || first == nullptr ||
+        primary == nullptr || !first->tags.keptMajor || versionsDiffer(db.app)) {
         return 0;
     }
     const auto view = observeSet(databaseSet(db), observed);
@@ -435,6 +437,17 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
             {.reason = "WayBackClosed",
              .message = closedWayBack(*lacking, upgrade.keptMajor) +
                         ": remove `database.upgradeTo` to delete what the others keep"});
+    }
+    if (!to && upgrade.keptMajor > 0 && hasDefaultImage(db.app, "database") &&
+        !db.spec.keepsImage && clusterWithKeptData(db.app) == db.number) {
+        const auto kept = std::to_string(upgrade.keptMajor);
+        out.warnings.push_back(
+            {.reason = "UpgradeNotConfirmed",
+             .message = "the data of PostgreSQL " + kept +
+                        " is still kept: to delete it, set `database.image` to " + db.spec.image +
+                        " until `keptMajorVersion` has left the status; to go back, set "
+                        "`database.upgradeTo` to " +
+                        kept + ", with an image of that version"});
     }
     if (!upgrade.progress && !upgrade.refusal && (!to || *to == upgrade.major)) {
         return;

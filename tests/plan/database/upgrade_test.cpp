@@ -26,7 +26,8 @@ class Upgrade : public testing::Test {
         for (auto& member : members) {
             member.condition.tags = tags_;
         }
-        auto seen = running(app(specOf(runs_, 0)), members);
+        auto seen =
+            running(app(membersHaveDefaultImage_ ? R"({"backup":{}})" : specOf(runs_, 0)), members);
         seen.children.insert(seen.children.end(), jobs_.begin(), jobs_.end());
         auto spec = app(spec_);
         spec.remember(last_.status);
@@ -62,6 +63,7 @@ class Upgrade : public testing::Test {
     std::string duties() const { return textAt(settingsSent(last_), "/scalableapp"); }
 
     int runs_ = 15;
+    bool membersHaveDefaultImage_ = false;
     std::string tags_ = R"({"major":15})";
     std::string spec_ = specOf(17, 17);
     std::vector<Member> members_{{"leader"}, {"sync_standby"}, {"replica"}};
@@ -209,6 +211,19 @@ TEST_F(Upgrade, ARevertToTheDefaultImageKeepsTheMembersAndTheWayBack) {
     EXPECT_EQ(state(), " postgres:19 3");
     EXPECT_THAT(duties(), Not(HasSubstr("confirmedMajor")));
     EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("to go back"));
+}
+
+TEST_F(Upgrade, ARevertKeepsTheWayBackAlsoIfTheNewVersionIsTheDefault) {
+    runs_ = 18;
+    tags_ = R"({"major":18,"keptMajor":17})";
+    spec_ = R"({"backup":{}})";
+    membersHaveDefaultImage_ = true;
+    settle();
+    EXPECT_THAT(duties(), Not(HasSubstr("confirmedMajor")));
+    EXPECT_THAT(last_.status["warnings"].dump(), HasSubstr("UpgradeNotConfirmed"));
+    spec_ = Json{{"backup", Json::object()}, {"image", api::kPostgresImage}}.dump();
+    settle();
+    EXPECT_THAT(duties(), HasSubstr("confirmedMajor"));
 }
 
 // A single member that has run on `image` while that was the default.
