@@ -58,6 +58,14 @@ TEST_F(UpgradeChecks, NameOlderServersAndStoredDefaultImages) {
                                           HasSubstr(R"("path":"/spec/cdn/image")")));
 }
 
+TEST_F(UpgradeChecks, NameAMemberThatAnUnfinishedRestartLeftBehind) {
+    serveApp(R"({"metadata": {"name": "shop"}, "spec": {}})");
+    cluster_.answer("/api/v1/pods", {{200, listed("v1", "Pod", R"({"metadata": {
+        "name": "shop-pg-1", "annotations": {"scalableapp.dev/bundle-of": "0.7.0"},
+        "labels": {"scalableapp.dev/app": "shop"}}})")}});
+    EXPECT_THAT(checked(), HasSubstr("statefulset/shop-pg"));
+}
+
 TEST_F(UpgradeChecks, SayWhenTheyCouldNotLook) {
     serveApp(R"({"metadata": {"name": "shop"}, "spec": {}})");
     cluster_.answer(kAllStatefulSets, {{403, {}}});

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "plan/common/annotations.h"
 #include "plan/common/image_tag.h"
 #include "plan/objects.h"
 #include "plan/simulation.h"
@@ -22,17 +23,17 @@ using testing::IsEmpty;
 // An application whose servers the previous release made, just after the operator's upgrade.
 class SafetyRestart : public testing::Test {
   protected:
-    SafetyRestart()
-        : cluster_(plan_test::app(R"({"image":"shop:1"})",
-                                  R"({"database":{"replicas":1,"pooler":{}},"bucket":{}})")) {
+    explicit SafetyRestart(
+        const char* spec = R"({"database":{"replicas":1,"pooler":{}},"bucket":{}})")
+        : cluster_(plan_test::app(R"({"image":"shop:1"})", spec)) {
         auto& environment = cluster_.seen.environment;
         environment.patroniImage = "patroni:old";
         environment.bucketImage = "bucket:old";
         settle();
         EXPECT_EQ(plan_test::condition(cluster_.last, "Ready")->status, api::kTrue);
         for (auto& child : cluster_.seen.children) {
-            if (auto& marks = child["metadata"]["annotations"]; marks.contains(kRelease)) {
-                marks[kRelease] = "0.8.0";
+            if (const auto hash = plan::annotationOf(child, kHash); !hash.empty()) {
+                child["metadata"]["annotations"][kHash] = "0.8.0" + hash.substr(hash.find('/'));
             }
         }
         environment.patroniImage = "patroni:new";
@@ -87,7 +88,7 @@ class SafetyRestart : public testing::Test {
         return out;
     }
 
-    static constexpr const char* kRelease = "scalableapp.dev/template-release";
+    static constexpr const char* kHash = "scalableapp.dev/template-hash";
     plan_test::Simulation cluster_;
     std::vector<std::string> requests_;
 };
@@ -176,6 +177,10 @@ TEST_F(SafetyRestart, WaitsForAnOperationAndForAJobOfTheOperator) {
     };
     database.state.operations = {{{"kind", "Move"}, {"step", "Copying"}}};
     EXPECT_THAT(decision(), HasSubstr("waits while the operation Move is running"));
+    database.state.operations.clear();
+    database.state.summary["clusters"][0]["backup"]["running"] = true;
+    EXPECT_THAT(decision(), HasSubstr("waits while a backup is running"));
+    database.state.summary.clear();
     database.state.operations = {{{"kind", "Switchover"}, {"step", "Succeeded"}}};
     EXPECT_THAT(decision(), HasSubstr("restarting"));
     seen.children.push_back(
@@ -221,6 +226,28 @@ TEST_F(SafetyRestart, HasFailedIfTheNewTemplateIsNeverAccepted) {
         api::removeCondition(cluster_.app.conditions, "Stalled");
         cluster_.pass(std::chrono::seconds(cluster_.app.progressDeadlineSeconds));
     }
+}
+
+class SafetyRestartWithBackups : public SafetyRestart {
+  protected:
+    SafetyRestartWithBackups() : SafetyRestart(R"({"database":{"replicas":1,"backup":{}}})") {}
+};
+
+TEST_F(SafetyRestartWithBackups, KeepsItsTurnUntilABrokenArchiveWouldShow) {
+    turn(RestartTurn::Granted);
+    EXPECT_THAT(message(), HasSubstr("watching the WAL archive"));
+    cluster_.pass(std::chrono::minutes(2));
+    settle();
+    EXPECT_EQ(reason(), "");
+}
+
+TEST_F(SafetyRestartWithBackups, HasFailedIfTheBackupPodDoesNotReturn) {
+    cluster_.holdNewPods("backup");
+    turn(RestartTurn::Granted);
+    EXPECT_THAT(requests_, ElementsAre("shop-pg"));
+    cluster_.pass(std::chrono::seconds(cluster_.app.progressDeadlineSeconds));
+    settle();
+    EXPECT_EQ(reason(), plan::kSafetyRestartFailed);
 }
 
 TEST(SafetyFixes, NameServerTiersAndReleasesThatCanLackThem) {

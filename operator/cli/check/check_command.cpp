@@ -19,6 +19,7 @@
 #include "cli/check/upgrade_checks.h"
 #include "cli/common/lookup.h"
 #include "cli/status/out_of_date.h"
+#include "plan/database/names.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -206,12 +207,13 @@ void askForUpgrade(kube::Client& client, Questions& ask) {
     const kube::ResourceType statefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
     std::vector<base::Json> apps;
     std::vector<base::Json> workloads;
-    for (const auto& type : {reconcile::scalableApps(), statefulSets, kDeployments}) {
+    for (const auto& type : {reconcile::scalableApps(), statefulSets, kDeployments, chaos::kPods}) {
         const bool isApp = type.kind == api::kKind;
         if (ask.error || (!isApp && apps.empty())) {
             return;
         }
-        const auto found = client.list(type, {.labelSelector = isApp ? "" : api::kAppLabel}, {});
+        const char* selector = type.kind == "Pod" ? plan::kPatroniLabel : api::kAppLabel;
+        const auto found = client.list(type, {.labelSelector = isApp ? "" : selector}, {});
         if (!found) {
             if (!found.error().is(kube::ErrorKind::NotFound)) {
                 ask.add({Verdict::Warning, "not checked: whether the applications can be upgraded",

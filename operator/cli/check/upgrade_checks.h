@@ -11,7 +11,7 @@
 namespace cli {
 
 // Returns a check for each obstacle of each application, or one good check if there is none.
-// `workloads`: the StatefulSets and Deployments of all applications.
+// `workloads`: the StatefulSets, Deployments and database pods of all applications.
 std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
                                  const std::vector<base::Json>& workloads);
 

@@ -55,6 +55,14 @@ Json containerOf(const ScalableApp& app, const BundlePod& pod) {
     return out;
 }
 
+// Returns the members' StatefulSet. Null: there is none, or it is about to get the newest bundle.
+const Json* membersWithLastingBundle(const Cluster& db, const Observed& observed) {
+    const auto* members = findChild(observed, "StatefulSet", db.name());
+    const bool isReplaced = members != nullptr && isScaledToZero(*members) &&
+                            !isManageableRelease(templateRelease(*members));
+    return isReplaced ? nullptr : members;
+}
+
 }  // namespace
 
 void mountSecrets(const std::vector<SecretMount>& mounts, Json& pod) {
@@ -115,8 +123,13 @@ std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& s
     return out;
 }
 
+std::string bundleRelease(const Cluster& db, const Observed& observed) {
+    const auto* members = membersWithLastingBundle(db, observed);
+    return members == nullptr ? base::version() : templateRelease(*members);
+}
+
 std::string bundleImage(const Cluster& db, const Observed& observed) {
-    if (const auto* members = findChild(observed, "StatefulSet", db.name())) {
+    if (const auto* members = membersWithLastingBundle(db, observed)) {
         for (const auto& container :
              base::arrayAt(*members, "/spec/template/spec/initContainers")) {
             if (base::viewAt(container, "/name") == kInstallContainer) {

@@ -53,6 +53,8 @@ std::vector<std::string> internalTlsNamesOf(const api::ScalableApp& app,
 
 // The image that the members have, because both ends of pgBackRest must have the same version.
 std::string bundleImage(const Cluster& db, const Observed& observed);
+// The release that bundleImage() belongs to.
+std::string bundleRelease(const Cluster& db, const Observed& observed);
 
 // The `settings` of the bundlePod() that is this workload's template; empty if it has none.
 base::Json bundleSettingsOf(const base::Json& workload);

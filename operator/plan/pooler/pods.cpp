@@ -149,9 +149,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     addExporterInput(app, inputs);
     const auto* running = findChild(observed, "Deployment", poolerName(app));
     // A pooler runs the members' bundle, so it has a release's fixes only after they do.
-    const auto* members = findChild(observed, "StatefulSet", clusterOf(app).name());
     return withKeptTemplate(std::move(out), running, inputs,
-                            members == nullptr ? base::version() : templateRelease(*members));
+                            bundleRelease(clusterOf(app), observed));
 }
 
 }  // namespace plan

@@ -6,6 +6,7 @@
 #include "base/json.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/database/names.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/tier.h"
 
@@ -22,13 +23,22 @@ bool belongsToServerTier(const base::Json& child) {
 }  // namespace
 
 std::set<std::string> olderServers(const std::vector<base::Json>& children) {
+    const auto isOlder = [](const base::Json& workload) {
+        return !isScaledToZero(workload) && !isManageableRelease(templateRelease(workload));
+    };
+    // A pooler runs its members' bundle, which 0.8 does not record on the pooler.
+    const bool hasOlderMembers = std::ranges::any_of(children, [&](const base::Json& child) {
+        return base::viewAt(child, "/kind") == "StatefulSet" && tierOf(child) == kDatabaseTier &&
+               isOlder(child);
+    });
     std::set<std::string> out;
     for (const auto& child : children) {
         const auto kind = base::viewAt(child, "/kind");
-        if ((kind == "StatefulSet" || kind == "Deployment") && !isScaledToZero(child) &&
-            !isManageableRelease(templateRelease(child)) && belongsToServerTier(child)) {
-            out.insert((kind == "Deployment" ? "deployment/" : "statefulset/") +
-                       base::textAt(child, "/metadata/name"));
+        if (kind == "StatefulSet" && isOlder(child) && belongsToServerTier(child)) {
+            out.insert("statefulset/" + base::textAt(child, "/metadata/name"));
+        } else if (kind == "Deployment" && (hasOlderMembers || isOlder(child)) &&
+                   belongsToServerTier(child)) {
+            out.insert("deployment/" + base::textAt(child, "/metadata/name"));
         } else if (kind == "Pod") {
             // A restart that the previous release began may have left members with an older bundle.
             const auto bundle = annotationOf(child, kBundleAnnotation);

@@ -38,10 +38,23 @@ constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const ch
 // The conditions that protect the data, and do not affect Ready. None may be False before a restart,
 // or after it.
 constexpr std::array kRedundancyConditions{"ReplicationHealthy", "ShardsReplicated",
-                                           "ArchiveHealthy"};
+                                           "ArchiveHealthy", "ShardsBackedUp"};
+
+// A broken archive shows only once WAL has waited for 90 s, so the turn lasts longer than that.
+constexpr std::chrono::seconds kArchiveTrial{120};
 
 bool isServerReport(const TierReport& report) {
     return report.tier->pods && report.tier->pods->role == PodRole::Server;
+}
+
+bool hasRunningBackup(const TierReport& report) {
+    const auto& summary = report.state.summary;
+    if (report.tier->name == std::string_view(kBackupTier)) {
+        return summary.contains("running") || base::at(summary, "/files/running") != nullptr;
+    }
+    return std::ranges::any_of(base::arrayAt(summary, "/clusters"), [](const Json& cluster) {
+        return base::at(cluster, "/backup/running") != nullptr;
+    });
 }
 
 // A tier that lacks a safety fix.
@@ -72,6 +85,10 @@ class SafetyRestart {
             follow(requested);
         } else if (const auto unfixed = unfixedTiers(); !unfixed.empty()) {
             awaitOrRequest(unfixed);
+        } else if (was(kSafetyRestartRunning) && archiveIsOnTrial(requested)) {
+            out_.requeueAfter = std::chrono::seconds(10);
+            record(kSafetyRestartRunning,
+                   "restarted for a safety fix, and watching the WAL archive");
         } else {
             api::removeCondition(conditions_, kSafetyFixPending);
             if (isUnderWay) {
@@ -152,6 +169,28 @@ class SafetyRestart {
         return nullptr;
     }
 
+    // The backup pods restart with their members. They affect no condition at once, not even Ready.
+    bool backupPodsAreReady() const {
+        return std::ranges::all_of(observed_.children, [](const Json& child) {
+            const auto tier = tierOf(child);
+            return base::viewAt(child, "/kind") != "StatefulSet" || restartPending(child) ||
+                   (tier != kBackupTier && tier != kShardingTier) || hasFinishedRestart(child);
+        });
+    }
+
+    bool archiveIsOnTrial(const std::vector<const Json*>& requested) const {
+        const auto isNew = [&](const Json* child) {
+            base::WallTime created;
+            return base::viewAt(*child, "/kind") == "Pod" &&
+                   base::parseTime(base::textAt(*child, "/metadata/creationTimestamp"), created) &&
+                   observed_.now < created + kArchiveTrial;
+        };
+        return api::findCondition(conditions_, "ArchiveHealthy") != nullptr &&
+               std::ranges::any_of(requested, [&](const Json* workload) {
+                   return std::ranges::any_of(childrenOf(observed_, tierOf(*workload)), isNew);
+               });
+    }
+
     // Ready is not required, so that one team's broken release does not hold up every other team.
     bool hasRecovered(const std::vector<const Json*>& requested) const {
         const auto works = [](const TierReport& report) {
@@ -166,21 +205,21 @@ class SafetyRestart {
         };
         return std::ranges::all_of(requested,
                                    [](const Json* one) { return hasFinishedRestart(*one); }) &&
-               lostRedundancy() == nullptr &&
+               lostRedundancy() == nullptr && backupPodsAreReady() &&
                (having("Ready", api::kTrue) != nullptr || std::ranges::all_of(reports_, works));
     }
 
-    // The planner's Stalled misses lost redundancy, and a template that the API server refuses.
+    // The planner's Stalled misses what does not affect Ready, and a template that the API server
+    // refuses.
     bool isOverdue(const std::vector<const Json*>& requested) const {
-        const bool isUnapplied =
-            std::ranges::any_of(requested, [](const Json* one) { return restartPending(*one); });
-        const auto* bad = isUnapplied ? having("Ready", api::kFalse) : nullptr;
-        if (bad == nullptr && having("Ready", api::kTrue) != nullptr) {
-            bad = lostRedundancy();
-        }
-        base::WallTime since;
-        return bad != nullptr && base::parseTime(bad->lastTransitionTime, since) &&
-               observed_.now >= since + std::chrono::seconds(app_.progressDeadlineSeconds);
+        const auto* ready = api::findCondition(conditions_, "Ready");
+        auto since = began_;
+        base::parseTime(ready->lastTransitionTime, since);
+        return (ready->status == api::kTrue ||
+                std::ranges::any_of(requested,
+                                    [](const Json* one) { return restartPending(*one); })) &&
+               observed_.now >=
+                   std::max(since, began_) + std::chrono::seconds(app_.progressDeadlineSeconds);
     }
 
     void follow(const std::vector<const Json*>& requested) {
@@ -217,9 +256,11 @@ class SafetyRestart {
         if (const auto* lost = lostRedundancy()) {
             return lost->type + " is False";
         }
+        if (!backupPodsAreReady()) {
+            return "a backup pod is not ready";
+        }
         for (const auto& report : reports_) {
-            if (report.tier->name == std::string_view(kBackupTier) &&
-                report.state.summary.contains("running")) {
+            if (hasRunningBackup(report)) {
                 return "a backup is running";
             }
             for (const auto& operation : report.state.operations) {

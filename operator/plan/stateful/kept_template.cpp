@@ -13,14 +13,13 @@ namespace {
 
 using base::Json;
 
-// On the workload: hashes of the inputs and of the template as the operator rendered it.
+// On the workload: hashes of the inputs and of the template as the operator rendered it. The second
+// begins with "RELEASE/", because 0.8 preserves that value after a rollback, and drops unknown ones.
 constexpr const char* kInputsHash = "scalableapp.dev/template-inputs";
 constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
 // On the workload: the spec chose its image, so a return to the default is a change of the spec.
 constexpr const char* kNamedImage = "scalableapp.dev/named-image";
-// On the workload: the value of templateRelease().
-constexpr const char* kTemplateRelease = "scalableapp.dev/template-release";
 // On the template: the request that it answers.
 constexpr const char* kRestartedAt = "scalableapp.dev/restarted-at";
 
@@ -60,6 +59,19 @@ std::string templateAnnotation(const Json& workload, const char* annotation) {
 
 std::string answeredRequest(const Json& workload) {
     return templateAnnotation(workload, kRestartedAt);
+}
+
+struct RecordedTemplate {
+    std::string release;  // empty: 0.8 or an earlier release wrote the record
+    std::string hash;
+};
+
+RecordedTemplate recordedTemplate(const Json& workload) {
+    const auto text = annotationOf(workload, kTemplateHash);
+    const size_t slash = text.find('/');
+    return slash == std::string::npos
+               ? RecordedTemplate{"", text}
+               : RecordedTemplate{text.substr(0, slash), text.substr(slash + 1)};
 }
 
 struct ImageInput {
@@ -168,19 +180,20 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
     const std::string inputsHash = intentHash(given);
     const std::string templateHash = intentHash(set["spec"]["template"]);
     set["metadata"]["annotations"][kInputsHash] = inputsHash;
-    set["metadata"]["annotations"][kTemplateHash] = templateHash;
-    set["metadata"]["annotations"][kTemplateRelease] = release;
+    set["metadata"]["annotations"][kTemplateHash] = release + "/" + templateHash;
     if (hasImage && !imageIsDefault) {
         set["metadata"]["annotations"][kNamedImage] = "true";
     }
     recordImageInputs(set, given);
 
-    if (kept == nullptr || annotationOf(*running, kTemplateHash) == templateHash ||
+    if (kept == nullptr || recordedTemplate(*running).hash == templateHash ||
         answeredRequest(set) != answeredRequest(*running)) {
         return set;
     }
     const auto releaseBefore = templateRelease(*running);
-    if (!isManageableRelease(releaseBefore) && isScaledToZero(*running)) {
+    // A stopped pooler may still name a bundle that its members no longer have.
+    if (isScaledToZero(*running) &&
+        (!isManageableRelease(releaseBefore) || base::viewAt(set, "/kind") == "Deployment")) {
         return set;
     }
     const std::string inputsBefore = annotationOf(*running, kInputsHash);
@@ -194,9 +207,7 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
     auto& annotations = set["metadata"]["annotations"];
     annotations[kInputsHash] = intentHash(inForce);
     annotations[kPending] = "true";
-    // Both describe the template in force, so a downgrade finds nothing pending.
-    annotations[kTemplateHash] = annotationOf(*running, kTemplateHash);
-    annotations[kTemplateRelease] = releaseBefore;
+    annotations[kTemplateHash] = releaseBefore + "/" + recordedTemplate(*running).hash;
     return set;
 }
 
@@ -213,8 +224,8 @@ bool restartPending(const Json& set) {
 }
 
 std::string templateRelease(const Json& workload) {
-    for (auto recorded : {annotationOf(workload, kTemplateRelease),
-                          templateAnnotation(workload, kBundleAnnotation)}) {
+    for (auto recorded :
+         {recordedTemplate(workload).release, templateAnnotation(workload, kBundleAnnotation)}) {
         if (!recorded.empty()) {
             return recorded;
         }

@@ -147,6 +147,8 @@ class PreviousRelease : public DatabaseTest {
         }));
     }
 
+    static std::string withEveryTier(const std::string& version);
+
     std::string safetyStep() const {
         return base::textAt(condition("shop", "SafetyFixPending"), "/reason");
     }
@@ -194,7 +196,7 @@ class PreviousRelease : public DatabaseTest {
     bool needsUpgrade_ = false;
 };
 
-std::string withEveryTier(const std::string& version) {
+std::string PreviousRelease::withEveryTier(const std::string& version) {
     return appYaml("shop", "replicas: 2") + "  env: [{name: APP_VERSION, value: " + version + R"(}]
   runAsUser: 1000
   loadBalancer: {algorithm: RoundRobin}

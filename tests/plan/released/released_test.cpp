@@ -204,7 +204,7 @@ TEST(OperatorUpgrade, OnlyObservesOlderServersUntilTheyAreStopped) {
         {"shop-redis", [&](Json& set) { set[marks]["scalableapp.dev/restart-pending"] = "true"; }},
         {"shop-rabbitmq", [&](Json& set) { set[marks].erase("scalableapp.dev/template-inputs"); }},
         {"shop-redis",
-         [&](Json& set) { set[marks]["scalableapp.dev/template-release"] = "0.7.0"; }},
+         [&](Json& set) { set[marks]["scalableapp.dev/template-hash"] = "0.7.0/older"; }},
         {"shop-pg", [](Json& set) {
              set[Pointer("/spec/template/metadata/annotations")][plan::kBundleAnnotation] = "0.7.0";
          }}};
@@ -237,6 +237,41 @@ TEST(OperatorUpgrade, OnlyObservesOlderServersUntilTheyAreStopped) {
         EXPECT_EQ(plan::templateRelease(app.child(id)), base::version());
         EXPECT_GT(base::intAt(app.child(id), "/spec/replicas"), 0);
         EXPECT_TRUE(app.statusCondition("Paused").is_null());
+    }
+}
+
+// 0.8 marks each template of this release as pending, and preserves only its hash.
+TEST(OperatorUpgrade, CanBeRepeatedAfterARollback) {
+    RecordedApp app(RELEASED "/0.8/stages-11-sharding.jsonl");
+    app.reconcile();
+    for (const char* id : {"Deployment/shop-pooler", "StatefulSet/shop-redis"}) {
+        auto& marks = app.child(id)["metadata"]["annotations"];
+        marks = {{"scalableapp.dev/template-hash", marks.at("scalableapp.dev/template-hash")},
+                 {"scalableapp.dev/template-inputs", marks.at("scalableapp.dev/template-inputs")},
+                 {"scalableapp.dev/restart-pending", "true"}};
+    }
+    EXPECT_THAT(app.reconcile(), testing::IsEmpty());
+    EXPECT_TRUE(app.statusCondition("Paused").is_null());
+}
+
+TEST(OperatorUpgrade, StartsAnOlderDatabaseAndItsPoolerWithTheNewBundle) {
+    RecordedApp app(RELEASED "/0.8/stages-11-sharding.jsonl");
+    auto& members = app.child("StatefulSet/shop-pg");
+    members["spec"]["template"]["metadata"]["annotations"][plan::kBundleAnnotation] = "0.7.0";
+    app.reconcile();
+    EXPECT_THAT(textAt(app.planned.status, "/rootCause/message"),
+                testing::EndsWith("deployment/shop-pooler statefulset/shop-pg"));
+    const auto stopped = {"Deployment/shop-pooler", "StatefulSet/shop-pg"};
+    for (const char* id : stopped) {
+        app.child(id)["spec"]["replicas"] = 0;
+        app.child(id)["status"]["replicas"] = 0;
+    }
+    app.reconcile();
+    app.reconcile();
+    EXPECT_TRUE(app.statusCondition("Paused").is_null());
+    for (const char* id : stopped) {
+        EXPECT_THAT(app.child(id)["spec"].dump(), testing::HasSubstr("patroni:next")) << id;
+        EXPECT_FALSE(plan::restartPending(app.child(id))) << id;
     }
 }
 
