@@ -2451,7 +2451,7 @@ spec:
                     - PostgreSQL
                     default: PostgreSQL
                   image:
-                    description: "Container image with the binaries of PostgreSQL 14 or later. Default: `postgres:17.12`."
+                    description: "Container image with the binaries of PostgreSQL 14 or later. Default: `postgres:18.7`."
                     type: string
                     minLength: 1
                     maxLength: 512
@@ -3740,7 +3740,7 @@ spec:
                     - Redis
                     default: Redis
                   image:
-                    description: "Container image with Redis 7 or later and a shell. Default: `redis:7.4.12`."
+                    description: "Container image with Redis 7 or later and a shell. Default: `redis:8.8.0`."
                     type: string
                     minLength: 1
                     maxLength: 512

@@ -16,7 +16,7 @@ namespace api {
 
 inline constexpr const char* kHaproxyImage = "haproxy:3.4.7";
 inline constexpr const char* kNginxImage = "nginx:1.30.6";
-inline constexpr const char* kPostgresImage = "postgres:18.6";
+inline constexpr const char* kPostgresImage = "postgres:18.7";
 inline constexpr const char* kRedisImage = "redis:8.8.0";
 inline constexpr const char* kRabbitmqImage = "rabbitmq:4.3.6";
 
