@@ -4,10 +4,10 @@
 #include <iterator>
 
 #include "plan/common/requeue.h"
+#include "plan/older_servers.h"
+#include "plan/pending_restarts.h"
 #include "plan/release/candidate.h"
-#include "plan/restarts/older_servers.h"
-#include "plan/restarts/pending.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 #include "plan/stage.h"
 #include "plan/wiring.h"
 

@@ -31,7 +31,7 @@ struct GatewaySettings {
     bool routeTimeouts = false;  // a controller without them refuses the whole route
 };
 
-// A change of a tier's pods that prevents a wrong result, a loss or a leak (restarts/safety_fixes.cpp).
+// A change of a tier's pods that prevents a wrong result, a loss or a leak (safety_fixes.cpp).
 struct SafetyFix {
     std::string tier;
     std::string release;  // the first version that has the fix

@@ -6,8 +6,8 @@
 #include <mutex>
 
 #include "api/labels.h"
-#include "plan/restarts/safety_restart.h"
 #include "plan/routing.h"
+#include "plan/safety_restart.h"
 #include "reconcile/heartbeats.h"
 #include "reconcile/password_salt.h"
 #include "reconcile/resources.h"

@@ -4,7 +4,7 @@
 
 #include "api/object.h"
 #include "base/json.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 
 namespace reconcile {
 namespace {

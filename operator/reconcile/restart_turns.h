@@ -1,4 +1,4 @@
-// Decides which applications may restart for a safety fix (plan/restarts/safety_restart.h): a few at
+// Decides which applications may restart for a safety fix (plan/safety_restart.h): a few at
 // a time, and none while the restart of one has failed.
 //
 //   for (const auto& app : turns.update(key, reason)) { enqueue(app); }

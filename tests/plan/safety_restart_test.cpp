@@ -1,5 +1,5 @@
 // Servers and poolers restart by themselves for a safety fix, and for nothing else.
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -8,7 +8,7 @@
 #include <random>
 
 #include "base/json.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 
 namespace {
 

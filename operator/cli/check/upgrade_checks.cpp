@@ -9,7 +9,7 @@
 #include "api/labels.h"
 #include "base/json.h"
 #include "kube/object.h"
-#include "plan/restarts/older_servers.h"
+#include "plan/older_servers.h"
 #include "plan/stateful/kept_template.h"
 
 namespace cli {

@@ -12,7 +12,7 @@
 #include "cli/common/lookup.h"
 #include "cli/common/tier_lists.h"
 #include "cli/release/restart_pending.h"
-#include "plan/restarts/older_servers.h"
+#include "plan/older_servers.h"
 #include "plan/stateful/kept_template.h"
 
 namespace cli {

@@ -17,7 +17,7 @@
 #include "cli/common/tier_lists.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 #include "plan/stateful/kept_template.h"
 #include "reconcile/resources.h"
 

@@ -32,7 +32,6 @@ inline constexpr const char* kPatroniUser = "operator";
 inline constexpr const char* kPromoteAnnotation = "scalableapp.dev/promote";
 inline constexpr const char* kAcceptDataLoss = "accept-data-loss";
 
-
 inline constexpr const char* kPostgresContainer = "postgres";
 inline constexpr const char* kInstallContainer = "patroni";  // the init container
 

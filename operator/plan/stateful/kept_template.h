@@ -1,7 +1,7 @@
 // Keeps the pod template of running servers and poolers across operator upgrades. A new limit, probe
 // or script of the operator must not restart every database in the cluster at once. So a workload
 // gets the current template only when the spec changes its pods, or when a restart is requested: by
-// `kubectl scalableapp restart --tier`, or for a safety fix (restarts/safety_restart.h).
+// `kubectl scalableapp restart --tier`, or for a safety fix (safety_restart.h).
 //
 //   Json inputs = plan::templateInputs(queue.image, queue.resources, queue.overrides);
 //   inputs["replicas"] = queue.replicas;   // the brokers' list of peers depends on it

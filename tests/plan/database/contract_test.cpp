@@ -248,7 +248,7 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     written_["member-masking"] = member();
 
     tags_ = {{"major", 17}, {"keptMajor", 15}};
-    start(R"("import": {"secretName": "source"})");
+    start(R"("import": {"secretName": "source"}, "image": "postgres:17")");
     written_["member-import"] = member();
     tags_ = {{"major", 15}};
     start(R"("backup": {}, "image": "postgres:15")");

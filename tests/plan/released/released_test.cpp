@@ -12,9 +12,9 @@
 #include "plan/common/children.h"
 #include "plan/common/image_tag.h"
 #include "plan/default_images.h"
+#include "plan/older_servers.h"
 #include "plan/plan.h"
-#include "plan/restarts/older_servers.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 #include "plan/stateful/kept_template.h"
 
 namespace {

@@ -1,4 +1,4 @@
-#include "plan/restarts/older_servers.h"
+#include "plan/older_servers.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>

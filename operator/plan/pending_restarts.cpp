@@ -1,4 +1,4 @@
-#include "plan/restarts/pending.h"
+#include "plan/pending_restarts.h"
 
 #include <boost/algorithm/string/join.hpp>
 

@@ -1,4 +1,4 @@
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 
 #include <algorithm>
 #include <array>
@@ -15,7 +15,6 @@
 #include "plan/database/names.h"
 #include "plan/stateful/kept_template.h"
 #include "plan/stateful/operation.h"
-#include "plan/status.h"
 
 namespace plan {
 namespace {
@@ -25,7 +24,7 @@ using base::Json;
 // The conditions under which a Ready application is too weak or too busy for a restart.
 constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const char*>>({
     {"Ready", api::kFalse},
-    {kPaused, api::kTrue},
+    {"Paused", api::kTrue},
     {"ChaosRunning", api::kTrue},
     {"InMaintenance", api::kTrue},
     {"HighErrorRate", api::kTrue},
@@ -228,7 +227,7 @@ class SafetyRestart {
             names.insert(tierOf(*workload));
         }
         if (!was(kSafetyRestartFailed) && having("Stalled", api::kTrue) == nullptr &&
-            having(kPaused, api::kTrue) == nullptr && !isOverdue(requested)) {
+            having("Paused", api::kTrue) == nullptr && !isOverdue(requested)) {
             out_.requeueAfter = std::chrono::seconds(30);
             record(kSafetyRestartRunning,
                    "restarting for a safety fix: " + boost::algorithm::join(names, ", "));

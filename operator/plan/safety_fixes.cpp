@@ -1,5 +1,5 @@
 #include "plan/database/names.h"
-#include "plan/restarts/safety_restart.h"
+#include "plan/safety_restart.h"
 
 namespace plan {
 

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "api/condition.h"
-#include "plan/restarts/pending.h"
+#include "plan/pending_restarts.h"
 #include "plan/tier.h"
 
 namespace plan {
