@@ -19,7 +19,7 @@ using base::Json;
 using std::to_string;
 
 constexpr int64_t kInApp = -1;  // in the tag; below it: nowhere
-constexpr size_t kLongestName = 63;
+constexpr size_t kLongestItem = 63;
 constexpr size_t kLongestMessage = 400;
 constexpr size_t kMostDatabases = 64;
 constexpr size_t kMostKept = 8;
@@ -50,7 +50,7 @@ ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
     const size_t most = out.size() + kMostDatabases;
     for (const auto& [name, cluster] : tag.databases) {
         if ((routed || findShard(before, name) != nullptr || isRouted(app, name)) &&
-            out.size() < most && name.size() <= kLongestName && !isShard(name)) {
+            out.size() < most && name.size() <= kLongestItem && !isShard(name)) {
             out.push_back({.name = name, .cluster = validCluster(cluster)});
         }
     }
@@ -83,16 +83,16 @@ Json statusOf(const Shard& shard, std::optional<int64_t> target) {
 void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierState& out) {
     const auto move = tag.move.value_or(contract::Move{});
     if (const auto to = validCluster(move.to)) {
-        out.summary["move"] = {{"name", lineOf(move.name, kLongestName)},
+        out.summary["move"] = {{"name", lineOf(move.name, kLongestItem)},
                                {"to", *to},
-                               {"step", lineOf(move.step, kLongestName)}};
+                               {"step", lineOf(move.step, kLongestItem)}};
     }
     const auto& before = app.remembered.sharding.lastMove;
     const auto moved = tag.last.value_or(contract::LastMove{});
     if (const auto to = validCluster(moved.cluster)) {
         const auto seconds = std::max<int64_t>(moved.seconds, 0);
         const auto pause = std::max<int64_t>(moved.pauseMilliseconds, 0);
-        const Json last{{"name", lineOf(moved.name, kLongestName)},
+        const Json last{{"name", lineOf(moved.name, kLongestItem)},
                         {"to", *to},
                         {"seconds", seconds},
                         {"pauseMilliseconds", pause}};
@@ -100,7 +100,7 @@ void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierSta
         if (before != last) {
             out.events.push_back({.reason = "ShardMoved",
                                   .action = "Move",
-                                  .note = "sharding: " + lineOf(moved.name, kLongestName) +
+                                  .note = "sharding: " + lineOf(moved.name, kLongestItem) +
                                           " moved to cluster " + to_string(*to) + " in " +
                                           to_string(seconds) + " s, with a pause of " +
                                           to_string(pause) + " ms"});
@@ -111,7 +111,7 @@ void reportMoves(const ScalableApp& app, const contract::ShardsTag& tag, TierSta
     for (const auto& kept : tag.kept) {
         if (out.summary["keptCopies"].size() < kMostKept) {
             out.summary["keptCopies"].push_back(
-                {{"name", lineOf(kept.name, kLongestName)},
+                {{"name", lineOf(kept.name, kLongestItem)},
                  {"cluster", validCluster(kept.cluster).value_or(0)},
                  {"why", lineOf(kept.why, kLongestMessage)}});
         }
@@ -252,7 +252,7 @@ void reportShards(const ScalableApp& app, const MoverReport& report, base::WallT
     reportMoves(app, report.tag, out);
     reportMoveAsOperation(app, report.map, now, out);
     for (const auto& finding : report.tag.findings) {
-        out.warnings.push_back({.reason = lineOf(finding.reason, kLongestName),
+        out.warnings.push_back({.reason = lineOf(finding.reason, kLongestItem),
                                 .message = lineOf(finding.message, kLongestMessage)});
     }
     const bool holdsData = std::ranges::any_of(report.map, [](const Shard& one) {
