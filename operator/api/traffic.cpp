@@ -56,8 +56,8 @@ void readExposure(Fields& from, LoadBalancer& out) {
               "`host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that "
               "depends on the controller's settings.");
     from.boolean("externalTLS", out.externalTLS,
-                 "Whether the platform ends TLS for `host`. The public URL is then HTTPS without "
-                 "`tlsSecretName`.");
+                 "Whether the platform ends TLS. The public URL is then HTTPS without "
+                 "`tlsSecretName`, and so is `X-Forwarded-Proto` if no proxy is in front.");
     from.rule(out.host.empty() || validHost(out.host),
               "`host` must be a DNS name in lower case, for example `shop.example.com`",
               {"self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?([.][a-z0-9]([-a-z0-9]{0,61}[a-z0-"
@@ -109,14 +109,12 @@ void readForCloudBalancers(Fields& from, LoadBalancer& out) {
     from.integer("trustedProxies", out.trustedProxies, 0, 8,
                  "Number of addresses that proxies in front of the application append to "
                  "`X-Forwarded-For`. The first of them is the client's. Defaults to 1 behind an "
-                 "Ingress or Gateway, and otherwise to 0, which uses the connection's address.");
-    from.oneOf("forwardedFor", out.replacesForwardedFor, {{"Append", false}, {"Replace", true}},
-               "What HAProxy pods and edges do with `X-Forwarded-For`. `Replace` passes on only "
-               "the client's address, and removes `Forwarded`, so that a visitor cannot choose "
-               "what the application reads.");
+                 "Ingress or Gateway, and to 0 with `exposure: LoadBalancer`. Without it, "
+                 "`ClusterIP` passes on the forwarded headers of any caller.");
     from.integer("drainSeconds", out.drainSeconds, 1, 300,
                  "How long an HAProxy pod or an edge keeps serving after it was told to stop, in "
-                 "seconds. A cloud load balancer has to drop the pod in that time.");
+                 "seconds. A cloud load balancer has to drop the pod in that time. With "
+                 "`exposure: LoadBalancer`, it is at least 30.");
 }
 
 void readBreaker(Fields& from, CircuitBreaker& out) {
@@ -148,8 +146,7 @@ void readBulkhead(Fields& from, Bulkhead& out) {
     from.oneOf("order", out.fair, {{"Arrival", false}, {"Fair", true}},
                "Which waiting request is served next. `Arrival`: the oldest. `Fair`: clients with "
                "few requests in flight and a cookie or `Authorization` go first, and the others "
-               "get 429 before the queue is full. With `exposure: LoadBalancer`, it sets "
-               "`externalTrafficPolicy: Local`.");
+               "get 429 before the queue is full.");
 }
 
 void readRetry(Fields& from, Retry& out) {
@@ -245,9 +242,7 @@ void readLoadBalancer(Fields& spec, LoadBalancer& out) {
                 "How a web pod is chosen. `RoundRobin`: each pod in turn. `WeightedRoundRobin`: a "
                 "zone by weight, then each of its pods in turn. `LeastConnections`: the pod with "
                 "the fewest requests in flight. `SourceIPHash`: the same pod for each client; "
-                "adding or removing a pod moves few clients. With `SourceIPHash` and `exposure: "
-                "LoadBalancer`, only nodes with a pod of the outermost tier accept external "
-                "requests (`externalTrafficPolicy: Local`), to preserve client addresses.");
+                "adding or removing a pod moves few clients.");
             from.integer("replicas", out.replicas, 2, 32, "Number of HAProxy pods.");
             from.boolean("outlierDetection", out.outlierDetection,
                          "Replaces web and HAProxy pods that serve far worse than their peers.");
@@ -287,8 +282,7 @@ void readResilience(Fields& spec, const LoadBalancer& loadBalancer, Resilience& 
                 [&](Fields& retry) { readRetry(retry, out.retry.emplace()); });
             from.list("rateLimits", {.most = 8},
                       "Limits for each client address, beyond which requests get status 429. The "
-                      "first that matches a request applies. With `exposure: LoadBalancer`, they "
-                      "set `externalTrafficPolicy: Local`.",
+                      "first that matches a request applies.",
                       [&](Fields& item) { readRateLimit(item, out.rateLimits.emplace_back()); });
             from.object(
                 "degradation", "Fallback for when the web tier is unavailable.",

@@ -58,13 +58,26 @@ struct LoadBalancer {
     bool externalTLS = false;
     bool outlierDetection = true;
     std::optional<int64_t> trustedProxies;
-    bool replacesForwardedFor = false;
     bool operator==(const LoadBalancer&) const = default;
 
     bool behindController() const {
         return exposure == Exposure::Ingress || exposure == Exposure::Gateway;
     }
-    bool servesHttps() const { return !host.empty() && (externalTLS || !tlsSecretName.empty()); }
+    // Returns the number of HTTP proxies in front of the application, or nothing if the spec does
+    // not say: a ClusterIP Service may be behind the user's own Ingress.
+    std::optional<int64_t> proxiesInFront() const {
+        if (trustedProxies || exposure == Exposure::ClusterIP) {
+            return trustedProxies;
+        }
+        return behindController() ? 1 : 0;
+    }
+    // Returns how long a stopping HAProxy pod or edge keeps serving. A platform's load balancer
+    // takes up to 30 s to notice that a node no longer has one.
+    int64_t proxyDrainSeconds() const {
+        return exposure == Exposure::LoadBalancer && drainSeconds < 30 ? 30 : drainSeconds;
+    }
+    bool tlsEndsInFront() const { return externalTLS || !tlsSecretName.empty(); }
+    bool servesHttps() const { return !host.empty() && tlsEndsInFront(); }
     // Scheme and host as visitors see them. Empty without `host`.
     std::string publicUrl() const {
         return host.empty() ? "" : (servesHttps() ? "https://" : "http://") + host;

@@ -111,7 +111,7 @@ std::set<std::string> zonesNamed(const Handover& handover) {
     return out;
 }
 
-Json containerOf(const ScalableApp& app) {
+Json containerOf(const ScalableApp& app, const HaproxyModel& model) {
     auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
     };
@@ -124,12 +124,17 @@ Json containerOf(const ScalableApp& app) {
         {"startupProbe", adminProbe("/healthz", 2, 1, 30)},
         {"readinessProbe", proxyReadiness(app, "/readyz")},
         {"livenessProbe", proxyLiveness()},
-        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", app.loadBalancer.drainSeconds}}}}}}},
+        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", app.loadBalancer.proxyDrainSeconds()}}}}}}},
         {"volumeMounts",
          Json::array({{{"name", "config"}, {"mountPath", kConfigFolder}, {"readOnly", true}}})},
         {"securityContext", lockedContainer()}};
     if (app.cdn) {
         out["env"] = Json::array({edgeKeyVariable(app)});
+    }
+    if (model.forwarding && model.trustedProxies) {
+        for (const auto& variable : regionKeyVariables(app)) {
+            out["env"].push_back(variable);
+        }
     }
     return out;
 }
@@ -176,7 +181,7 @@ base::Result<Json> podTemplate(const ScalableApp& app, const HaproxyModel& model
                          .selector = selectorFor(app, kBalancerTier),
                          .user = kUser,
                          .graceSeconds = proxyGraceSeconds(app, answerSeconds(app.resilience)),
-                         .container = containerOf(app),
+                         .container = containerOf(app, model),
                          .volumes = Json::array({configVolume(app, model)})});
     if (!zones.empty()) {
         out["spec"]["affinity"] = zoneAffinity(zones);
@@ -360,7 +365,7 @@ std::optional<base::WallTime> balancersAskUntil(const ScalableApp& app, const Ob
             continue;
         }
         // What is asked for no longer is deleted, if not yet.
-        auto until = observed.now + std::chrono::seconds(app.loadBalancer.drainSeconds);
+        auto until = observed.now + std::chrono::seconds(app.loadBalancer.proxyDrainSeconds());
         auto goneAt = base::textAt(*child, "/metadata/deletionTimestamp");
         bool going = goneAt.empty() ? !app.hasLoadBalancerTier() : base::parseTime(goneAt, until);
         if (going && until > observed.now) {

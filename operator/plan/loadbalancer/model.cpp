@@ -68,7 +68,6 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .forwarding = forwardingOf(app),
                        .requestLogs = app.monitoring.requestLogs,
                        .ownHealthPath = app.loadBalancer.healthPath,
-                       .behindController = app.loadBalancer.behindController(),
                        .reportsLoad = app.scalesByRequests(),
                        .outlierDetection = app.loadBalancer.outlierDetection,
                        .hasDatabase = app.database.has_value(),
@@ -76,9 +75,9 @@ HaproxyModel balancerModel(const ScalableApp& app, const ZonesServed& served,
                        .memoryMiB = balancerLimits(app).memoryMiB,
                        .warmUp = warmUpOf(app),
                        .clusterDomain = app.platform.domain,
-                       .trustedProxies = app.loadBalancer.trustedProxies,
+                       .trustedProxies = app.loadBalancer.proxiesInFront(),
                        .slowMilliseconds = app.monitoring.slowMilliseconds,
-                       .replacesForwardedFor = app.loadBalancer.replacesForwardedFor};
+                       .tlsEndsInFront = app.loadBalancer.tlsEndsInFront()};
     if (hasOwnBucket(app)) {
         model.bucket = HaproxyBucket{.path = app.bucket->path,
                                      .address = qualifiedHostOf(app, bucketServiceName(app)) + ":" +

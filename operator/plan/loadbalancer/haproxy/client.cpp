@@ -1,10 +1,12 @@
 #include "plan/loadbalancer/haproxy/client.h"
 
+#include <algorithm>
 #include <map>
 
 #include "base/lower_case.h"
 #include "plan/common/edge_key.h"
 #include "plan/common/filled.h"
+#include "plan/common/forwarded_headers.h"
 #include "plan/common/rate_limits.h"
 #include "plan/loadbalancer/haproxy/admission.h"
 #include "plan/loadbalancer/haproxy/breaker.h"
@@ -14,26 +16,46 @@
 namespace plan {
 namespace {
 
-std::string clientSourceRules(const HaproxyModel& model) {
-    if (!model.behindEdges) {
-        // Whatever stands before the entries of the trusted proxies is the client's claim.
-        const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
-        if (proxies == 0) {
-            return "";
-        }
-        const auto count = std::to_string(proxies);
-        const auto rule = "    http-request set-src req.hdr_ip(x-forwarded-for,-" + count + ")\n";
-        // A controller may replace the list with the one address that it has found.
-        const auto first =
-            "    http-request set-src req.hdr_ip(x-forwarded-for,1) if "
-            "{ req.hdr_cnt(x-forwarded-for) lt " +
-            count + " }\n";
-        return proxies == 1 ? rule : rule + first;
+// Whatever stands before the entries of the trusted proxies is the client's claim.
+std::string trustedAddressRules(int64_t proxies) {
+    if (proxies == 0) {
+        return "";
     }
-    const auto withKey =
-        std::string(" if { req.hdr(x-edge-key) -m str \"${") + kEdgeKeyVariable + "}\" }";
-    return "    http-request set-src req.hdr(x-real-ip)" + withKey +
-           "\n    http-request del-header x-edge-key\n";
+    const auto count = std::to_string(proxies);
+    const auto rule = "    http-request set-src req.hdr_ip(x-forwarded-for,-" + count + ")\n";
+    // A controller may replace the list with the one address that it has found.
+    const auto first =
+        "    http-request set-src req.hdr_ip(x-forwarded-for,1) if "
+        "{ req.hdr_cnt(x-forwarded-for) lt " +
+        count + " }\n";
+    return proxies == 1 ? rule : rule + first;
+}
+
+// Requests without the key come from what is in front, while the edges do not serve.
+std::string edgeAddressRules() {
+    return std::string("    http-request set-src req.hdr(x-real-ip) if ") +
+           "{ req.hdr(x-edge-key) -m str \"${" + kEdgeKeyVariable + "}\" }\n" +
+           "    http-request del-header x-edge-key\n";
+}
+
+// Returns the rules that set `txn.scheme`. A trusted proxy either replaces the header or appends to it.
+std::string trustedSchemeRules(int64_t proxies, bool tlsEndsInFront) {
+    const std::string set = "    http-request set-var(txn.scheme) ";
+    if (proxies == 0) {
+        return set + (tlsEndsInFront ? "str(https)\n" : "str(http)\n");
+    }
+    const auto count = std::to_string(proxies);
+    return set + "req.hdr(x-forwarded-proto,1)\n" + set + "req.hdr(x-forwarded-proto,-" + count +
+           ")\n";
+}
+
+std::string withoutClaimsRules() {
+    std::string names;
+    const auto add = [&](const char* name) { names.append(names.empty() ? "" : "|").append(name); };
+    std::ranges::for_each(kDecidedHeaders, add);
+    std::ranges::for_each(kClaimedHeaders, add);
+    std::ranges::replace(names, '-', '.');
+    return filled(withoutComments(kLoadbalancerHaproxyClientClaimsCfg), {{"names", names}});
 }
 
 std::string methodCondition(const api::RateLimit& limit) {
@@ -64,12 +86,15 @@ std::string dotSegmentLimitRules(const std::vector<api::RateLimit>& limits) {
 }  // namespace
 
 std::string clientAddressRules(const HaproxyModel& model) {
-    // `option forwardfor` then adds the address that was decided on.
-    constexpr const char* kWithoutClaims =
-        "    http-request del-header x-forwarded-for\n"
-        "    http-request del-header forwarded\n";
-    return clientSourceRules(model) + withoutComments(kLoadbalancerHaproxyClientCfg) +
-           (model.replacesForwardedFor ? kWithoutClaims : "");
+    const auto address = trustedAddressRules(model.trustedProxies.value_or(0)) +
+                         (model.behindEdges ? edgeAddressRules() : "");
+    if (!model.trustedProxies) {
+        // Replacing the headers would make all visitors behind the user's own Ingress one client.
+        return address + withoutComments(kLoadbalancerHaproxyClientCfg);
+    }
+    return address + trustedSchemeRules(*model.trustedProxies, model.tlsEndsInFront) +
+           (model.forwarding ? withoutComments(kLoadbalancerHaproxyClientRegionCfg) : "") +
+           withoutClaimsRules();
 }
 
 std::string rateLimitRules(const HaproxyModel& model) {

@@ -1,4 +1,5 @@
-// The client's address, which every later rule reads as `src`, and the rate limits for each client.
+// The client's address, which every later rule reads as `src`, the headers that describe the client
+// to the application, and the rate limits for each client.
 // Thread safety: pure functions.
 #pragma once
 

@@ -92,7 +92,6 @@ struct HaproxyModel {
     std::string ownHealthPath = {};  // that it answers itself on the serving port; empty: none
     std::optional<int64_t> maintenanceRetryAfter = {};  // set: visitors get the maintenance page
     std::optional<HaproxyCanary> canary = {};
-    bool behindController = false;  // the exposure is an Ingress or a Gateway
     bool reportsLoad = false;
     std::optional<HaproxyBucket> bucket = {};
     bool outlierDetection = false;
@@ -102,11 +101,11 @@ struct HaproxyModel {
     int64_t memoryMiB = kDefaultProxyMiB;
     std::optional<HaproxyWarmUp> warmUp = {};
     std::string clusterDomain = api::kDefaultClusterDomain;
-    std::optional<int64_t> trustedProxies = {};  // unset: one behind a controller, else none
+    std::optional<int64_t> trustedProxies = {};  // unset: what is in front is not known
     int64_t slowMilliseconds = api::Monitoring().slowMilliseconds;
     // Set: they get that page while the operator reports an interruption.
     std::optional<int64_t> interruptionRetryAfter = {};
-    bool replacesForwardedFor = false;
+    bool tlsEndsInFront = false;
 };
 
 std::string haproxyConfig(const HaproxyModel& model);

@@ -24,12 +24,25 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
         .canary = app.web.canary.has_value()};
 }
 
-std::string forwardingRules(const Forwarding& forwarding) {
+base::Json regionKeyVariables(const api::ScalableApp& app) {
+    // This password is the same in both regions and is not rotated. As for the database's members,
+    // the one from `region secret` takes precedence.
+    const auto variable = [](const char* name, const std::string& secret) {
+        const base::Json key{{"name", secret}, {"key", "rewind"}, {"optional", true}};
+        return base::Json{{"name", name}, {"valueFrom", {{"secretKeyRef", key}}}};
+    };
+    return base::Json::array({variable("SHARED_SEED", regionsSecretName(app)),
+                              variable("OWN_SEED", databaseSecretName(app))});
+}
+
+std::string forwardingRules(const Forwarding& forwarding, bool knowsVisitor) {
+    const auto visitor = withoutComments(kLoadbalancerHaproxyForwardVisitorCfg);
     const auto canary = filled(withoutComments(kLoadbalancerHaproxyForwardCanaryCfg),
                                {{"files", kStaticFileEndings}});
     return filled(withoutComments(kLoadbalancerHaproxyForwardCfg),
                   {{"canary", forwarding.canary ? canary : ""},
                    {"region", forwarding.region},
+                   {"visitor", knowsVisitor ? visitor : ""},
                    {"readers", forwarding.all ? "region.writes" : "region.reads"}});
 }
 

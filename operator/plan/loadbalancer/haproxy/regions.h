@@ -1,6 +1,6 @@
 // The part of HAProxy's configuration that forwards requests to the primary region.
 //
-//   frontend += plan::forwardingRules(*model.forwarding);   // and kForwardingRoute after all rules
+//   frontend += plan::forwardingRules(*model.forwarding, true);   // kForwardingRoute comes last
 //
 // It is the same in both regions. HAProxy asks the database's members whether this region writes,
 // so a handover needs neither a new configuration nor the operator. Thread safety: pure functions.
@@ -10,6 +10,7 @@
 #include <string>
 
 #include "api/scalable_app.h"
+#include "base/json.h"
 
 namespace plan {
 
@@ -25,7 +26,11 @@ struct Forwarding {
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app);
 
 // They come before the circuit breaker's, which must not judge the other region's answers.
-std::string forwardingRules(const Forwarding& forwarding);
+// `knowsVisitor`: the client's address and scheme were decided, and go with the request.
+std::string forwardingRules(const Forwarding& forwarding, bool knowsVisitor);
+
+// Returns the variables from which start.sh derives the key that both regions have.
+base::Json regionKeyVariables(const api::ScalableApp& app);
 
 inline constexpr const char* kForwardingRoute =
     "    use_backend region.peer if { var(txn.forward) -m found }\n";

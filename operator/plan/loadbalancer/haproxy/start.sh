@@ -11,6 +11,10 @@ while read -r word address _; do
     fi
 done </etc/resolv.conf
 if [ -e /proc/net/if_inet6 ]; then export WITH_IPV6=1; fi
+# The seed is a password of the database, so HAProxy gets only a digest of it.
+seed=${SHARED_SEED:-${OWN_SEED:-}}
+if [ -n "$seed" ] && digest=$(printf 'visitors %s' "$seed" | sha256sum); then export REGION_KEY="${digest%% *}"; fi
+unset SHARED_SEED OWN_SEED seed
 # Clients must leave files for the probes and the health checks.
 while read -r word name value; do
     case $word in
