@@ -3,12 +3,13 @@
 #include <openssl/evp.h>
 #include <sys/stat.h>
 
+#include <array>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
-#include <sstream>
 
 #include "base/percent.h"
+#include "kube/yaml_reader.h"
 
 namespace kube {
 
@@ -68,9 +69,17 @@ base::Result<std::string> readFile(const std::string& path) {
     if (!file) {
         return base::fail(std::strerror(errno != 0 ? errno : EIO));
     }
-    std::ostringstream text;
-    text << file.rdbuf();
-    return text.str();
+    // A device or a dump that is named by mistake must not fill the memory.
+    std::string text;
+    std::array<char, 16384> block{};
+    while (text.size() <= kMostYamlBytes && file) {
+        file.read(block.data(), block.size());
+        text.append(block.data(), static_cast<size_t>(file.gcount()));
+    }
+    if (text.size() > kMostYamlBytes) {
+        return base::fail("it is larger than 4 MiB");
+    }
+    return text;
 }
 
 std::vector<std::string> warningTexts(std::string_view header) {

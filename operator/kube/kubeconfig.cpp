@@ -1,15 +1,12 @@
 #include "kube/kubeconfig.h"
 
-#include <yaml-cpp/yaml.h>
-
 #include <filesystem>
 #include <map>
 
-#include "base/line_ends.h"
 #include "base/text.h"
 #include "kube/encoding.h"
 #include "kube/kubeconfig_entry.h"
-#include "kube/yaml_merge.h"
+#include "kube/yaml_reader.h"
 
 namespace kube {
 namespace {
@@ -17,11 +14,11 @@ namespace {
 namespace fs = std::filesystem;
 
 struct Named {
-    YAML::Node node;
+    base::Json node;
     KubeconfigOrigin origin;
 };
 
-// The merged files. Their entries are still YAML: only those that the context selects are read.
+// The merged files. Only the entries that the context selects are read.
 struct Kubeconfig {
     std::map<std::string, Named> clusters;
     std::map<std::string, Named> users;
@@ -38,43 +35,40 @@ std::string listNames(const std::map<std::string, Named>& parts) {
     return out.empty() ? "none is defined" : "use one of " + out;
 }
 
-void collect(const YAML::Node& root, const char* list, const char* part, const Named& origin,
+void collect(const base::Json& list, const char* part, const KubeconfigOrigin& origin,
              std::map<std::string, Named>& out) {
-    for (const auto& written : root[list]) {
-        const YAML::Node entry = withMergedKeys(written);
-        if (entry.IsMap() && entry["name"] && entry["name"].IsScalar()) {
-            Named named = origin;
-            named.node =
-                entry[part] ? withMergedKeys(entry[part]) : YAML::Node(YAML::NodeType::Map);
-            out.emplace(entry["name"].Scalar(), named);  // the first file that names it wins
+    for (const auto& entry : list) {
+        if (const auto& name = fieldAt(entry, "name"); !name.is_null() && !name.is_structured()) {
+            // The first file that names it wins.
+            out.emplace(scalarAt(entry, "name"), Named{fieldAt(entry, part), origin});
         }
     }
 }
 
 base::Status merge(const std::string& yaml, const std::string& source, const std::string& directory,
                    Kubeconfig& config) {
-    YAML::Node root;
-    try {
-        root = YAML::Load(base::withoutBareCarriageReturns(yaml));
-        // An empty file says nothing, as no file does.
-        if (!root.IsMap() && !root.IsNull()) {
-            return base::fail(
-                source + ": no kubeconfig: want a YAML map with clusters, users and " + "contexts");
+    auto documents = parseYaml(yaml, YamlRules::Lenient);
+    if (!documents) {
+        return base::fail(source + ": " + documents.error().message);
+    }
+    // An empty file says nothing, as no file does.
+    const base::Json root =
+        documents->empty() ? base::Json::object() : std::move(documents->front().value);
+    if (!root.is_object()) {
+        return base::fail(source +
+                          ": no kubeconfig: want a YAML map with clusters, users and contexts");
+    }
+    for (const char* list : {"clusters", "users", "contexts"}) {
+        if (!fieldAt(root, list).is_array() && !fieldAt(root, list).is_null()) {
+            return base::fail(source + ": field " + list + ": want a list");
         }
-        const Named origin{{}, {source, directory}};
-        for (const char* list : {"clusters", "users", "contexts"}) {
-            if (root[list] && !root[list].IsSequence() && !root[list].IsNull()) {
-                return base::fail(source + ": field " + list + ": want a list");
-            }
-        }
-        collect(root, "clusters", "cluster", origin, config.clusters);
-        collect(root, "users", "user", origin, config.users);
-        collect(root, "contexts", "context", origin, config.contexts);
-        if (config.currentContext.empty()) {
-            config.currentContext = scalarAt(root, "current-context");
-        }
-    } catch (const YAML::Exception& e) {
-        return base::fail(source + ": not valid YAML: " + e.what());
+    }
+    const KubeconfigOrigin origin{source, directory};
+    collect(fieldAt(root, "clusters"), "cluster", origin, config.clusters);
+    collect(fieldAt(root, "users"), "user", origin, config.users);
+    collect(fieldAt(root, "contexts"), "context", origin, config.contexts);
+    if (config.currentContext.empty()) {
+        config.currentContext = scalarAt(root, "current-context");
     }
     config.sources += (config.sources.empty() ? "" : ", ") + source;
     return {};
@@ -102,7 +96,7 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
         return base::fail(config.sources + ": context " + inQuotes(name) +
                           " does not exist: " + listNames(config.contexts));
     }
-    const YAML::Node& node = context->second.node;
+    const base::Json& node = context->second.node;
     const std::string at = context->second.origin.source + ": context " + inQuotes(name);
     ClusterConfig out;
     out.contextName = name;
@@ -135,13 +129,9 @@ base::Result<ClusterConfig> select(const Kubeconfig& config, const std::string& 
 }
 
 base::Result<ClusterConfig> selectSafely(const Kubeconfig& config, const std::string& context) {
-    try {
-        auto out = select(config, context);
-        // Names in a file may hold anything.
-        return out ? std::move(out) : base::fail(base::oneLine(out.error().message));
-    } catch (const YAML::Exception& e) {
-        return base::fail(base::oneLine(config.sources + ": not a kubeconfig: " + e.what()));
-    }
+    auto out = select(config, context);
+    // Names in a file may hold anything.
+    return out ? std::move(out) : base::fail(base::oneLine(out.error().message));
 }
 
 base::Status mergeFile(const std::string& path, Kubeconfig& config) {

@@ -1,8 +1,5 @@
 #include "kube/kubeconfig_entry.h"
 
-#include <yaml-cpp/yaml.h>
-
-#include <cmath>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -11,29 +8,36 @@
 #include "kube/encoding.h"
 #include "kube/exec_plugin.h"
 #include "kube/server_url.h"
-#include "kube/yaml_merge.h"
+#include "kube/yaml_reader.h"
 
 namespace kube {
 namespace {
 
 namespace fs = std::filesystem;
 
+std::string scalarTextOf(const base::Json& node) {
+    if (node.is_string()) {
+        return node.get<std::string>();
+    }
+    return node.is_number() || node.is_boolean() ? base::dumpJson(node) : "";
+}
+
 // Reads the fields of one named part; the first thing wrong is kept.
 class Reader {
   public:
-    Reader(const YAML::Node& node, const KubeconfigOrigin& origin, std::string what)
+    Reader(const base::Json& node, const KubeconfigOrigin& origin, std::string what)
         : node_(node), origin_(origin), what_(std::move(what)) {}
 
     std::string string(const char* field) const { return scalarAt(node_, field); }
     bool boolean(const char* field) { return boolean(node_, field, field); }
     // `name` is what messages call it.
-    bool boolean(const YAML::Node& node, const char* field, const char* name) {
+    bool boolean(const base::Json& node, const char* field, const char* name) {
         const std::string value = scalarAt(node, field);
-        bool out = false;
-        if (!value.empty() && !YAML::convert<bool>::decode(node[field], out)) {
+        const auto truth = plainScalar(value);
+        if (!value.empty() && !truth.is_boolean()) {
             fail(name, "\"" + value + "\": want true or false");
         }
-        return out;
+        return truth.is_boolean() && truth.get<bool>();
     }
     std::vector<std::string> strings(const char* field) {
         std::vector<std::string> out;
@@ -42,18 +46,17 @@ class Reader {
     }
     std::map<std::string, std::vector<std::string>> lists(const char* field) {
         std::map<std::string, std::vector<std::string>> out;
-        const YAML::Node map = node(field);
-        if (map && !map.IsNull() && !map.IsMap()) {
+        const auto& map = node(field);
+        if (!map.is_null() && !map.is_object()) {
             fail(field, "want a map of lists");
             return out;
         }
-        for (const auto& entry : map) {
-            const auto key = entry.first.as<std::string>("");
-            readList(entry.second, field + ("." + key), out[key]);
+        for (const auto& entry : map.items()) {
+            readList(entry.value(), field + ("." + entry.key()), out[entry.key()]);
         }
         return out;
     }
-    YAML::Node node(const char* field) const { return node_[field]; }
+    const base::Json& node(const char* field) const { return fieldAt(node_, field); }
 
     std::string path(const char* field) {
         std::string value = string(field);
@@ -101,75 +104,20 @@ class Reader {
     }
 
   private:
-    void readList(const YAML::Node& list, const std::string& field, std::vector<std::string>& out) {
-        if (list && !list.IsNull() && !list.IsSequence()) {
+    void readList(const base::Json& list, const std::string& field, std::vector<std::string>& out) {
+        if (!list.is_null() && !list.is_array()) {
             fail(field, "want a list");
             return;
         }
         for (const auto& item : list) {
-            out.push_back(item.as<std::string>(""));
+            out.push_back(scalarTextOf(item));
         }
     }
 
-    const YAML::Node& node_;
+    const base::Json& node_;
     const KubeconfigOrigin& origin_;
     std::string what_;
     std::optional<std::string> error_;
-};
-
-// Of what a cluster's entry holds for the exec plug-in: as JSON, in the types that YAML 1.1 gives
-// plain words, as kubectl hands it on. Aliases can unfold without an end.
-class JsonOfYaml {
-  public:
-    base::Json convert(const YAML::Node& node, int depth = 0) {
-        if (++count_ > kMostValues || depth > kMostDepth) {
-            tooLarge_ = true;
-            return nullptr;
-        }
-        if (node.IsSequence()) {
-            base::Json out = base::Json::array();
-            for (size_t i = 0; i < node.size() && !tooLarge_; ++i) {
-                out.push_back(convert(node[i], depth + 1));
-            }
-            return out;
-        }
-        if (node.IsMap()) {
-            base::Json out = base::Json::object();
-            for (const auto& entry : node) {
-                if (tooLarge_) {
-                    break;
-                }
-                out[entry.first.as<std::string>("")] = convert(entry.second, depth + 1);
-            }
-            return out;
-        }
-        return node.IsScalar() ? scalar(node) : base::Json(nullptr);
-    }
-    bool tooLarge() const { return tooLarge_; }
-
-  private:
-    static constexpr int kMostValues = 10'000;
-    static constexpr int kMostDepth = 100;
-
-    static base::Json scalar(const YAML::Node& node) {
-        const bool plain = node.Tag().empty() || node.Tag() == "?";
-        bool truth = false;
-        int64_t integer = 0;
-        double real = 0;
-        if (plain && YAML::convert<bool>::decode(node, truth)) {
-            return truth;
-        }
-        if (plain && YAML::convert<int64_t>::decode(node, integer)) {
-            return integer;
-        }
-        if (plain && YAML::convert<double>::decode(node, real) && std::isfinite(real)) {
-            return real;
-        }
-        return node.Scalar();
-    }
-
-    int count_ = 0;
-    bool tooLarge_ = false;
 };
 
 void readServer(Reader& cluster, ClusterConfig& out) {
@@ -193,21 +141,11 @@ void readProxy(Reader& cluster, ClusterConfig& out) {
 }
 
 void readExtension(Reader& cluster, ClusterConfig& out) {
-    const YAML::Node extensions = cluster.node("extensions");
-    if (!extensions || !extensions.IsSequence()) {
-        return;
-    }
-    for (const auto& entry : extensions) {
-        if (scalarAt(entry, "name") != "client.authentication.k8s.io/exec" || !entry["extension"] ||
-            entry["extension"].IsNull()) {
-            continue;
-        }
-        JsonOfYaml json;
-        out.execExtension = base::dumpJson(json.convert(entry["extension"]));
-        if (json.tooLarge()) {
-            cluster.fail("extensions",
-                         "client.authentication.k8s.io/exec unfolds into too much: "
-                         "write it without aliases, with less in it");
+    for (const auto& entry : base::arrayAt(cluster.node("extensions"), "")) {
+        const auto& extension = fieldAt(entry, "extension");
+        if (scalarAt(entry, "name") == "client.authentication.k8s.io/exec" &&
+            !extension.is_null()) {
+            out.execExtension = base::dumpJson(extension);
         }
     }
 }
@@ -227,8 +165,8 @@ void readCluster(Reader& cluster, ClusterConfig& out) {
 }
 
 void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) {
-    const YAML::Node exec = withMergedKeys(user.node("exec"));
-    if (!exec || !exec.IsMap()) {
+    const auto& exec = user.node("exec");
+    if (!exec.is_object()) {
         return;
     }
     out.exec.command = scalarAt(exec, "command");
@@ -254,10 +192,10 @@ void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
         out.exec.command =
             (fs::path(origin.directory) / out.exec.command).lexically_normal().string();
     }
-    for (const auto& arg : exec["args"]) {
-        out.exec.args.push_back(arg.as<std::string>(""));
+    for (const auto& arg : base::arrayAt(exec, "/args")) {
+        out.exec.args.push_back(scalarTextOf(arg));
     }
-    for (const auto& variable : exec["env"]) {
+    for (const auto& variable : base::arrayAt(exec, "/env")) {
         out.exec.env[scalarAt(variable, "name")] = scalarAt(variable, "value");
     }
 }
@@ -274,14 +212,14 @@ void readImpersonation(Reader& user, Impersonation& out) {
 
 // kubectl still has the provider `oidc`, and writes each renewed token back into the file.
 void readAuthProvider(Reader& user, ClusterConfig& out) {
-    const YAML::Node provider = user.node("auth-provider");
-    if (!provider || provider.IsNull()) {
+    const auto& provider = user.node("auth-provider");
+    if (provider.is_null()) {
         return;
     }
     if (scalarAt(provider, "name") != "oidc") {
         user.fail("auth-provider", "is no longer supported by Kubernetes: use an exec plug-in");
     } else if (out.token.empty()) {
-        out.token.data = provider["config"] ? scalarAt(provider["config"], "id-token") : "";
+        out.token.data = scalarAt(fieldAt(provider, "config"), "id-token");
         if (out.token.empty()) {
             user.fail("auth-provider", "has no id-token: run `kubectl version` to get one");
         }
@@ -307,25 +245,28 @@ void readUser(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
 
 }  // namespace
 
-std::string scalarAt(const YAML::Node& node, const char* field) {
-    if (!node.IsMap() || !node[field] || !node[field].IsScalar()) {
-        return "";
-    }
-    return node[field].Scalar();
+const base::Json& fieldAt(const base::Json& node, const char* field) {
+    static const base::Json kMissing;
+    const auto found = node.find(field);
+    return found == node.end() ? kMissing : *found;
+}
+
+std::string scalarAt(const base::Json& node, const char* field) {
+    return scalarTextOf(fieldAt(node, field));
 }
 
 std::string inQuotes(const std::string& name) {
     return "\"" + name + "\"";
 }
 
-base::Status readClusterEntry(const std::string& name, const YAML::Node& node,
+base::Status readClusterEntry(const std::string& name, const base::Json& node,
                               const KubeconfigOrigin& origin, ClusterConfig& out) {
     Reader reader(node, origin, "cluster " + inQuotes(name));
     readCluster(reader, out);
     return reader.status();
 }
 
-base::Status readUserEntry(const std::string& name, const YAML::Node& node,
+base::Status readUserEntry(const std::string& name, const base::Json& node,
                            const KubeconfigOrigin& origin, ClusterConfig& out) {
     Reader reader(node, origin, "user " + inQuotes(name));
     readUser(reader, origin, out);

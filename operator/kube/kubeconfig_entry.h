@@ -3,11 +3,8 @@
 
 #include <string>
 
+#include "base/json.h"
 #include "kube/kubeconfig.h"
-
-namespace YAML {
-class Node;
-}
 
 namespace kube {
 
@@ -16,15 +13,18 @@ struct KubeconfigOrigin {
     std::string directory;  // for relative file names
 };
 
+// Returns null when the field is missing, or when the node is not a map.
+const base::Json& fieldAt(const base::Json& node, const char* field);
+
 // Empty when the field is missing or is not a scalar.
-std::string scalarAt(const YAML::Node& node, const char* field);
+std::string scalarAt(const base::Json& node, const char* field);
 
 std::string inQuotes(const std::string& name);
 
 // The error names the file, the entry and its first invalid field.
-base::Status readClusterEntry(const std::string& name, const YAML::Node& node,
+base::Status readClusterEntry(const std::string& name, const base::Json& node,
                               const KubeconfigOrigin& origin, ClusterConfig& out);
-base::Status readUserEntry(const std::string& name, const YAML::Node& node,
+base::Status readUserEntry(const std::string& name, const base::Json& node,
                            const KubeconfigOrigin& origin, ClusterConfig& out);
 
 }  // namespace kube

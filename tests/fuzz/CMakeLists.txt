@@ -1,5 +1,5 @@
 # targets.h says what is fuzzed. Every build replays the corpus; preset fuzz builds the fuzzers (tests/fuzz/run).
-set(targets kubeconfig watch_lines quantity object scalable_app time cron probe_series
+set(targets kubeconfig yaml watch_lines quantity object scalable_app time cron probe_series
     chaos_run chaos_history exec_credential status_error gunzip watcher)
 
 add_library(fuzz_targets STATIC targets.cpp)

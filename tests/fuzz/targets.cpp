@@ -24,6 +24,7 @@
 #include "kube/json_scan.h"
 #include "kube/line_splitter.h"
 #include "kube/object.h"
+#include "kube/yaml_reader.h"
 #include "plan/plan.h"
 #include "runtime/time_zones.h"
 #include "runtime/watcher.h"
@@ -52,6 +53,21 @@ void kubeconfig(std::string_view bytes) {
         } else {
             require(isOneLine(config.error().message), "an error is one line");
         }
+    }
+}
+
+void yamlText(std::string_view bytes) {
+    const auto strict = kube::parseYaml(std::string(bytes));
+    if (!strict) {
+        const auto& message = strict.error().message;
+        require(isOneLine(message) && message.starts_with("line "), "an error names its line");
+        return;
+    }
+    const auto lenient = kube::parseYaml(std::string(bytes), kube::YamlRules::Lenient);
+    require(lenient && lenient->size() == strict->size(), "lenient rules refuse no more");
+    for (size_t i = 0; i < strict->size(); ++i) {
+        require((*strict)[i].value == (*lenient)[i].value, "lenient rules read the same values");
+        require((*strict)[i].lineOf("spec.web") >= 1, "every field has a line");
     }
 }
 
@@ -359,6 +375,7 @@ void watcher(std::string_view bytes) {
 }
 
 constexpr Target kTargets[] = {{"kubeconfig", kubeconfig},
+                               {"yaml", yamlText},
                                {"watch_lines", watchLines},
                                {"quantity", quantity},
                                {"object", object},

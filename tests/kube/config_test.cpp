@@ -163,8 +163,8 @@ TEST_F(Config, AnExtensionThatUnfoldsWithoutAnEndIsRefused) {
                     endless + "}]",
                 ""),
             "/", "");
-        EXPECT_NE(errorOf(config).find("field extensions: client.authentication.k8s.io/exec "
-                                       "unfolds into too much"),
+        EXPECT_NE(errorOf(config).find(endless.starts_with('&') ? "inside its own anchor"
+                                                                : "more than 100000 values"),
                   std::string::npos)
             << errorOf(config);
     }
@@ -264,8 +264,9 @@ TEST_F(Config, WhatDoesNotExistIsNamedWithWhatDoes) {
 }
 
 TEST_F(Config, TextThatIsNoKubeconfig) {
-    EXPECT_NE(errorOf(kube::parseKubeconfig("a: [", "/", "")).find("kubeconfig: not valid YAML"),
-              std::string::npos);
+    EXPECT_NE(
+        errorOf(kube::parseKubeconfig("a: [", "/", "")).find("kubeconfig: line 1: not valid YAML"),
+        std::string::npos);
     for (const char* text : {"", "just text", "[1, 2]", "clusters: 7", "contexts: {a: b}"}) {
         EXPECT_NE(errorOf(kube::parseKubeconfig(text, "/", "")), "no error") << text;
     }

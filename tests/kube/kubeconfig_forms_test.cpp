@@ -54,9 +54,24 @@ TEST(KubeconfigForms, MergeKeys) {
     EXPECT_EQ(config.exec.args, std::vector<std::string>{"eu"});
 }
 
-TEST(KubeconfigForms, AnAnchorThatMergesItselfEnds) {
-    EXPECT_EQ(configOfForm("<<: *a", "", "a: &a {server: 'https://a', <<: [*a, *a]}\n").server,
-              "https://a");
+TEST(KubeconfigForms, AnAnchorThatMergesItselfIsRefusedWithItsLine) {
+    const auto config = kube::parseKubeconfig("clusters: []\na: &a {<<: [*a, *a]}\n", "/", "");
+    ASSERT_FALSE(config);
+    EXPECT_EQ(config.error().message,
+              "kubeconfig: line 2: the alias stands inside its own anchor: move or remove it");
+}
+
+TEST(KubeconfigForms, RepeatedKeysUnknownTagsAndNumbersAreReadAsText) {
+    const auto config = configOfForm("server: 'https://a', server: 'https://b'",
+                                     "username: 12345, password: !vault hush");
+    EXPECT_EQ(config.server, "https://b");
+    EXPECT_EQ(config.basicAuth, "12345:hush");
+}
+
+TEST(KubeconfigForms, AFileWithoutAnEndIsRefused) {
+    const auto config = kube::loadKubeconfigFile("/dev/zero", "");
+    ASSERT_FALSE(config);
+    EXPECT_TRUE(config.error().message.contains("larger than 4 MiB")) << config.error().message;
 }
 
 }  // namespace

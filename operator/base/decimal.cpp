@@ -1,11 +1,11 @@
-#include "cli/common/decimal.h"
+#include "base/decimal.h"
 
 #include <cerrno>
 #include <cmath>
 #include <cstdlib>
 #include <string>
 
-namespace cli {
+namespace base {
 
 std::optional<double> decimalNumber(std::string_view text) {
     if (text.empty() || text.starts_with('+') ||
@@ -24,4 +24,4 @@ std::optional<double> decimalNumber(std::string_view text) {
     return value;
 }
 
-}  // namespace cli
+}  // namespace base

@@ -6,10 +6,10 @@
 #include <optional>
 #include <string_view>
 
-namespace cli {
+namespace base {
 
 // Returns the value of a text such as "-1.5e3". Returns nothing for blanks, a leading plus, other
 // bases, infinity, NaN, and a number that a double cannot hold.
 std::optional<double> decimalNumber(std::string_view text);
 
-}  // namespace cli
+}  // namespace base

@@ -1,0 +1,340 @@
+#include "kube/yaml_tree.h"
+
+#include <rapidjson/reader.h>
+#include <yaml-cpp/eventhandler.h>
+#include <yaml-cpp/exceptions.h>
+#include <yaml-cpp/parser.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <sstream>
+#include <stdexcept>
+#include <string_view>
+
+#include "base/line_ends.h"
+#include "base/text.h"
+#include "kube/yaml_reader.h"
+
+namespace kube {
+namespace {
+
+constexpr std::array kOddSpaces{"\u00a0", "\u2002", "\u2003", "\u2009", "\u200b", "\u202f"};
+constexpr std::array kOddQuotes{"\u201c", "\u201d", "\u201e", "\u2018",
+                                "\u2019", "\u00ab", "\u00bb"};
+
+bool hasOddSpace(const std::string& text) {
+    return std::any_of(kOddSpaces.begin(), kOddSpaces.end(),
+                       [&](const char* space) { return text.find(space) != std::string::npos; });
+}
+
+constexpr const char* kOddSpace =
+    "a non-breaking space or the like, as copied from a web page: write a plain space";
+
+// Why a line cannot be read, where it shows; empty: it does not.
+std::string oddityIn(const std::string& text, int line) {
+    size_t begin = 0;
+    for (int i = 0; i < line && begin != std::string::npos; ++i) {
+        begin = text.find('\n', begin);
+        begin = begin == std::string::npos ? begin : begin + 1;
+    }
+    if (begin == std::string::npos) {
+        return "";
+    }
+    std::string content = text.substr(begin, text.find('\n', begin) - begin);
+    if (hasOddSpace(content)) {
+        return kOddSpace;
+    }
+    size_t first = content.find_first_not_of(" \t");
+    return content.substr(0, first).find('\t') == std::string::npos
+               ? ""
+               : "a tab: YAML is indented by spaces only";
+}
+
+// The parser's line is where it noticed, at times the one after.
+std::string whyInvalid(const std::string& text, const YAML::Exception& error) {
+    for (const int line : {error.mark.line, error.mark.line - 1, error.mark.line + 1}) {
+        if (const auto found = line < 0 ? "" : oddityIn(text, line); !found.empty()) {
+            return atYamlLine(line + 1, found);
+        }
+    }
+    return atYamlLine(error.mark.line + 1, "not valid YAML: " + error.msg);
+}
+
+size_t lengthOfCharacter(unsigned char first) {
+    if (first < 0x80) {
+        return 1;
+    }
+    if (first >= 0xC2 && first < 0xE0) {
+        return 2;
+    }
+    if (first >= 0xE0 && first < 0xF0) {
+        return 3;
+    }
+    return first >= 0xF0 && first < 0xF5 ? 4 : 0;
+}
+
+// The first byte that begins no character of UTF-8; npos: none, or the text is UTF-16 or UTF-32.
+size_t notUtf8(const std::string& text) {
+    if (text.find('\0') != std::string::npos || text.starts_with("\xff\xfe") ||
+        text.starts_with("\xfe\xff")) {
+        return std::string::npos;
+    }
+    for (size_t i = 0; i < text.size();) {
+        size_t length = lengthOfCharacter(static_cast<unsigned char>(text[i]));
+        for (size_t k = 1; k < length; ++k) {
+            if (i + k >= text.size() || (static_cast<unsigned char>(text[i + k]) & 0xC0U) != 0x80) {
+                length = 0;
+            }
+        }
+        if (length == 0) {
+            return i;
+        }
+        i += length;
+    }
+    return std::string::npos;
+}
+
+int lineOfOffset(std::string_view text, size_t offset) {
+    return static_cast<int>(std::ranges::count(text.substr(0, offset), '\n')) + 1;
+}
+
+// Returns the offset at which the text has too many characters that can begin or end a token, or
+// npos. yaml-cpp stores all tokens between two brackets before it reports the first, so the limit on
+// values would come too late.
+size_t excessPunctuation(std::string_view text) {
+    constexpr size_t kMost = 250'000;
+    std::array<bool, 256> counts{};
+    for (const char c : std::string_view("[]{},:-?&*!#|>%'\"\n")) {
+        counts[static_cast<unsigned char>(c)] = true;
+    }
+    for (size_t at = 0, found = 0; at < text.size(); ++at) {
+        if (counts[static_cast<unsigned char>(text[at])] && ++found > kMost) {
+            return at;
+        }
+    }
+    return std::string_view::npos;
+}
+
+// yaml-cpp can only be stopped by an exception. parseYamlTree turns it into an error.
+struct TreeRefusal : std::runtime_error {
+    TreeRefusal(int line, const std::string& cause) : std::runtime_error(atYamlLine(line, cause)) {}
+};
+
+class TreeBuilder {
+  public:
+    // Returns the new node's index. A sequence or a map gets the following nodes until close().
+    size_t add(YamlNode node) {
+        const size_t index = tree_.nodes.size();
+        const bool opens =
+            node.kind == YamlNode::Kind::Sequence || node.kind == YamlNode::Kind::Map;
+        if (opens && open_.size() == kMostYamlDepth) {
+            throw TreeRefusal(node.line, kYamlTooDeep);
+        }
+        attach(index, node.line);
+        tree_.nodes.push_back(std::move(node));
+        if (opens) {
+            open_.push_back(index);
+        }
+        return index;
+    }
+    void addAgain(size_t index, int line) {
+        if (std::ranges::find(open_, index) != open_.end()) {
+            throw TreeRefusal(line, "the alias stands inside its own anchor: move or remove it");
+        }
+        attach(index, line);
+    }
+    void close() { open_.pop_back(); }
+    YamlTree take() { return std::move(tree_); }
+
+  private:
+    void attach(size_t index, int line) {
+        // Each value may have a key.
+        if (++count_ > 2 * kMostYamlValues) {
+            throw TreeRefusal(line, kTooManyYamlValues);
+        }
+        (open_.empty() ? tree_.roots : tree_.nodes[open_.back()].children).push_back(index);
+    }
+
+    YamlTree tree_;
+    std::vector<size_t> open_;
+    size_t count_ = 0;
+};
+
+class YamlEvents : public YAML::EventHandler {
+  public:
+    explicit YamlEvents(TreeBuilder& builder) : builder_(builder) {}
+
+    void OnDocumentStart(const YAML::Mark& mark) override {
+        // yaml-cpp 0.7 never consumes such a comma, and would report empty documents forever.
+        if (mark.pos == documentStart_) {
+            throw TreeRefusal(mark.line + 1, "not valid YAML: a comma outside of brackets");
+        }
+        documentStart_ = mark.pos;
+        anchors_.clear();
+    }
+    void OnDocumentEnd() override {}
+    void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+        add({.line = mark.line + 1}, anchor);
+    }
+    void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+        const auto found = anchors_.find(anchor);
+        if (found == anchors_.end()) {
+            throw TreeRefusal(mark.line + 1, "the alias has no anchor before it");
+        }
+        builder_.addAgain(found->second, mark.line + 1);
+    }
+    void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                  const std::string& value) override {
+        checkTag(mark, tag);
+        add({YamlNode::Kind::Scalar, mark.line + 1, tag.empty() ? "?" : tag, value}, anchor);
+    }
+    void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                         YAML::EmitterStyle::value /*style*/) override {
+        checkTag(mark, tag);
+        add({YamlNode::Kind::Sequence, mark.line + 1}, anchor);
+    }
+    void OnSequenceEnd() override { builder_.close(); }
+    void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                    YAML::EmitterStyle::value /*style*/) override {
+        checkTag(mark, tag);
+        add({YamlNode::Kind::Map, mark.line + 1}, anchor);
+    }
+    void OnMapEnd() override { builder_.close(); }
+
+  private:
+    // A %TAG directive can give every short tag a prefix as long as the file.
+    static void checkTag(const YAML::Mark& mark, const std::string& tag) {
+        if (tag.size() > 100) {
+            throw TreeRefusal(
+                mark.line + 1,
+                "the tag is too long: remove it, or quote a value that begins with !");
+        }
+    }
+    void add(YamlNode node, YAML::anchor_t anchor) {
+        const size_t index = builder_.add(std::move(node));
+        if (anchor != YAML::NullAnchor) {
+            anchors_[anchor] = index;
+        }
+    }
+
+    TreeBuilder& builder_;
+    std::map<YAML::anchor_t, size_t> anchors_;
+    std::optional<int> documentStart_;
+};
+
+// yaml-cpp refuses some JSON, such as escaped surrogate pairs.
+// NOLINTBEGIN(readability-identifier-naming): RapidJSON chooses the names.
+class JsonEvents : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonEvents> {
+  public:
+    explicit JsonEvents(const std::string& text) : text_(text), stream_(text.c_str()) {}
+
+    // Returns nothing if the text is not JSON.
+    std::optional<YamlTree> read() {
+        constexpr unsigned kFlags =
+            rapidjson::kParseIterativeFlag | rapidjson::kParseNumbersAsStringsFlag;
+        if (rapidjson::Reader().Parse<kFlags>(stream_, *this).IsError() ||
+            stream_.Tell() != text_.size()) {
+            return std::nullopt;
+        }
+        auto out = builder_.take();
+        out.isJson = true;
+        return out;
+    }
+
+    bool Null() { return add(YamlNode::Kind::Null); }
+    bool Bool(bool value) { return add(YamlNode::Kind::Scalar, "?", value ? "true" : "false"); }
+    bool RawNumber(const char* text, rapidjson::SizeType length, bool /*copy*/) {
+        return add(YamlNode::Kind::Scalar, "?", {text, length});
+    }
+    bool String(const char* text, rapidjson::SizeType length, bool /*copy*/) {
+        return add(YamlNode::Kind::Scalar, "!", {text, length});
+    }
+    bool StartObject() { return add(YamlNode::Kind::Map); }
+    bool StartArray() { return add(YamlNode::Kind::Sequence); }
+    bool EndObject(rapidjson::SizeType count) { return EndArray(count); }
+    bool EndArray(rapidjson::SizeType /*count*/) {
+        builder_.close();
+        return true;
+    }
+
+  private:
+    bool add(YamlNode::Kind kind, const char* tag = "", std::string text = "") {
+        for (; counted_ < stream_.Tell(); ++counted_) {
+            line_ += text_[counted_] == '\n' ? 1 : 0;
+        }
+        builder_.add({kind, line_, tag, std::move(text)});
+        return true;
+    }
+
+    const std::string& text_;
+    rapidjson::StringStream stream_;
+    TreeBuilder builder_;
+    size_t counted_ = 0;
+    int line_ = 1;
+};
+// NOLINTEND(readability-identifier-naming)
+
+YamlTree treeOfText(const std::string& text) {
+    if (const size_t at = notUtf8(text); at != std::string::npos) {
+        throw TreeRefusal(lineOfOffset(text, at),
+                          "not UTF-8, but Windows-1252 or the like: save the file as UTF-8");
+    }
+    const size_t first = text.find_first_not_of(" \t\r\n");
+    if (first != std::string::npos && text[first] == '{') {
+        if (auto tree = JsonEvents(text).read()) {
+            return std::move(*tree);
+        }
+    }
+    if (const size_t at = excessPunctuation(text); at != std::string::npos) {
+        throw TreeRefusal(
+            lineOfOffset(text, at),
+            "the file has more than 250000 line breaks and punctuation marks: split it");
+    }
+    TreeBuilder builder;
+    YamlEvents events(builder);
+    std::istringstream stream(text);
+    for (YAML::Parser parser(stream); parser.HandleNextDocument(events);) {
+    }
+    return builder.take();
+}
+
+}  // namespace
+
+std::string atYamlLine(int line, const std::string& cause) {
+    return "line " + std::to_string(std::max(line, 1)) + ": " + base::oneLine(cause);
+}
+
+std::string doubtAboutScalar(const std::string& text, bool isKey) {
+    if (text.find_first_of("\xc2\xe2") == std::string::npos) {
+        return "";
+    }
+    if (std::any_of(kOddQuotes.begin(), kOddQuotes.end(),
+                    [&](const char* quote) { return text.starts_with(quote); })) {
+        return "typographic quotes, which are a part of the value: write \" or '";
+    }
+    // Within a value such a space may be meant.
+    const bool odd = std::any_of(kOddSpaces.begin(), kOddSpaces.end(), [&](const char* space) {
+        return text.starts_with(space) || text.ends_with(space) ||
+               text.find(std::string(":") + space) != std::string::npos;
+    });
+    return odd || (isKey && hasOddSpace(text)) ? kOddSpace : "";
+}
+
+base::Result<YamlTree> parseYamlTree(const std::string& written) {
+    if (written.size() > kMostYamlBytes) {
+        return base::fail(atYamlLine(lineOfOffset(written, kMostYamlBytes),
+                                     "the file is larger than 4 MiB: split it"));
+    }
+    const std::string text = base::withoutBareCarriageReturns(written);
+    try {
+        return treeOfText(text);
+    } catch (const TreeRefusal& refusal) {
+        return base::fail(refusal.what());
+    } catch (const YAML::Exception& error) {
+        return base::fail(whyInvalid(text, error));
+    }
+}
+
+}  // namespace kube
