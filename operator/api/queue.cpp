@@ -152,9 +152,10 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                     item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
                                  "How long a message may wait before it is dead-lettered, in "
                                  "seconds. 0 means no limit.");
-                    item.integer(
-                        "maxLength", one.maxLength, 1, 100000000,
-                        "Maximum number of waiting messages. Further publishes are rejected.");
+                    item.integer("maxLength", one.maxLength, 1, 100000000,
+                                 "Maximum number of waiting messages. Further ones are dropped, so "
+                                 "a publisher without confirms can lose messages. Defaults to no "
+                                 "limit.");
                     queue.queues.push_back(std::move(one));
                 });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",

@@ -20,10 +20,10 @@ namespace api {
 // One quorum queue, with a dead-letter queue of its own.
 struct MessageQueue {
     std::string name;
-    int64_t deliveryLimit = 20;     // then a message goes to the dead letters
-    int64_t messageTTLSeconds = 0;  // 0: for ever
-    int64_t maxLength = 100000;     // a publisher is refused beyond it
-    std::string brokerName = {};    // its name in RabbitMQ; empty: `name`
+    int64_t deliveryLimit = 20;             // then a message goes to the dead letters
+    int64_t messageTTLSeconds = 0;          // 0: for ever
+    std::optional<int64_t> maxLength = {};  // further messages are dropped; empty: no limit
+    std::string brokerName = {};            // its name in RabbitMQ; empty: `name`
     bool operator==(const MessageQueue&) const = default;
 };
 

@@ -3,7 +3,6 @@
 // Thread safety: pure functions.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <string>
 
@@ -11,7 +10,8 @@
 
 namespace plan {
 
-// The `maxLength` of each queue, by its name in RabbitMQ.
-std::map<std::string, int64_t> queueLimits(const api::ScalableApp& app);
+// The `maxLength` of each queue, by its name in RabbitMQ. It is infinite for a queue without one,
+// because alerts also use the metric to tell the queues of the spec from others.
+std::map<std::string, double> queueLimits(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -1,7 +1,9 @@
 #include "plan/queue/fill.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
+#include <utility>
 
 #include "plan/common/fill.h"
 #include "plan/common/polls.h"
@@ -13,8 +15,9 @@
 namespace plan {
 namespace {
 
+// A limit on the waiting messages of some queues together.
 struct QueueRoom {
-    std::string name;  // in the broker
+    std::vector<std::string> queues;  // by their names in the broker
     int64_t messages = 0;
     std::string message;
 };
@@ -28,37 +31,51 @@ int64_t messagesInBrokerMemory(const api::Queue& queue) {
     return brokerMemoryMiB(queue.resources) / kShareOfMemory * kMessagesPerMiB;
 }
 
+// The room that all queues share comes last, because a warning about one queue says more.
 std::vector<QueueRoom> roomsOfQueues(const api::ScalableApp& app) {
     const int64_t inMemory = messagesInBrokerMemory(*app.queue);
-    const auto ofMemory = [&](const std::string& name, const std::string& remedy) {
-        return QueueRoom{name, inMemory,
-                         "the queue " + name + " has most of the " + std::to_string(inMemory) +
+    const auto ofMemory = [&](std::vector<std::string> queues, const std::string& subject,
+                              const std::string& remedy) {
+        return QueueRoom{std::move(queues), inMemory,
+                         subject + " most of the " + std::to_string(inMemory) +
                              " messages that a broker's memory has room for, and a memory alarm "
                              "blocks all publishers: " +
                              remedy + ", or raise `queue.resources.limits.memory`"};
     };
     std::vector<QueueRoom> out;
+    std::set<std::string> all;
     for (const auto& queue : app.queue->queues) {
         const auto name = nameInBroker(queue);
-        if (queue.maxLength > inMemory) {
-            out.push_back(ofMemory(name, "add consumers"));
+        const auto dead = deadLettersOf(queue);
+        all.insert({name, dead});
+        if (!queue.maxLength || *queue.maxLength > inMemory) {
+            out.push_back(ofMemory({name}, "the queue " + name + " has", "add consumers"));
         } else {
-            out.push_back({name, queue.maxLength,
+            out.push_back({{name},
+                           *queue.maxLength,
                            "the queue " + name + " has most of its " +
-                               std::to_string(queue.maxLength) +
-                               " messages, and further ones are refused: add consumers, or raise "
-                               "its `maxLength`"});
+                               std::to_string(*queue.maxLength) +
+                               " messages, and further ones are dropped: add consumers, or raise "
+                               "or remove its `maxLength`"});
         }
         const auto peek = "see why they failed with `kubectl scalableapp queue peek " + app.name +
                           " " + queue.name + " -n " + app.namespace_ + "` and requeue them";
-        out.push_back(ofMemory(deadLettersOf(queue), peek));
+        out.push_back(ofMemory({dead}, "the queue " + dead + " has", peek));
     }
+    out.push_back(ofMemory({all.begin(), all.end()}, "the queues together have",
+                           "work off those that `kubectl scalableapp queue list " + app.name +
+                               " -n " + app.namespace_ + "` shows as long"));
     return out;
 }
 
 std::optional<int64_t> percentOfQueue(const PodAnswer& answer, const QueueRoom& room) {
-    const auto waiting = waitingIn(answer, room.name);
-    return waiting ? std::optional(percentUsed(*waiting, room.messages)) : std::nullopt;
+    std::optional<int64_t> total;
+    for (const auto& queue : room.queues) {
+        if (const auto waiting = waitingIn(answer, queue)) {
+            total = total.value_or(0) + std::min(*waiting, room.messages);
+        }
+    }
+    return total ? std::optional(percentUsed(*total, room.messages)) : std::nullopt;
 }
 
 // What a volume holds before the disk alarm. A broker reports only its free space, so the size is

@@ -63,8 +63,10 @@ Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series ser
                 {"dead-letter-routing-key", deadLettersOf(queue)},
                 {"dead-letter-strategy", "at-least-once"},
                 {"overflow", "reject-publish"},
-                {"max-length", queue.maxLength},
                 {"delivery-limit", queue.deliveryLimit}});
+    if (queue.maxLength) {
+        out["max-length"] = *queue.maxLength;
+    }
     if (queue.messageTTLSeconds > 0) {
         out["message-ttl"] = queue.messageTTLSeconds * 1000;
     }

@@ -81,6 +81,7 @@ TEST_F(BrokerFill, AVolumeWarnsBeforeTheDiskAlarm) {
 }
 
 TEST_F(BrokerFill, AQueueWarnsBeforeItsLimitAndDeadLettersBeforeTheMemoryAlarm) {
+    use(R"({"queues": [{"name": "orders", "maxLength": 100000}]})");
     EXPECT_EQ(warningsAfter(waiting("orders", 79'000)), "");
     EXPECT_THAT(warningsAfter(waiting("orders", 80'000)),
                 AllOf(HasSubstr("QueueAlmostFull: the queue orders "), HasSubstr("`maxLength`")));
@@ -91,6 +92,18 @@ TEST_F(BrokerFill, AQueueWarnsBeforeItsLimitAndDeadLettersBeforeTheMemoryAlarm) 
     use(R"({"queues": [{"name": "orders", "maxLength": 5000000}]})");
     EXPECT_THAT(warningsAfter(waiting("orders", 800'000)),
                 HasSubstr("add consumers, or raise `queue.resources.limits.memory`"));
+}
+
+TEST_F(BrokerFill, QueuesWithoutALimitWarnBeforeTheMemoryAlarmAloneAndTogether) {
+    use(R"({"queues": [{"name": "orders"}, {"name": "mail"}]})");
+    const auto below = waiting("orders", 600'000) + waiting("mail", 0);
+    const auto together = waiting("orders", 600'000) + waiting("mail", 200'000);
+    EXPECT_EQ(warningsAfter(below), "");
+    EXPECT_THAT(warningsAfter(together), HasSubstr("QueueAlmostFull: the queues together "));
+    EXPECT_NE(digestOf(below), digestOf(together));
+    EXPECT_EQ(warningsAfter(below), "");
+    EXPECT_THAT(warningsAfter(waiting("orders", 800'000)),
+                AllOf(HasSubstr("the queue orders "), HasSubstr("blocks all publishers")));
 }
 
 TEST_F(BrokerFill, ABusyBrokerGetsNoWarningAndWakesNoPlan) {

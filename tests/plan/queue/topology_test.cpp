@@ -101,6 +101,15 @@ TEST(Topology, ALimitIsChangedByItsPolicyAlone) {
         "delivery-limit":20,"message-ttl":60000,"consumer-disconnected-timeout":5000}})"));
 }
 
+TEST(Topology, AQueueHasNoLengthLimitUnlessTheSpecSetsOne) {
+    const auto limited = queued(R"({"queues":[{"name":"orders","maxLength":100000}]})");
+    const auto plan = plan::planApp(queued(), seenDeclared(limited));
+    ASSERT_EQ(plan.commands.size(), 1U);
+    const Json definition = bodyOf(plan, kPolicy)["definition"];
+    EXPECT_FALSE(definition.contains("max-length")) << definition;
+    EXPECT_EQ(definition["overflow"], "reject-publish") << "dead letters need it to be safe";
+}
+
 TEST(Topology, AQueueThatMissedItsPolicyIsNotReadyAndGetsItAgain) {
     auto app = queued(R"({"queues":[{"name":"orders","deliveryLimit":1}]})");
     for (const char* missed : {R"({"delivery_limit":20})", R"({"policy":null})",
