@@ -126,8 +126,8 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
                          "Time after which a run is stopped and counts as failed, in seconds. "
                          "Includes retries and time spent waiting for a node.");
             item.integer("retries", job.retries, 0, 10,
-                         "Number of times a failed run is retried. Use 0 for a job that must not "
-                         "run twice.");
+                         "Number of times a failed run is retried. Raise it only for a job that "
+                         "may run again after it has done a part of its work.");
             readSettings(item, job.settings);
             out.push_back(std::move(job));
         });

@@ -47,7 +47,7 @@ struct Job {
     std::string timeZone;  // empty: that of the cluster's controllers
     std::vector<std::string> command;
     int64_t timeoutSeconds = 3600;
-    int64_t retries = 1;
+    int64_t retries = 0;
     TaskSettings settings = {};
     std::vector<std::string> args = {};
     bool operator==(const Job&) const = default;
