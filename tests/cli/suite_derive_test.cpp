@@ -389,6 +389,14 @@ TEST(SuiteWeaknesses, NoSessionStoreIsFlushedAndAnUnusedServerFailsNoSuite) {
     }
 }
 
+TEST(SuiteWeaknesses, TheCacheIsFlushedOnlyByName) {
+    const auto all = derive(*subjectOf(appWithTiers("cache: {}"), {}), {});
+    const auto whole = selectExperiments(all, {}).value();
+    EXPECT_EQ(whole.size(), all.size() - 1);
+    EXPECT_EQ(std::ranges::count(whole, "cache-flush", &Experiment::name), 0);
+    EXPECT_EQ(selectExperiments(all, {"cache-flush"})->at(0).name, "cache-flush");
+}
+
 TEST(SuiteWeaknesses, EveryExperimentRepairsAndEveryRampIsValid) {
     const auto app = appWithTiers("cache: {}, database: {}");
     for (const auto& one : derive(*subjectOf(app, {}), {})) {

@@ -177,6 +177,11 @@ TEST_F(SuiteBlindSpots, IncludeWhatWasLeftOutSkippedInconclusiveOrMissed) {
                     HasSubstr("emptied: run cache-flush with a --path or --load that uses the")));
 }
 
+TEST_F(SuiteBlindSpots, SayHowToFlushTheCacheAndWhatThatLoses) {
+    std::erase_if(rows, [](const Row& one) { return one.name == "cache-flush"; });
+    EXPECT_THAT(spots(), ElementsAre(HasSubstr("run --only cache-flush, which loses")));
+}
+
 TEST_F(SuiteBlindSpots, LeaveOutWhatWasFoundAndWhatTheApplicationCannotHave) {
     load = {};
     rows = {rowFinding("web-pod", {"SessionsDieWithPod"})};

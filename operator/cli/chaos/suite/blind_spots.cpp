@@ -169,7 +169,9 @@ class BlindSpotSearch {
         }
         if (offers("cache-flush")) {
             add("a stampede after the cache is emptied", {"CacheStampede"},
-                {toLookWith("cache-flush", "the cache")});
+                {rowOf("cache-flush") == nullptr
+                     ? "run --only cache-flush, which loses what exists only in the cache"
+                     : toLookWith("cache-flush", "the cache")});
         }
     }
 

@@ -449,7 +449,8 @@ base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> 
                           "\": choose from " + known);
     }
     std::erase_if(all, [&](const Experiment& experiment) {
-        return !names.empty() && std::ranges::find(names, experiment.name) == names.end();
+        return names.empty() ? experiment.onlyByName
+                             : !std::ranges::contains(names, experiment.name);
     });
     return all;
 }

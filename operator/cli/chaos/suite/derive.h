@@ -53,6 +53,7 @@ struct Experiment {
     size_t position = 0;           // in the whole suite, also after a selection
     std::string ifUnreached = {};  // advice for a run whose requests may not have met the fault
     bool skipIfMissed = false;     // TargetMissed only means that the load has no use for it
+    bool onlyByName = false;       // it can lose data, so the whole suite leaves it out
 };
 
 // Pods first, then primaries, a node, a zone, the load step, the queue burst, the freezes, the
@@ -62,7 +63,7 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load);
 // Fails if the burst options do not fit the application.
 base::Status checkBurst(const Subject& subject, const Load& load);
 
-// Those that `names` lists, in the suite's order; all if it is empty.
+// Those that `names` lists, in the suite's order. Without names: all that need none.
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,
                                                         const std::vector<std::string>& names);
 

@@ -56,7 +56,8 @@ Experiment cacheFlushExperiment(const Subject& subject, const Load& load) {
         .action = "empty the cache",
         .spec = std::move(spec),
         .ifUnreached = "to test it, give the suite a --path or a --load whose pages fill the cache",
-        .skipIfMissed = true};
+        .skipIfMissed = true,
+        .onlyByName = true};
 }
 
 // A step has to be longer than the interval of the CPU metrics.
