@@ -121,7 +121,8 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
                        {"NoEviction", "AllKeysLRU", "AllKeysLFU", "AllKeysRandom", "VolatileLRU",
                         "VolatileLFU", "VolatileRandom", "VolatileTTL"},
                        "Redis eviction policy, applied when memory is full. Defaults to "
-                       "`AllKeysLRU` for a cache and `NoEviction` for sessions.");
+                       "`AllKeysLRU` for a cache, and to `NoEviction` for sessions or a worker's "
+                       "`redis.lists`.");
             from.integer("ttlSeconds", cache.ttlSeconds, 1, 31536000,
                          "Time to live of cache entries, in seconds. Passed to the application as "
                          "CACHE_TTL_SECONDS; Redis does not enforce it.");
@@ -129,7 +130,8 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
                 "persistence", cache.persistence,
                 {{"None", CachePersistence::None}, {"AppendOnly", CachePersistence::AppendOnly}},
                 "Whether data is written to a volume and survives the loss of all members. "
-                "Defaults to `None` for a cache and `AppendOnly` for sessions.");
+                "Defaults to `None` for a cache, and to `AppendOnly` for sessions or a worker's "
+                "`redis.lists`.");
             from.integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
                          "How long the primary may be unresponsive before Sentinel replaces it, in "
                          "seconds. A script or command that runs longer causes a failover; a "

@@ -33,6 +33,11 @@ struct Cache {
     std::vector<NameValue> parameters;
     Overrides overrides;
     std::string proxyImage = kHaproxyImage;  // no field: the HAProxy beside each member
+    // No fields: readWorkers() derives both for the set of `purpose: Cache`. The first is true if a
+    // worker names `redis.lists` in that set. The second is also true for a worker that does not say
+    // where its jobs are.
+    bool holdsJobs = false;
+    bool mayHoldJobs = false;
     bool operator==(const Cache&) const = default;
 };
 

@@ -17,8 +17,11 @@ void readScaling(Fields& worker, WorkerScaling& out) {
                 "mode", out.external, {{"Backlog", false}, {"External", true}},
                 "`Backlog` scales by the number of waiting and in-progress messages. `External` "
                 "leaves the replica count to your own autoscaler, such as KEDA.");
-            from.integer("minReplicas", out.minReplicas, 0, 1000,
-                         "Minimum number of pods. With 0, the worker scales to zero while idle.");
+            std::optional<int64_t> least;
+            from.integer("minReplicas", least, 0, 1000,
+                         "Minimum number of pods. With 0, the worker scales to zero while idle. "
+                         "Defaults to 1 with `redis.lists`, and otherwise to 0.");
+            out.minReplicas = least.value_or(out.minReplicas);
             from.integer("maxReplicas", out.maxReplicas, 1, 1000, "Maximum number of pods.");
             from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
                          "Number of messages that one worker processes per minute.");
@@ -47,6 +50,7 @@ void readCount(Fields& item, Worker& out) {
     item.boolean("singleton", out.singleton,
                  "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
                  "pod ends before its replacement starts.");
+    out.scaling = out.defaultScaling();
     readScaling(item, out.scaling);
     bool scales = item.find("scaling") != nullptr;
     item.rule(
@@ -144,19 +148,56 @@ void readWorker(Fields& item, Worker& out) {
     readOverrides(item, out.overrides, kOverridesBesideWeb);
 }
 
+// With a session store, the jobs are there.
+void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
+    if (cache.purpose != CachePurpose::Cache) {
+        return;
+    }
+    for (const auto& worker : workers) {
+        cache.holdsJobs = cache.holdsJobs || !worker.redisLists.empty();
+        cache.mayHoldJobs = cache.mayHoldJobs || (worker.queue.empty() && !worker.http);
+    }
+}
+
+// A resource that was stored before this rule still has to reconcile, so the operator accepts the
+// policy and does not apply it.
+void refuseEvictedJobs(Fields& spec, const std::optional<Cache>& cache) {
+    const bool evictsJobs =
+        cache && cache->holdsJobs && cache->evictionPolicy.starts_with("AllKeys");
+    const std::string remedy =
+        " would evict the jobs in `workers[].redis.lists`: remove it, or set `cache.purpose` to "
+        "`CacheAndSession` and send the jobs to $(SESSION_URL)";
+    spec.rule(!evictsJobs || !spec.problem().refuseUnknown,
+              "`cache.evictionPolicy: " + (cache ? cache->evictionPolicy : "") + "`" + remedy,
+              kSaidElsewhere);
+    const std::string message =
+        "'`cache.evictionPolicy: %s`" + remedy + "'.format([self.cache.evictionPolicy])";
+    spec.serverRule(
+        "`cache.evictionPolicy`" + remedy,
+        {.rule = "!has(self.cache) || self.cache.purpose != 'Cache' || "
+                 "!has(self.cache.evictionPolicy) || "
+                 "!self.cache.evictionPolicy.startsWith('AllKeys') || !has(self.workers) || "
+                 "self.workers.all(worker, !has(worker.redis))",
+         .messageExpression = message.c_str()});
+}
+
 }  // namespace
 
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out) {
     spec.list("workers", {.most = 16, .key = "name"},
               "Long-running processes beside the web tier. Each runs as a fixed number of pods "
               "or as a singleton, or scales with the backlog of a queue or of Redis lists.",
               [&](Fields& item) { readWorker(item, out.emplace_back()); });
-    spec.rule(hasCache || std::ranges::all_of(
-                              out, [](const Worker& one) { return one.redisLists.empty(); }),
-              "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`",
-              {"has(self.cache) || !has(self.workers) || self.workers.all(worker, "
-               "!has(worker.redis))"});
+    if (cache) {
+        markJobsInCache(out, *cache);
+    }
+    refuseEvictedJobs(spec, cache);
+    spec.rule(
+        cache || std::ranges::all_of(out, [](const Worker& one) { return one.redisLists.empty(); }),
+        "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`",
+        {"has(self.cache) || !has(self.workers) || self.workers.all(worker, "
+         "!has(worker.redis))"});
     for (const auto& worker : out) {
         spec.rule(worker.queue.empty() || has(queue, worker.queue),
                   "worker `" + worker.name + "` has `queue: " + worker.queue +

@@ -1,7 +1,7 @@
 // What a spec says about workers: long-running processes of the application beside the web tier.
 //
 //   api::readQueue(spec, queue);
-//   api::readWorkers(spec, queue, true, workers);   // after the queue, whose names they refer to
+//   api::readWorkers(spec, queue, cache, workers);   // after the tiers that workers refer to
 //
 // Thread safety: plain values, pure functions.
 #pragma once
@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "api/cache.h"
 #include "api/containers.h"
 #include "api/fields.h"
 #include "api/pod_fields.h"
@@ -74,6 +75,9 @@ struct Worker {
     Overrides overrides;
     bool operator==(const Worker&) const = default;
 
+    // Returns `scaling` as it is when the spec leaves it out. Job libraries keep retries and delayed
+    // jobs in sorted sets, and only a running worker moves them to the lists.
+    WorkerScaling defaultScaling() const { return {.minReplicas = redisLists.empty() ? 0 : 1}; }
     // Empty: the backlog or an external autoscaler decides.
     std::optional<int64_t> fixedReplicas() const {
         bool fixed =
@@ -84,7 +88,8 @@ struct Worker {
     bool hasRoute() const { return http && !(http->path.empty() && http->host.empty()); }
 };
 
-void readWorkers(Fields& spec, const std::optional<Queue>& queue, bool hasCache,
+// Also records in `cache` whether it holds jobs.
+void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out);
 
 }  // namespace api

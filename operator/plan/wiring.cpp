@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "plan/common/rate_limits.h"
+#include "plan/pooler/binding.h"
 
 namespace plan {
 namespace {
@@ -94,7 +95,6 @@ class WiringCheck {
         for (const auto& worker : app_.workers) {
             checkProcess("workers[" + worker.name + "]", worker,
                          worker.withoutBindings ? VariableScope() : shared);
-            checkLists(worker);
         }
         tier_ = "migration";
         if (app_.migration) {
@@ -405,16 +405,6 @@ class WiringCheck {
         }
     }
 
-    void checkLists(const api::Worker& worker) {
-        const auto& cache = app_.cache;
-        if (!worker.redisLists.empty() && cache && cache->purpose == api::CachePurpose::Cache &&
-            (cache->evictionPolicy.empty() || cache->evictionPolicy.starts_with("AllKeys"))) {
-            warn("workers[" + worker.name + "].redis.lists",
-                 "are in a cache that evicts jobs when it is full: set `cache.purpose` to "
-                 "`Session` or `CacheAndSession`, and send the jobs to $(SESSION_URL)");
-        }
-    }
-
     const api::ScalableApp& app_;
     std::string tier_ = "web";
     VariableNames bound_;
@@ -429,6 +419,9 @@ class WiringCheck {
 
 std::vector<WiringMistake> wiringMistakes(const api::ScalableApp& app) {
     auto out = WiringCheck(app).run();
+    if (auto message = unusedPoolerProblem(app); !message.empty()) {
+        out.push_back({kPoolerTier, {.reason = "PoolerUnused", .message = std::move(message)}});
+    }
     for (auto& message : shadowedRateLimits(app.resilience.rateLimits)) {
         out.push_back(
             {"loadBalancer", {.reason = "RateLimitShadowed", .message = std::move(message)}});

@@ -61,7 +61,6 @@ TEST(Wiring, EachMistakeIsNamedOnceWithItsRemedy) {
          "the operator sets DATABASE_RO_URL"},
         {"database: {}, env: [{name: A, valueFrom: {secretKeyRef: {name: shop-pooler, key: uri}}}]",
          "set `database.pooler`"},
-        {"cache: {}, workers: [{name: w, redis: {lists: [jobs]}}]", "evicts jobs"},
         {keyReference("old-pooler", "host"),
          "the application old and leads to its server: use shop-pooler"},
         {"database: {restore: {from: {application: old}}}, envFrom: [{secretRef: {name: "
@@ -103,7 +102,7 @@ TEST(Wiring, WhatCanWorkCausesNoWarning) {
         "web: {image: a, args: [$(B)], overrides: {podTemplatePatch: {spec: {containers: [{name: "
         "web, env: [{name: B, value: b}]}]}}}}",
         "database: {sharding: {logicalShards: 2}}, migration: {command: [m, $(DATABASE_SHARD)]}",
-        "cache: {evictionPolicy: NoEviction}, workers: [{name: w, redis: {lists: [jobs]}}]",
+        "cache: {}, workers: [{name: w, redis: {lists: [jobs]}}]",
         keyReference("shop-pooler", "username"),
         "queue: {queues: [{name: q}]}, env: [{name: A, value: $(QUEUE_URL)/}]",
         keyReference("legacy-database", "password"),

@@ -4,6 +4,7 @@
 
 #include "plan/cache/changes.h"
 #include "plan/cache/default_image.h"
+#include "plan/cache/flush.h"
 #include "plan/cache/objects.h"
 #include "plan/cache/pods.h"
 #include "plan/cache/sets.h"
@@ -23,17 +24,10 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-Json redisSet(const ScalableApp& app, const CacheSet& set, const SetView& view,
-              const std::vector<std::string>& addresses, const Json& pod) {
-    return statefulSet(
-        app, memberSetOf(set), view,
-        {.replicas = set.replicas, .pod = pod, .inputs = cachePodInputs(app, set, addresses)});
-}
-
 std::optional<Cause> persistenceProblem(const ScalableApp& app, const CacheSet& set,
                                         const Observed& observed) {
     const auto* there = statefulSetOf(set, observed);
-    if (there == nullptr ||
+    if (there == nullptr || set.lacksVolumes ||
         set.persistent != base::arrayAt(*there, "/spec/volumeClaimTemplates").empty()) {
         return std::nullopt;
     }
@@ -85,7 +79,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
     const AllowedPorts open{.application = {kRedisPort, kPrimaryPort, kReplicaPort, kSentinelPort},
                             .operator_ = {kRedisPort, kMembersPort}};
-    for (const auto& asked : cacheSets(app)) {
+    for (const auto& asked : runningCacheSets(app, observed)) {
         auto problem = persistenceProblem(app, asked, observed);
         problem = problem ? problem : classProblem(app, asked, observed);
         if (problem && isDroppedSet(app, asked)) {
@@ -117,11 +111,15 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
             }
             continue;
         }
-        Json object = redisSet(app, set, view, addresses, *pod);
+        Json object = statefulSet(app, members, view,
+                                  {.replicas = set.replicas,
+                                   .pod = *pod,
+                                   .inputs = cachePodInputs(app, set, addresses, observed)});
         append(claimsOfRemovedMembers(asked, object, observed), out.replaced);
         append(nextReplaced(set, object, observed), out.replaced);
         out.objects.push_back(std::move(object));
         growVolumes(members, view, observed, out);
+        flushAfterForcedFailover(app, set, observed, out);
     }
     // First, so that no member is created when the policy cannot be.
     out.objects.insert(out.objects.begin(),

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/pod.h"
+#include "plan/cache/job_safety.h"
 #include "plan/common/annotations.h"
 #include "plan/common/rollout.h"
 #include "plan/diff.h"
@@ -36,9 +37,65 @@ bool isIdle(const Json& pod) {
     return !api::containerStatus(pod, "redis").running;
 }
 
+bool hasDataInEmptyDir(const Json* pod) {
+    return std::ranges::any_of(base::arrayAt(*pod, "/spec/volumes"), [](const Json& volume) {
+        return base::viewAt(volume, "/name") == "data" && volume.contains("emptyDir");
+    });
+}
+
+// The data reaches a PVC only by replication, so a single member has company until then.
+bool copiesDataToVolumes(const CacheSet& set, const Observed& observed) {
+    const auto pods = podsOf(set, observed);
+    return isGainingVolumes(set, observed) || awaitsSuccessor(set, observed) ||
+           (set.persistent && !set.lacksVolumes && pods.size() > 1 &&
+            std::ranges::any_of(pods, hasDataInEmptyDir));
+}
+
+// The StatefulSet controller fails to add the PVC to the running first member, and then creates no
+// further pod. Returns that member. Null: nothing blocks the controller.
+const Json* memberThatBlocksController(const CacheSet& set, const SetView& view) {
+    const auto first = std::ranges::find_if(view.pods, [&](const Json* pod) {
+        return base::viewAt(*pod, "/metadata/name") == memberName(set, 0);
+    });
+    return set.persistent && !set.lacksVolumes && first != view.pods.end() &&
+                   hasDataInEmptyDir(*first)
+               ? *first
+               : nullptr;
+}
+
 }  // namespace
 
+std::vector<CacheSet> runningCacheSets(const api::ScalableApp& app, const Observed& observed) {
+    auto out = cacheSets(app);
+    for (auto& set : out) {
+        const auto* there = statefulSetOf(set, observed);
+        if (there == nullptr) {
+            continue;
+        }
+        if (base::arrayAt(*there, "/spec/volumeClaimTemplates").empty()) {
+            set.lacksVolumes = set.holdsJobs && set.persistent;
+        } else {
+            set.persistent = app.cache->persistence != api::CachePersistence::None;
+        }
+    }
+    return out;
+}
+
+bool isGainingVolumes(const CacheSet& set, const Observed& observed) {
+    const auto* there = statefulSetOf(set, observed);
+    return set.lacksVolumes && there != nullptr && !predatesJobSafety(*there);
+}
+
+bool awaitsSuccessor(const CacheSet& set, const Observed& observed) {
+    return statefulSetOf(set, observed) == nullptr && !successionOf(set, observed).empty();
+}
+
 CacheSet scaleStep(const CacheSet& asked, const Observed& observed) {
+    if (copiesDataToVolumes(asked, observed)) {
+        CacheSet three = asked;
+        three.members = three.replicas = 3;
+        return three;
+    }
     const auto* there = statefulSetOf(asked, observed);
     if (asked.members > 1 || there == nullptr || peersInTemplate(*there).empty()) {
         return asked;
@@ -99,11 +156,21 @@ std::vector<const Json*> nextReplaced(const CacheSet& set, const Json& wanted,
     if (!stranded.empty() || leaving) {
         return stranded;
     }
-    auto primaryLast = [primary = viewOf(set, observed).primary](const Json& pod) {
-        return base::textAt(pod, "/metadata/name") == primary ? 1 : 0;
+    const bool isComplete = complete(set, observed);
+    if (isComplete && isGainingVolumes(set, observed)) {
+        return successionOf(set, observed).empty() ? std::vector<const Json*>()
+                                                   : std::vector{view.statefulSet};
+    }
+    const auto roles = viewOf(set, observed);
+    const auto* blocker = memberThatBlocksController(set, view);
+    const auto rank = [&](const Json& pod) {
+        return &pod == blocker ? -1 : base::viewAt(pod, "/metadata/name") == roles.primary ? 1 : 0;
     };
+    // A missing member does not return before the blocker has gone, so one copy has to do.
+    const bool unblocks = blocker != nullptr && view.pods.size() == 2 &&
+                          readyPodsOf(view.pods).size() == 2 && roles.replicas > 0;
     const auto* next = nextOutdated(
-        view, {.healthy = complete(set, observed), .rank = primaryLast, .losesNothing = isIdle});
+        view, {.healthy = isComplete || unblocks, .rank = rank, .losesNothing = isIdle});
     return next == nullptr ? std::vector<const Json*>() : std::vector{next};
 }
 

@@ -21,8 +21,7 @@ struct Lists {
     std::optional<size_t> notAList;  // the index of a key that has another type
 };
 
-// `poll` gives the id, the interval and the digest. The session store is polled if there is one,
-// since a cache may evict jobs.
+// `poll` gives the id, the interval and the digest. The session store is polled if there is one.
 std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& observed,
                                   PodRequest poll, const std::vector<std::string>& keys);
 

@@ -1,11 +1,14 @@
 #include "plan/cache/objects.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
 
+#include "plan/cache/changes.h"
 #include "plan/common/children.h"
 #include "plan/common/names.h"
+#include "plan/common/rollout.h"
 #include "plan/stateful/secrets.h"
 
 namespace plan {
@@ -93,12 +96,22 @@ void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observe
     Json headless =
         service(app, set, set.name, Json::array({port("redis", kRedisPort, kRedisPort)}));
     headless["spec"]["clusterIP"] = "None";
+    if (isGainingVolumes(set, observed) || awaitsSuccessor(set, observed)) {
+        headless["metadata"]["annotations"][kSuccessionAnnotation] =
+            hasSeparateLogins(set, observed) ? kSeparateLogins : kSharedLogin;
+    }
     out.objects.push_back(std::move(headless));
+    // A single member has no proxy, so it keeps the clients until an added member is ready.
+    const auto ready = readyPodsOf(podsOf(set, observed));
+    const bool proxied =
+        several && (ready.empty() || std::ranges::any_of(ready, [](const Json* pod) {
+                        return podVariable(*pod, "MEMBERS") != "";
+                    }));
     out.objects.push_back(serviceForClients(
-        app, set, "-rw", port("redis", kRedisPort, several ? kPrimaryPort : kRedisPort),
+        app, set, "-rw", port("redis", kRedisPort, proxied ? kPrimaryPort : kRedisPort),
         SelectorMark::Component));
     out.objects.push_back(serviceForClients(
-        app, set, "-ro", port("redis", kRedisPort, several ? kReplicaPort : kRedisPort),
+        app, set, "-ro", port("redis", kRedisPort, proxied ? kReplicaPort : kRedisPort),
         SelectorMark::Instance));
     if (!several) {
         return;

@@ -7,6 +7,7 @@
 #include "base/quantity.h"
 #include "plan/cache/clients.h"
 #include "plan/cache/embedded.h"
+#include "plan/cache/job_safety.h"
 #include "plan/common/exporter.h"
 #include "plan/common/names.h"
 #include "plan/default_images.h"
@@ -249,7 +250,7 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
             "redis", newestBundleImage(observed),
             {.env = infoLogin(set, separateLogins, "REDIS_USER", "REDIS_PASSWORD")}));
     }
-    if (!set.persistent) {
+    if (!set.persistent || set.lacksVolumes) {
         out["spec"]["volumes"].push_back({{"name", "data"}, {"emptyDir", Json::object()}});
     }
     adaptUserIds(app, out, observeSet(memberSetOf(set), observed));
@@ -264,13 +265,17 @@ base::Result<Json> cachePod(const ScalableApp& app, const CacheSet& set,
 }
 
 Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
-                    const std::vector<std::string>& addresses) {
+                    const std::vector<std::string>& addresses, const Observed& observed) {
     const auto& cache = *app.cache;
     Json out = templateInputs(cache.image, {}, cache.overrides);
     out[kImageIsDefault] = imageIsDefaultInput(app, "cache", hasDefaultImage(app, "cache"));
     out["members"] = addresses;
     out["memoryMiB"] = set.memoryMiB;
-    out["eviction"] = set.eviction;
+    // 0.8 ignored job lists. Its sets keep their input, so that they restart in turn (job_safety.h).
+    const auto* there = statefulSetOf(set, observed);
+    out["eviction"] = set.holdsJobs && there != nullptr && predatesJobSafety(*there)
+                          ? plainEvictionOf(cache)
+                          : set.eviction;
     out["parameters"] = parametersOf(cache);
     out["failoverAfterSeconds"] = cache.failoverAfterSeconds;
     if (set.members > 1) {

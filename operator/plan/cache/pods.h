@@ -21,6 +21,6 @@ base::Result<base::Json> cachePod(const api::ScalableApp& app, const CacheSet& s
 
 // The values of the spec and the cluster that shape the pod (kept_template.h).
 base::Json cachePodInputs(const api::ScalableApp& app, const CacheSet& set,
-                          const std::vector<std::string>& addresses);
+                          const std::vector<std::string>& addresses, const Observed& observed);
 
 }  // namespace plan

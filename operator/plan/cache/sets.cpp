@@ -4,8 +4,12 @@
 #include <iterator>
 #include <sstream>
 
+#include "plan/cache/flush.h"
 #include "plan/cache/writes.h"
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/polls.h"
+#include "plan/common/rollout.h"
 
 namespace plan {
 namespace {
@@ -56,8 +60,14 @@ std::vector<CacheSet> cacheSets(const ScalableApp& app) {
         auto& set = out.emplace_back(common);
         set.name = app.name + "-redis";
         set.type = "cache";
-        set.eviction = cache.evictionPolicy.empty() ? "AllKeysLRU" : cache.evictionPolicy;
-        set.persistent = cache.persistence == CachePersistence::AppendOnly;
+        set.holdsJobs = cache.holdsJobs;
+        set.eviction = plainEvictionOf(cache);
+        // Not a Volatile policy, because job libraries give some jobs and their locks an expiry.
+        if (set.holdsJobs && set.eviction.starts_with("AllKeys")) {
+            set.eviction = "NoEviction";
+        }
+        set.persistent =
+            cache.persistence ? cache.persistence == CachePersistence::AppendOnly : set.holdsJobs;
     }
     if (cache.purpose != CachePurpose::Cache) {
         auto& set = out.emplace_back(common);
@@ -72,13 +82,17 @@ std::vector<CacheSet> cacheSets(const ScalableApp& app) {
     return out;
 }
 
+std::string plainEvictionOf(const api::Cache& cache) {
+    return cache.evictionPolicy.empty() ? "AllKeysLRU" : cache.evictionPolicy;
+}
+
 MemberSet memberSetOf(const CacheSet& set) {
     return {.tier = kCacheTier,
             .id = set.type,
             .name = set.name,
             .binding = set.secret,
             .size = set.members,
-            .storageGiB = set.persistent ? volumeGiB(set) : 0,
+            .storageGiB = set.persistent && !set.lacksVolumes ? volumeGiB(set) : 0,
             .storageClass = set.storageClass,
             .labels = {{kSetLabel, set.type}}};
 }
@@ -108,6 +122,11 @@ std::vector<const Json*> podsOf(const CacheSet& set, const Observed& observed) {
     return observeSet(memberSetOf(set), observed).pods;
 }
 
+std::string successionOf(const CacheSet& set, const Observed& observed) {
+    const auto* headless = findChild(observed, "Service", set.name);
+    return headless == nullptr ? "" : annotationOf(*headless, kSuccessionAnnotation);
+}
+
 std::optional<std::string> podVariable(const Json& pod, const std::string& name) {
     for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
         for (const auto& variable : base::arrayAt(container, "/env")) {
@@ -130,6 +149,9 @@ bool hasSeparateLogins(const CacheSet& set, const Observed& observed) {
     if (const auto* there = statefulSetOf(set, observed)) {
         const auto* pod = base::at(*there, "/spec/template");
         return pod != nullptr && separate(pod);
+    }
+    if (const auto succession = successionOf(set, observed); !succession.empty()) {
+        return succession == kSeparateLogins;
     }
     // Pods outlive a StatefulSet that is deleted with --cascade=orphan.
     auto pods = podsOf(set, observed);
@@ -159,6 +181,19 @@ std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observ
     return out;
 }
 
+std::vector<PodRequest> askPrimary(const ScalableApp& app, const CacheSet& set,
+                                   const Observed& observed, PodRequest request) {
+    const auto& primaries = app.remembered.primaries;
+    const std::string primary = primaries.contains(set.name) ? primaries.at(set.name) : "";
+    auto pods = readyPodsOf(podsOf(set, observed));
+    std::erase_if(pods,
+                  [&](const Json* pod) { return base::textAt(*pod, "/metadata/name") != primary; });
+    request.port = kRedisPort;
+    request.method = "REDIS";
+    request.login = operatorLogin(set, observed);
+    return pollEach(pods, request);
+}
+
 std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& observed) {
     std::vector<PodRequest> out;
     for (const auto& set : cacheSets(app)) {
@@ -177,6 +212,7 @@ std::vector<PodRequest> cachePolls(const ScalableApp& app, const Observed& obser
             }
         }
         std::ranges::move(writePolls(app, set, observed), std::back_inserter(out));
+        std::ranges::move(flushPolls(app, set, observed), std::back_inserter(out));
     }
     return out;
 }

@@ -33,6 +33,12 @@ inline constexpr int64_t kPrimaryPort = 6380;  // of the proxy in each pod
 inline constexpr int64_t kReplicaPort = 6381;
 inline constexpr int64_t kMembersPort = 6382;
 
+// On a set's headless Service while its StatefulSet is replaced with one that has PVCs. In between,
+// the operator sees neither a StatefulSet nor pods, so the value says which logins the members have.
+inline constexpr const char* kSuccessionAnnotation = "scalableapp.dev/replacing-statefulset";
+inline constexpr const char* kSharedLogin = "shared-login";
+inline constexpr const char* kSeparateLogins = "separate-logins";
+
 struct CacheSet {
     std::string name;      // of the StatefulSet; names of its Services begin with it
     std::string type;      // "cache", "sessions": of its binding, its password and its pods' label
@@ -44,6 +50,8 @@ struct CacheSet {
     bool persistent = false;
     int64_t storageGiB = 0;  // as in the spec; 0: not given
     std::string storageClass = {};
+    bool holdsJobs = false;     // it is the cache, and a worker's lists are in it
+    bool lacksVolumes = false;  // it is persistent, but runs without PVCs so far (changes.h)
 };
 
 // What its pods say of it.
@@ -60,6 +68,9 @@ inline int64_t volumeGiB(const CacheSet& set) {
     return std::max(set.storageGiB, set.memoryMiB * 3 / 1024 + 1);
 }
 
+// Returns the eviction policy that the spec's `cache` has by itself, whatever the workers are.
+std::string plainEvictionOf(const api::Cache& cache);
+
 MemberSet memberSetOf(const CacheSet& set);
 
 // "shop-redis-0", of a pod and of the Service that gives it a fixed address.
@@ -71,6 +82,9 @@ std::string setName(const api::ScalableApp& app, const CacheSet& set);
 const base::Json* statefulSetOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> childrenOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& observed);
+
+// Returns the value of kSuccessionAnnotation. Empty: the StatefulSet is not being replaced.
+std::string successionOf(const CacheSet& set, const Observed& observed);
 
 // A variable of the Redis container of a pod or a pod template. Empty if it comes from a Secret.
 std::optional<std::string> podVariable(const base::Json& pod, const std::string& name);
@@ -89,6 +103,10 @@ inline std::string loginsSecret(const CacheSet& set) {
 
 // In order; a deleted Service keeps its address. Empty: not all are known yet, or it is a set of one.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
+
+// Returns `request` as Redis commands for the primary of the last status, if that pod is ready.
+std::vector<PodRequest> askPrimary(const api::ScalableApp& app, const CacheSet& set,
+                                   const Observed& observed, PodRequest request);
 
 std::vector<PodRequest> cachePolls(const api::ScalableApp& app, const Observed& observed);
 CacheView viewOf(const CacheSet& set, const Observed& observed);

@@ -63,6 +63,9 @@ SetState stateOf(const ScalableApp& app, const CacheSet& set, const Observed& ob
     SetState out;
     out.ready = countAt(workload.deployment, "/status/readyReplicas");
     out.doing = unfinished(workload, set.replicas, out.ready, set.replicas);
+    if (out.doing.empty() && isGainingVolumes(set, observed)) {
+        out.doing = "RollingOut";
+    }
     out.cause = rootCause(workload);
     if (set.members == 1) {
         out.primary = out.ready > 0 ? memberName(set, 0) : "";
@@ -125,7 +128,7 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     int64_t ready = 0;
     std::string primaries;
     std::optional<Cause> refused;
-    for (const auto& asked : cacheSets(app)) {
+    for (const auto& asked : runningCacheSets(app, observed)) {
         auto set = scaleStep(asked, observed);
         auto now = stateOf(app, set, observed);
         members += set.replicas;

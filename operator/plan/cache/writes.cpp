@@ -6,7 +6,6 @@
 #include "plan/cache/fill.h"
 #include "plan/common/fill.h"
 #include "plan/common/polls.h"
-#include "plan/common/rollout.h"
 
 namespace plan {
 namespace {
@@ -43,23 +42,12 @@ std::string writeRefusalIn(const PodAnswer& answer) {
 
 std::vector<PodRequest> writePolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed) {
-    const auto& primaries = app.remembered.primaries;
-    const std::string primary = primaries.contains(set.name) ? primaries.at(set.name) : "";
-    auto pods = readyPodsOf(podsOf(set, observed));
-    std::erase_if(pods, [&](const base::Json* pod) {
-        return base::textAt(*pod, "/metadata/name") != primary;
-    });
     const auto digest = [memoryMiB = set.memoryMiB](const PodAnswer& answer) {
         return writeRefusalIn(answer) + fillDigest(unevictablePercent(answer)) +
                (redisIsNearClientLimit(answer, memoryMiB) ? " clients" : "");
     };
-    return pollEach(pods, {.id = writePollOf(set),
-                           .port = kRedisPort,
-                           .path = "",
-                           .method = "REDIS",
-                           .body = kWriteCheck,
-                           .login = operatorLogin(set, observed),
-                           .digest = digest});
+    return askPrimary(app, set, observed,
+                      {.id = writePollOf(set), .path = "", .body = kWriteCheck, .digest = digest});
 }
 
 std::optional<Cause> refusedWrites(const CacheSet& set, const Observed& observed) {

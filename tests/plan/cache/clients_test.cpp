@@ -144,6 +144,39 @@ TEST_F(CacheClients, TheWriteCheckFindsAFullStoreAndWritesNothing) {
     EXPECT_EQ(refusal(), "");
 }
 
+TEST_F(CacheClients, AForcedFailoverOfRegionsEmptiesTheCacheOnce) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle());
+    cache_tier_test::Cluster cluster(R"({"highlyAvailable":false})");
+    cluster.settle();
+    cluster.app.remembered.primaries["shop-redis"] = "shop-redis-0";
+    const auto keysAfterReconcile = [&] {
+        for (const auto& poll : plan::pollsOf(cluster.app, cluster.seen)) {
+            if (poll.tier == "cache") {
+                const auto answer = operatorSends(poll.body).value();
+                cluster.seen.answers[poll.id] = {answer.status, answer.body};
+            }
+        }
+        const auto planned = plan::planApp(cluster.app, cluster.seen);
+        for (const auto& command : planned.commands) {
+            EXPECT_EQ(operatorSends(command.body).value().body, "+OK\r\n+OK\r\n");
+        }
+        for (const auto& note : planned.annotations) {
+            (*cluster.find(note.kind, note.name))["metadata"]["annotations"][note.annotation] =
+                note.value;
+        }
+        return members_->keys(0);
+    };
+    EXPECT_EQ(keysAfterReconcile(), kKeys);
+    for (const int64_t term : {2, 12}) {
+        cluster.app.remembered.region.forcedTerm = term;
+        EXPECT_EQ(keysAfterReconcile(), 1) << "only the key with the term";
+        members_->fill(0, "key", kKeys);
+        EXPECT_EQ(keysAfterReconcile(), kKeys + 1);
+    }
+    members_->ask(0, {"del", "scalableapp:flushed-for-term"});
+    EXPECT_EQ(keysAfterReconcile(), kKeys) << "the key may expire";
+}
+
 TEST_F(CacheClients, SessionsWarnWhileWritesStillSucceedAndAFullCacheDoesNot) {
     const auto app = cache_tier_test::appWith(R"({"purpose":"Session","memoryMiB":64})");
     const auto set = plan::cacheSets(app).at(0);

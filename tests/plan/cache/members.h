@@ -12,6 +12,7 @@
 #include <array>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "e2e/support/process.h"
@@ -54,6 +55,9 @@ class Members {
     void move();
     // Members that start from now on run the Redis in this folder, as with another image.
     void useProgramsIn(const std::string& folder);
+
+    // Members that start from now on have these settings.
+    void reconfigure(Settings settings) { settings_ = std::move(settings); }
 
     // Of the Redis that clients see; "" when there is none.
     std::string ask(size_t place, const std::vector<std::string>& words);

@@ -145,6 +145,28 @@ TEST_F(CacheMembers, WithAppendOnlyAllCanDie) {
     expectAll();
 }
 
+// The steps by which the operator gives volumes to a cache that holds jobs.
+TEST_F(CacheMembers, ASingleMemberWithoutAVolumeKeepsItsDataOnTheWayToOne) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle());
+    members_->reconfigure({.appendOnly = true});
+    members_->start(1);
+    members_->start(2);
+    ASSERT_TRUE(eventually([&] { return allHave(kKeys); }));
+    for (size_t i = 0; i < 3; ++i) {
+        // The pod of a single member has no preStop hook.
+        i == 0 ? members_->kill(i) : members_->stop(i);
+        members_->forget(i);
+        members_->start(i);
+        ASSERT_TRUE(members_->settled());
+    }
+    for (size_t i = 3; i-- > 0;) {
+        members_->stop(i);
+    }
+    members_->reconfigure({.appendOnly = true, .single = true});
+    members_->startRedis(0);
+    EXPECT_TRUE(eventually([&] { return members_->keys(0) == kKeys; }));
+}
+
 // The addresses belong to Services, which go with the tier; the volumes stay.
 TEST_F(CacheMembers, WithAppendOnlyTheyComeBackAtOtherAddresses) {
     ASSERT_NO_FATAL_FAILURE(begin({.appendOnly = true}));

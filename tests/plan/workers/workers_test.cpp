@@ -342,6 +342,21 @@ TEST(Workers, FollowTheLongestListsThatAMemberReports) {
     EXPECT_EQ(countIn(plan::planApp(onLists(), seen)), 1) << "no broker has to say who is busy";
 }
 
+TEST(Workers, KeepOnePodForEmptyListsUnlessTheSpecSaysZero) {
+    for (const auto& [scaling, pods] : {std::pair("", 1),
+                                        {R"(,"scaling":{"maxReplicas":3})", 1},
+                                        {R"(,"scaling":{"minReplicas":0})", 0}}) {
+        const auto shop = app(R"({"image":"shop:1"})",
+                              R"({"cache":{"purpose":"CacheAndSession"},
+                                  "workers":[{"name":"mailer","redis":{"lists":["wait"]})" +
+                                  std::string(scaling) + "}]}");
+        auto seen = withRedis(shop);
+        (*deployment(seen))["spec"]["replicas"] = 0;
+        answer(seen, "workers/lists/mailer/shop-sessions-0", ":0\r\n");
+        EXPECT_EQ(countIn(plan::planApp(shop, seen)), pods) << scaling;
+    }
+}
+
 TEST(Workers, ListsThatCannotBeReadAreReported) {
     const std::string poll = "workers/lists/mailer/shop-sessions-0";
     auto seen = withRedis(onLists());
