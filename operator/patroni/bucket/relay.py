@@ -1,12 +1,14 @@
 """Passes TCP connections on to versitygw, limits their number, and notices when the gateway is nearly full.
 
 The relay also keeps the sockets' buffers small, for which versitygw has no option. A paused download would otherwise hold megabytes of
-the pod's memory."""
+the pod's memory. exchange.py says which requests are refused or repeated."""
 import contextlib
 import resource
 import selectors
 import socket
 import time
+
+from .exchange import Exchange, FileChanged, Refusal
 
 CHUNK_BYTES = 128 << 10
 SEGMENT_BYTES = 7000
@@ -40,7 +42,7 @@ class Side:
 
     def send(self, data: bytes) -> None:
         try:
-            self.unsent = data[self.socket.send(data):] if data else b""
+            self.unsent = data[self.socket.send(data):] if data and not self.broken else b""
         except BlockingIOError:
             self.unsent = data
         except OSError:
@@ -52,6 +54,7 @@ class Link:
 
     def __init__(self, client: socket.socket, gateway: socket.socket) -> None:
         self.client, self.gateway = Side(client), Side(gateway)
+        self.exchange = Exchange()
         self.was_refused = False
         self.active_at = time.monotonic()
 
@@ -61,14 +64,28 @@ class Link:
             self.active_at = time.monotonic()
         if events & selectors.EVENT_WRITE:
             side.send(side.unsent)
-        if events & selectors.EVENT_READ and not other.unsent:
+        if events & selectors.EVENT_READ and not other.unsent and not side.ended:
             data = side.receive()
-            self.was_refused |= side is self.gateway and data.startswith(SLOW_DOWN)
+            if side is self.gateway:
+                self.was_refused |= data.startswith(SLOW_DOWN)
+                data = self.exchange.checked_response(data, side.ended)
+            elif not self.gateway.broken:
+                self.check(data)
             other.send(data)
             if side.ended:
                 # Closing with a part of a refused upload unread could destroy the response.
                 with contextlib.suppress(OSError):
                     other.socket.shutdown(socket.SHUT_WR)
+
+    def check(self, data: bytes) -> None:
+        try:
+            self.exchange.check_request(data)
+        except Refusal as refusal:
+            # The gateway stores nothing of an incomplete request. The rest of the upload is discarded.
+            self.gateway.ended = self.gateway.broken = True
+            with contextlib.suppress(OSError):
+                self.gateway.socket.shutdown(socket.SHUT_RDWR)
+            self.client.send(self.client.unsent + refusal.response())
 
     def is_over(self) -> bool:
         client, gateway = self.client, self.gateway
@@ -145,6 +162,17 @@ class Relay:
                 side.socket.close()
                 self.links.discard(link)
 
+    def ask_again(self, link: Link, request: bytes) -> None:
+        """Replaces the link's connection to the gateway, whose response is not wanted."""
+        self.selector.unregister(link.gateway.socket)
+        link.gateway.socket.close()
+        link.gateway.events = 0
+        try:
+            link.gateway = Side(connect(self.gateway))
+            link.gateway.send(request)
+        except OSError:  # descriptors have run out
+            link.client.broken = True
+
     def step(self) -> None:
         for key, events in self.selector.select(0.2):
             if key.data is None:
@@ -152,7 +180,10 @@ class Relay:
                 continue
             link, side = key.data
             if link in self.links:
-                link.advance(side, events)
+                try:
+                    link.advance(side, events)
+                except FileChanged as change:
+                    self.ask_again(link, change.request)
                 self.watch(link)
         if time.monotonic() - self.swept_at > 1:
             self.swept_at = time.monotonic()

@@ -151,6 +151,46 @@ class Access(GatewayTest):
         for secret in (pod.PASSWORD, link.rpartition("=")[2]):
             self.assertNotIn(secret, self.output())
 
+    def test_an_upload_that_would_replace_another_file_is_refused(self):
+        self.start()
+        s3 = self.client()
+        s3.put_object(Bucket="uploads", Key="media/a", Body=b"first")
+        for key in ("media/${filename}", "media//a", "/media/a"):
+            post = self.client(PUBLIC).generate_presigned_post("uploads", key)
+            for content in ("second", "x" * 3000000):
+                status, body = browse("POST", post["url"], *form(post["fields"], content))
+                self.assertEqual((status, b"<Code>InvalidRequest" in body), (400, True), key)
+        for key in ("media//a", "/media/a"):
+            self.assertRefused("InvalidRequest", s3.put_object, Bucket="uploads", Key=key, Body=b"second")
+            self.assertRefused("InvalidRequest", s3.copy_object, Bucket="uploads", Key=key, CopySource="uploads/media/a")
+            self.assertRefused("InvalidRequest", s3.create_multipart_upload, Bucket="uploads", Key=key)
+        self.assertRefused("InvalidRequest", s3.put_object, Bucket="uploads", Key="media/a", Body=b"more", WriteOffsetBytes=5)
+        self.assertEqual(browse("PUT", self.link("put_object", "media/a"), b"more", {"Content-Range": "bytes 5-8/9"})[0], 400)
+        self.assertEqual([item["Key"] for item in s3.list_objects_v2(Bucket="uploads")["Contents"]], ["media/a"])
+        self.assertEqual(self.read("media/a"), b"first")
+        post = self.client(PUBLIC).generate_presigned_post("uploads", "template")
+        content = 'Content-Disposition: form-data; name="key"\r\n\r\n${filename}//'
+        self.assertEqual(browse("POST", post["url"], *form(post["fields"], content))[0], 204)
+        self.assertEqual(self.read("template"), content.encode())
+
+    def test_a_download_resumes_only_within_one_version(self):
+        self.start()
+        s3, link = self.client(), self.link("get_object", "a")
+
+        def resumed(validator):
+            return browse("GET", link, headers={"Range": "bytes=5-", "If-Range": validator})
+
+        first = s3.put_object(Bucket="uploads", Key="a", Body=b"0123456789")["ETag"]
+        self.assertEqual(resumed(first), (206, b"56789"))
+        date = s3.head_object(Bucket="uploads", Key="a")["ResponseMetadata"]["HTTPHeaders"]["last-modified"]
+        for content in (b"abcdefghij", b"ab", os.urandom(3 << 20)):
+            current = s3.put_object(Bucket="uploads", Key="a", Body=content)["ETag"]
+            for validator in (first, date, "W/" + current):
+                self.assertTrue(resumed(validator) == (200, content), (len(content), validator))
+        self.assertTrue(resumed(current) == (206, content[5:]))
+        s3.delete_object(Bucket="uploads", Key="a")
+        self.assertEqual(resumed(first)[0], 404)
+
     def test_files_are_private_unless_signed(self):
         self.start()
         self.client().put_object(Bucket="uploads", Key="a", Body=b"private", ACL="public-read")

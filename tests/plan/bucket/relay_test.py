@@ -1,4 +1,4 @@
-"""The limit of the bucket's relay, on loopback. The test plays the gateway."""
+"""The limit and the checks of the bucket's relay, on loopback. The test plays the gateway."""
 import pathlib
 import select
 import socket
@@ -7,7 +7,7 @@ import unittest
 from unittest import mock
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "bundle"))
-from scalableapp.bucket import relay  # noqa: E402
+from scalableapp.bucket import exchange, relay  # noqa: E402
 
 
 class Limit(unittest.TestCase):
@@ -46,6 +46,25 @@ class Limit(unittest.TestCase):
             gateway.send(b"HTTP/1.1 " + status)
             self.readable(client).recv(100)
             self.assertEqual(self.relay.was_nearly_full(), is_reported)
+
+
+class Pieces(unittest.TestCase):
+    def test_a_form_is_refused_before_its_file_however_it_arrives(self):
+        start = (b'POST /uploads HTTP/1.1\r\ncontent-type: multipart/form-data; boundary="b"\r\n\r\n'
+                 b"--b\r\nContent-Disposition: form-data; name=Key\r\n\r\na/${filename}\r\n--b")
+        for size in range(1, len(start) + 1):
+            watched = exchange.Exchange()
+            with self.assertRaises(exchange.Refusal, msg=size):
+                for at in range(0, len(start), size):
+                    watched.check_request(start[at:at + size])
+
+    def test_no_byte_of_another_version_is_passed_on(self):
+        watched = exchange.Exchange()
+        watched.check_request(b'GET /uploads/a HTTP/1.1\r\nrange: bytes=1-\r\nIf-Range: "1"\r\n\r\n')
+        self.assertEqual(watched.checked_response(b'HTTP/1.1 206 Partial Content\r\nETag: "2"\r', False), b"")
+        with self.assertRaises(exchange.FileChanged) as change:
+            watched.checked_response(b"\n\r\nrest", False)
+        self.assertEqual(change.exception.request, b'GET /uploads/a HTTP/1.1\r\nIf-Range: "1"\r\n\r\n')
 
 
 if __name__ == "__main__":
