@@ -74,6 +74,45 @@ TEST(LogExcerpt, MasksEveryVariableIfASecretHasUnknownKeys) {
     }
 }
 
+TEST(LogExcerpt, MasksTheValueWhateverItsKeyLooksLike) {
+    api::ScalableApp byVariables;
+    byVariables.envFrom.emplace_back().secret = "keys";
+    api::ScalableApp byVolume;
+    byVolume.web.parts.volumes.emplace_back().secret = "keys";
+    api::ScalableApp byPatch;
+    byPatch.web.overrides.podTemplatePatch =
+        R"({"spec":{"containers":[{"name":"web","envFrom":[{"secretRef":{"name":"keys"}}]}]}})";
+    const auto pod = base::parseJson(R"({"spec": {"volumes": [{"name": "a", "secret": {}}],
+        "containers": [{"volumeMounts": [{"name": "a", "mountPath": "/keys"}]}]}})")
+                         .value();
+    for (const std::string key : {"smtp_login", "login", "Login", "smtpLogin", "smtp.login",
+                                  "smtp-login", "x", "2fa", "on_error", "smtp.error"}) {
+        for (const auto& line :
+             {key + "=ge heim", key + " = ge heim", key + ": ge heim", "{'" + key + "': 'ge heim'}",
+              "\"" + key + "\" => \"ge heim\"", "map[" + key + ":ge heim]"}) {
+            const auto log = "error: refused with " + line;
+            for (const auto& excerpt :
+                 {plan::logExcerpt(byVariables, log), plan::logExcerpt(byVolume, log),
+                  plan::logExcerpt(byPatch, log), plan::logExcerptOfPod(pod, log)}) {
+                EXPECT_THAT(excerpt, ElementsAre(testing::AllOf(testing::HasSubstr(key),
+                                                                testing::EndsWith("***"))));
+            }
+        }
+    }
+    for (const char* line :
+         {"12:30:01 django.db.utils.OperationalError: no such table",
+          "PG::UndefinedTable: ERROR: no such table", "cannot reach https://10.0.0.1:443/"}) {
+        EXPECT_THAT(plan::logExcerpt(byVariables, line), ElementsAre(line));
+    }
+    EXPECT_THAT(plan::logExcerpt(byVariables, "sh: 1: bin/migrate: not found"),
+                ElementsAre("sh: 1: bin/migrate:*** not found"));
+}
+
+TEST(LogExcerpt, MasksTheLinesOfAPemKey) {
+    EXPECT_THAT(excerptOf("  abcdefgh1/ABCDEFGH2+abcdefgh3/ABCDEFGH4+abcdefgh5/ABCDEFGH6+abcd"),
+                ElementsAre("***"));
+}
+
 TEST(LogExcerpt, DropsAFirstLineThatTheKubeletCut) {
     auto lines = excerptOf("heim@db/app\n" + std::string(2030, '.') + "\nend\n");
     ASSERT_EQ(lines.size(), 2U);

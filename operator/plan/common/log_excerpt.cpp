@@ -45,8 +45,13 @@ struct SecretVariables {
             sources, [](const api::EnvSource& source) { return !source.secret.empty(); });
     }
 
-    void add(const std::vector<api::EnvVar>& env, const api::PodParts& parts) {
+    void add(const std::vector<api::EnvVar>& env, const api::PodParts& parts,
+             const api::Overrides& overrides) {
         add(env, parts.envFrom);
+        hasUnknownNames |=
+            std::ranges::any_of(parts.volumes,
+                                [](const api::Volume& volume) { return !volume.secret.empty(); }) ||
+            overrides.podTemplatePatch.contains("secret");
         for (const auto* containers : {&parts.initContainers, &parts.sidecars}) {
             for (const auto& container : *containers) {
                 add(container.env, container.envFrom);
@@ -58,17 +63,27 @@ struct SecretVariables {
 SecretVariables secretVariablesOf(const api::ScalableApp& app) {
     SecretVariables out;
     out.add(app.env, app.envFrom);
-    out.add(app.web.env, app.web.parts);
+    out.add(app.web.env, app.web.parts, app.web.overrides);
     for (const auto& worker : app.workers) {
-        out.add(worker.env, worker.parts);
+        out.add(worker.env, worker.parts, worker.overrides);
     }
     if (app.migration) {
-        out.add(app.migration->settings.env, api::PodParts());
+        out.add(app.migration->settings.env, api::PodParts(), app.migration->settings.overrides);
     }
     for (const auto& job : app.jobs) {
-        out.add(job.settings.env, api::PodParts());
+        out.add(job.settings.env, api::PodParts(), job.settings.overrides);
     }
     return out;
+}
+
+// The operator's own Secrets are below /bindings. Their passwords are masked by their form.
+bool mountsUsersSecret(const base::Json& pod, const base::Json& mount) {
+    const auto isIt = [&](const base::Json& volume) {
+        return base::viewAt(volume, "/name") == base::viewAt(mount, "/name") &&
+               volume.contains("secret");
+    };
+    return !base::viewAt(mount, "/mountPath").starts_with("/bindings/") &&
+           std::ranges::any_of(base::arrayAt(pod, "/spec/volumes"), isIt);
 }
 
 SecretVariables secretVariablesOfPod(const base::Json& pod) {
@@ -83,26 +98,58 @@ SecretVariables secretVariablesOfPod(const base::Json& pod) {
             for (const auto& source : base::arrayAt(container, "/envFrom")) {
                 out.hasUnknownNames |= source.contains("secretRef");
             }
+            for (const auto& mount : base::arrayAt(container, "/volumeMounts")) {
+                out.hasUnknownNames |= mountsUsersSecret(pod, mount);
+            }
         }
     }
     return out;
 }
 
-// Log levels, the parts of PostgreSQL's messages, and error codes, after which the cause follows.
+// Log levels, the fields of structured logs, the parts of PostgreSQL's messages, shells and error
+// codes, after which the cause follows.
 bool introducesMessage(std::string_view name) {
-    constexpr std::array kWords{"CONTEXT",  "CRITICAL",  "DEBUG",        "DETAIL",     "FATAL",
-                                "HINT",     "INFO",      "LOG",          "NOTICE",     "PANIC",
-                                "SQLSTATE", "STATEMENT", "WARN",         "WARNING",    "EACCES",
-                                "ENOENT",   "ENOTFOUND", "ECONNREFUSED", "ECONNRESET", "EADDRINUSE",
-                                "EPERM",    "EROFS",     "ENOSPC",       "ETIMEDOUT",  "FAILED"};
-    return std::ranges::count(kWords, name) > 0 || name.starts_with("ERR_") ||
-           name.ends_with("ERROR") || name.ends_with("NOT_FOUND");
+    constexpr std::array kWords{
+        "context",      "critical",   "debug",      "detail",    "error",    "exception",
+        "fatal",        "hint",       "info",       "log",       "notice",   "panic",
+        "sqlstate",     "statement",  "warn",       "warning",   "failed",   "level",
+        "time",         "msg",        "message",    "err",       "sh",       "bash",
+        "psql",         "eacces",     "enoent",     "enotfound", "eperm",    "erofs",
+        "econnrefused", "econnreset", "eaddrinuse", "enospc",    "etimedout"};
+    return std::ranges::count(kWords, base::lowerCase(std::string(name))) > 0;
 }
 
-bool looksLikeVariable(std::string_view name) {
-    return name.size() > 1 && !isDigit(name.front()) && !introducesMessage(name) &&
-           std::ranges::all_of(
-               name, [](char c) { return (c >= 'A' && c <= 'Z') || isDigit(c) || c == '_'; });
+bool namesError(std::string_view name) {
+    constexpr std::array kEndings{"Error", "Exception", "ERROR", "NOT_FOUND"};
+    return name.starts_with("ERR_") ||
+           std::ranges::any_of(kEndings, [&](const char* one) { return name.ends_with(one); });
+}
+
+// Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
+// have any case, so only what is known to be something else is exempt.
+bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
+    if (introducesMessage(name) && !before.ends_with('.')) {
+        return false;
+    }
+    if (!after.starts_with(':') && !after.starts_with("]:")) {
+        return true;
+    }
+    const bool isScopeOrUrl =
+        before.ends_with("::") || after.starts_with("::") || after.starts_with("://");
+    const bool isTimeOrAddress = std::ranges::all_of(name, isDigit);
+    return !isScopeOrUrl && !isTimeOrAddress && !namesError(name);
+}
+
+// Returns the mask for the rest of a line, with the system's error that it reports.
+std::string maskOf(std::string_view lowerRest) {
+    for (const char* error :
+         {"no such file or directory", "not found", "permission denied", "connection refused",
+          "read-only file system", "exec format error", "does not exist", "timed out"}) {
+        if (lowerRest.contains(error)) {
+            return std::string(kMask) + " " + error;
+        }
+    }
+    return kMask;
 }
 
 // `NAME=value`, `name: value`, `"name" => value`. Nothing says where the value ends.
@@ -122,13 +169,29 @@ std::string withoutNamedValues(const std::string& line, const SecretVariables& s
             const size_t from = begin - std::min(begin, declared.size() - 1);
             return std::string_view(lower).substr(from, end - from).contains(declared);
         };
-        if (!name.empty() &&
-            (base::suggestsSecretInText(name) || std::ranges::any_of(secrets.names, isDeclared) ||
-             (secrets.hasUnknownNames && looksLikeVariable(name)))) {
+        if (name.empty()) {
+            continue;
+        }
+        if (base::suggestsSecretInText(name) || std::ranges::any_of(secrets.names, isDeclared)) {
             return line.substr(0, at + 1) + kMask;
+        }
+        const std::string_view whole(line);
+        if (secrets.hasUnknownNames && mayBeKey(whole.substr(0, begin), name, whole.substr(end))) {
+            return line.substr(0, at + 1) + maskOf(std::string_view(lower).substr(at));
         }
     }
     return line;
+}
+
+// A line of a PEM key, whose slashes would split it into words that are too short to be masked.
+bool isBase64Line(const std::string& line) {
+    constexpr size_t kShortestLine = 60;
+    const auto text = std::string_view(line).substr(line.find_first_not_of(' '));
+    return text.size() >= kShortestLine &&
+           std::ranges::all_of(
+               text,
+               [](char c) { return isAlphanumeric(c) || c == '+' || c == '/' || c == '='; }) &&
+           std::ranges::any_of(text, isDigit);
 }
 
 std::string withoutRandomWords(const std::string& line) {
@@ -163,7 +226,9 @@ std::vector<std::string> excerptWithout(const SecretVariables& secrets, const st
     while (std::getline(lines, line)) {
         line.erase(line.find_last_not_of(" \t\r") + 1);
         std::ranges::replace(line, '\t', ' ');
-        if (!line.empty()) {
+        if (!line.empty() && isBase64Line(line)) {
+            out.emplace_back(kMask);
+        } else if (!line.empty()) {
             line = withoutRandomWords(withoutNamedValues(base::withoutPasswords(line), secrets));
             out.push_back(truncated(base::oneLine(line)));
         }

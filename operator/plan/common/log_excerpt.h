@@ -5,7 +5,7 @@
 //
 // The operator cannot read Secrets, so it masks by form: passwords in URLs, the rest of a line after
 // a name that suggests a credential or that the spec fills from a Secret, and long random words such
-// as the generated passwords. With a Secret in `envFrom`, any upper-case name may be one of its keys.
+// as the generated passwords. With a whole Secret, in `envFrom` or a volume, any name may be a key.
 // Thread safety: pure functions.
 #pragma once
 
