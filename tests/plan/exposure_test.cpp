@@ -365,6 +365,34 @@ TEST(Exposure, NodesHandRequestsOnWhereTheAddressDecidesNothing) {
     EXPECT_EQ(specOf(cluster, "Service"), before);
 }
 
+TEST(Exposure, ProxiesGetTheVisitorsAddressAndOutlastThePlatformsHealthCheck) {
+    for (const auto& [spec, deployment] :
+         {std::pair{R"({"loadBalancer":{"exposure":"LoadBalancer","algorithm":"RoundRobin"}})",
+                    "shop-lb"},
+          std::pair{R"({"loadBalancer":{"exposure":"LoadBalancer"},
+                        "cdn":{"paths":[{"match":"/a","ttlSeconds":1}]}})",
+                    "shop-edge"}}) {
+        Simulation cluster(app(kExposedWeb, spec));
+        cluster.settle();
+        EXPECT_EQ(specOf(cluster, "Service")["externalTrafficPolicy"], "Local") << spec;
+        const auto* stop = base::at(*cluster.find("Deployment", deployment),
+                                    "/spec/template/spec/containers/0/lifecycle/preStop");
+        ASSERT_NE(stop, nullptr);
+        EXPECT_TRUE(base::dumpJson(*stop).contains("30")) << base::dumpJson(*stop);
+    }
+}
+
+TEST(Exposure, AServiceThatLeadsToProxiesKeepsItsPolicy) {
+    Simulation cluster(app(
+        kExposedWeb, R"({"loadBalancer":{"exposure":"LoadBalancer","algorithm":"RoundRobin"}})"));
+    cluster.settle();
+    for (const std::string policy : {"Cluster", "Local"}) {
+        (*cluster.find("Service", "shop"))["spec"]["externalTrafficPolicy"] = policy;
+        cluster.settle();
+        EXPECT_EQ(specOf(cluster, "Service").value("externalTrafficPolicy", "Cluster"), policy);
+    }
+}
+
 TEST(Exposure, AtRestItChangesNothing) {
     auto cluster =
         exposed(kSafeGateway,

@@ -97,6 +97,46 @@ TEST_F(BalancingOfRegions, ForwardsFilesAndTheCanarysVisitorsOnlyDuringItsTest) 
     }
 }
 
+TEST_F(BalancingOfRegions, AForwardedVisitorKeepsAddressAndSchemeAndNobodyElseCanClaimThem) {
+    writes_ = false;
+    const auto web = pods(1);
+    auto ofEast = forwarding(model());
+    ofEast.trustedProxies = 0;
+    auto ofWest = ofEast;
+    ofWest.trustedProxies = 1;
+    setenv("REGION_KEY", std::string(64, 'a').c_str(), 1);
+    const Balancer east(ofEast, {{"web", web}});
+    EXPECT_EQ(haproxyRefuses(plan::haproxyConfig(ofEast)), "");
+    ofWest.forwarding->peer = "http://127.0.0.1:" + std::to_string(east.port());
+    const Pod inWest("west");
+    const Balancer west(ofWest, {{"web", {&inWest}}});
+    setenv("REGION_KEY", std::string(64, 'b').c_str(), 1);
+    const Balancer stranger(ofWest, {{"web", {&inWest}}});
+    unsetenv("REGION_KEY");
+
+    const auto seenThrough = [&](const Balancer& entry, const std::string& headers) {
+        if (!soon([&] {
+                return ask(entry.port(), {.method = "POST", .headers = headers}).body == "p1";
+            })) {
+            return std::string("not forwarded");
+        }
+        const auto request = web[0]->requests().back();
+        return request.header("x-forwarded-for") + " " + request.header("x-forwarded-proto") +
+               request.header("x-scalableapp-visitor") + request.header("x-scalableapp-signature");
+    };
+    const std::string claim = "X-Scalableapp-Visitor: 203.0.113.9/https\r\n";
+    for (const std::string address : {"192.0.2.7", "2001:db8::7"}) {
+        const auto visitor = claim + "X-Forwarded-Proto: https\r\nX-Forwarded-For: " + address;
+        EXPECT_EQ(seenThrough(west, visitor + "\r\n"), address + " https");
+        EXPECT_EQ(seenThrough(stranger, visitor + "\r\n"), "127.0.0.1 http");
+    }
+    const auto forged = claim + "X-Scalableapp-Forwarded: west\r\n";
+    for (const char* signature :
+         {"", "X-Scalableapp-Signature:\r\n", "X-Scalableapp-Signature: 00\r\n"}) {
+        EXPECT_EQ(seenThrough(east, forged + signature), "127.0.0.1 http") << signature;
+    }
+}
+
 TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {
     writes_ = false;
     const Balancer balancer(forwarding(model(), true), {{"web", pods(1)}});

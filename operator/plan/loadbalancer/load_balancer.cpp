@@ -124,7 +124,8 @@ Json containerOf(const ScalableApp& app, const HaproxyModel& model) {
         {"startupProbe", adminProbe("/healthz", 2, 1, 30)},
         {"readinessProbe", proxyReadiness(app, "/readyz")},
         {"livenessProbe", proxyLiveness()},
-        {"lifecycle", {{"preStop", {{"sleep", {{"seconds", app.loadBalancer.proxyDrainSeconds()}}}}}}},
+        {"lifecycle",
+         {{"preStop", {{"sleep", {{"seconds", app.loadBalancer.proxyDrainSeconds()}}}}}}},
         {"volumeMounts",
          Json::array({{{"name", "config"}, {"mountPath", kConfigFolder}, {"readOnly", true}}})},
         {"securityContext", lockedContainer()}};

@@ -30,16 +30,37 @@ class Addresses(Scene):
                     self.assertEqual([seen.get_all(name) for name in claims], [[client], None, None])
                     self.assertEqual(seen.get_all("X-Forwarded-For")[-1].split(", ")[-1], client)
 
-    def test_replace_passes_on_only_the_address_that_was_decided(self) -> None:
-        retries = {"resilience": {"retry": {}}, "web": {"canary": {}}}
-        layouts = ((BALANCER, {}), (BALANCER, retries), ({}, EDGE), (BALANCER, EDGE))
-        for (balancer, more), (proxies, client) in itertools.product(layouts, ((0, "127.0.0.7"), (1, "198.51.100.7"))):
-            with self.subTest(balancer=balancer, more=more, proxies=proxies):
-                self.start({"loadBalancer": {**balancer, "trustedProxies": proxies, "forwardedFor": "Replace"}, **more})
-                for path in ("/", "/cached"):
-                    self.ask(path, {"X-Forwarded-For": "203.0.113.9, 198.51.100.7", "Forwarded": "for=203.0.113.9"}, source="127.0.0.7")
+    def test_a_visitor_chooses_neither_address_nor_host_nor_scheme(self) -> None:
+        claims = dict.fromkeys((
+            "Forwarded", "X-Real-IP", "Client-IP", "X-Client-IP", "True-Client-IP", "CF-Connecting-IP", "X-Forwarded-Host", "X-Host",
+            "X-Forwarded-Server", "X-Forwarded-Port", "X-Forwarded-Prefix", "X-Forwarded-Scheme", "X-Forwarded-Protocol", "X-Forwarded-Ssl",
+            "X-Url-Scheme", "Front-End-Https", "X_Forwarded_Proto", "X-Forwarded_Host", "X_Forwarded-Ssl", "Client_IP"), "claim")
+        direct = {"X-Forwarded-For": "203.0.113.9", "X-Forwarded-Proto": "claim"}
+        fronts = [({"exposure": "LoadBalancer"}, direct, "127.0.0.7", "http"),
+                  ({"exposure": "LoadBalancer", "externalTLS": True}, direct, "127.0.0.7", "https"),
+                  (INGRESS, {"X-Forwarded-For": "203.0.113.9, 192.0.2.7", "X-Forwarded-Proto": "claim, https"}, "192.0.2.7", "https"),
+                  ({"trustedProxies": 2}, {"X-Forwarded-For": "192.0.2.7, 10.0.0.1", "X-Forwarded-Proto": "https"}, "192.0.2.7", "https")]
+        layouts = ((BALANCER, {}), (BALANCER, {"resilience": {"retry": {}}, "web": {"canary": {}}}), ({}, EDGE), (BALANCER, EDGE))
+        for (balancer, more), (front, sent, client, scheme) in itertools.product(layouts, fronts):
+            with self.subTest(balancer=balancer, more=more, front=front):
+                self.start({"loadBalancer": {**balancer, **front}, **more})
+                for method, path in (("GET", "/"), ("GET", "/cached"), ("POST", "/cached")):
+                    self.ask(path, {**claims, **sent, "Host": "shop.example", "X-Forwarded-User": "ann"}, method, "127.0.0.7")
                     seen = self.origin.requests.pop()
-                    self.assertEqual((seen.get_all("X-Forwarded-For"), seen.get_all("Forwarded")), ([client], None))
+                    self.assertEqual([name for name, value in seen.items() if "claim" in value or "203.0.113.9" in value], [], path)
+                    self.assertEqual([seen.get_all("X-Forwarded-" + name) for name in ("For", "Host", "Proto")],
+                                     [[client], ["shop.example"], [scheme]], path)
+                self.assertEqual(seen["X-Forwarded-User"], "ann", "a sign-in proxy's header stays")
+                self.ask("/", {"Host": "shop.example:80,other.example"})
+                self.assertIsNone(self.origin.requests.pop()["X-Forwarded-Host"])
+
+    def test_visitors_behind_an_undeclared_ingress_stay_apart(self) -> None:
+        for balancer, more in ((BALANCER, {}), ({}, EDGE), (BALANCER, EDGE)):
+            with self.subTest(balancer=balancer, more=more):
+                self.start({"loadBalancer": balancer, **more})
+                self.ask("/", {"X-Forwarded-For": "192.0.2.7", "X-Forwarded-Proto": "https"})
+                seen = self.origin.requests.pop()
+                self.assertEqual((seen["X-Forwarded-For"].split(",")[0], seen["X-Forwarded-Proto"]), ("192.0.2.7", "https"))
 
     def test_an_edge_takes_the_first_of_too_few_addresses(self):
         self.start({"loadBalancer": {**INGRESS, "trustedProxies": 3}, **EDGE})

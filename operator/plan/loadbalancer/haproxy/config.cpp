@@ -261,7 +261,8 @@ std::string entryRules(const HaproxyModel& model) {
         admissionRules(model),
         withoutComments(kLoadbalancerHaproxyOverloadCfg),
         // Requests that are not for this region's web pods leave here.
-        model.forwarding ? forwardingRules(*model.forwarding, model.trustedProxies.has_value()) : "",
+        model.forwarding ? forwardingRules(*model.forwarding, model.trustedProxies.has_value())
+                         : "",
         model.bucket ? bucketRequestRules(*model.bucket) : "",
         workerRequestRules(model.routes),
         // Only the remaining requests are counted, ranked, and then judged by breaker and canary.
