@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "plan/balancing.h"
+#include "plan/common/filled.h"
 
 namespace plan_test {
 namespace {
@@ -135,6 +136,24 @@ TEST_F(BalancingOfRegions, AForwardedVisitorKeepsAddressAndSchemeAndNobodyElseCa
          {"", "X-Scalableapp-Signature:\r\n", "X-Scalableapp-Signature: 00\r\n"}) {
         EXPECT_EQ(seenThrough(east, forged + signature), "127.0.0.1 http") << signature;
     }
+}
+
+TEST(RegionKey, IsTheSameInBothRegionsAndHidesThePassword) {
+    auto script = plan::haproxyStart();
+    // The script up to HAProxy's start, which then prints the environment that HAProxy would get.
+    script = script.substr(0, script.find("if ! problem=")) + "exec env";
+    plan::fillIn(script, plan::kBalancerConfigFile, "/dev/null");
+    const auto keyWith = [&](const std::string& own, const std::string& shared) {
+        const auto started = e2e::run(
+            {"/usr/bin/env", "OWN_SEED=" + own, "SHARED_SEED=" + shared, "/bin/sh", "-c", script});
+        EXPECT_TRUE(started.ok()) << started.err;
+        EXPECT_FALSE(started.out.contains("hush"));
+        const auto at = started.out.find("REGION_KEY=");
+        return at == std::string::npos ? "" : started.out.substr(at, 75);
+    };
+    EXPECT_EQ(keyWith("", ""), "");
+    EXPECT_EQ(keyWith("hush-east", ""), keyWith("hush-west", "hush-east"));
+    EXPECT_NE(keyWith("hush-east", ""), keyWith("hush-west", ""));
 }
 
 TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {
