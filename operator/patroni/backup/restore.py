@@ -12,7 +12,7 @@ from typing import Any
 from .. import certificates, contract, data_directory, network, paths
 from ..copies import detach
 from ..patching import Method, patch
-from . import catalog, neighbors, pgbackrest, progress, recovery, stores
+from . import catalog, held_jobs, neighbors, pgbackrest, progress, recovery, stores
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
@@ -91,6 +91,7 @@ def restore(settings: contract.Restore, data: str) -> None:
         raise recovery.failure(f'`targetTime` "{settings.target_time}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
     with recovery.recovered(configure(settings.source, data), data, target, settings.allow_damaged) as result:
         detach.if_copy(recovery.connect)
+        held_jobs.hold(recovery.connect)
         record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
     # These describe the source's cluster.
     for name in (data_directory.COMPLETE, "patroni.dynamic.json"):

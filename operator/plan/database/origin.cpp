@@ -117,7 +117,28 @@ void reportRestore(const Cluster& db, const DatabaseMember& primary, TierState& 
     }
 }
 
+void warnOfHeldJobs(const DatabaseMember& primary, TierState& out) {
+    std::string list;
+    for (const auto& one : primary.tags.held) {
+        list += (list.empty() ? "" : ", ") + one;
+    }
+    if (!list.empty()) {
+        out.warnings.push_back(
+            {.reason = "HeldUntilSwap",
+             .message = "these would act beside the original, and are switched off: " +
+                        lineOf(list, kLongestRestoreMessage) +
+                        ". They start when the application gets web pods, workers or jobs, or when "
+                        "you remove `database.restore`"});
+    }
+}
+
 }  // namespace
+
+bool awaitsSwap(const Cluster& db) {
+    const auto& app = db.app.candidate();
+    return db.spec.restore && app.web.mostReplicas() == 0 && app.workers.empty() &&
+           app.jobs.empty();
+}
 
 int64_t restoreNeedsGiB(const SetView& view) {
     const auto why = lastWords(view, kRestoreFailed);
@@ -154,6 +175,9 @@ void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster&
         return;
     }
     reportRestore(db, *primary, out);
+    if (awaitsSwap(db)) {
+        warnOfHeldJobs(*primary, out);
+    }
     const auto locale = settings && !settings->empty() ? localeIn(*settings) : "";
     if (!locale.empty() && locale != db.spec.locale && !out.cause) {
         out.cause = Cause{.reason = "LocaleFixed",

@@ -22,6 +22,9 @@ int64_t restoreNeedsGiB(const SetView& view);
 // another one. Returns 0 if no member has, or if any member is ready.
 int64_t majorOfRefusedData(const SetView& view);
 
+// Whether a restore is only being inspected: its application has no web pods, workers or jobs yet.
+bool awaitsSwap(const Cluster& db);
+
 // `settings`: those in force, if a primary has answered.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, base::WallTime now, TierState& out);

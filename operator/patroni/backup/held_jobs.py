@@ -1,0 +1,91 @@
+"""Keeps the subscriptions and pg_cron jobs of restored data from acting beside the original, until the application takes its place.
+
+A restore switches them off before any worker can start, and lists them in a table of the database `postgres`. That list is part of the
+data, so it survives a failover and another restore, and what the user had switched off stays off. The catalog of subscriptions is
+changed directly, because DDL would fire the application's event triggers."""
+import collections
+import contextlib
+import logging
+import os
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from .. import collation, sql
+from ..copies import detach
+
+TABLE = "scalableapp_held"
+SUBSCRIPTION, JOB = "subscription", "job"
+MOST_NAMED = 8
+
+logger = logging.getLogger(__name__)
+
+
+@contextlib.contextmanager
+def session(connect: Callable[..., Any], database: str) -> Iterator[Any]:
+    with contextlib.closing(connect(database=database, options=sql.OPTIONS)) as connection:
+        connection.autocommit = True
+        yield connection.cursor()
+
+
+def hold(connect: Callable[..., Any]) -> None:
+    """connect: recovery.connect, which reaches a private server that starts neither kind."""
+    with session(connect, "postgres") as cursor:
+        sql.reserve_public_schema(cursor)
+        if os.environ.get(detach.IS_COPY):  # a copy never takes its source's place, also if that source was held
+            cursor.execute(f"DROP TABLE IF EXISTS public.{TABLE}")
+            return
+        # The mover's subscriptions have no password, and the mover removes them itself.
+        held = sql.rows(cursor, "UPDATE pg_subscription SET subenabled = false FROM pg_database d WHERE d.oid = subdbid AND subenabled "
+                                "AND subname !~ '^scalableapp_' RETURNING datname, %s, subname", SUBSCRIPTION)
+        for database in collation.databases(cursor):
+            with session(connect, database) as inside:
+                if sql.rows(inside, detach.HAS_CRON):
+                    held += sql.rows(inside, "UPDATE cron.job SET active = false WHERE active "
+                                             "RETURNING current_database(), %s, jobid::text", JOB)
+        if held:
+            cursor.execute(f"CREATE TABLE IF NOT EXISTS public.{TABLE} (database text, kind text, name text)")
+            cursor.executemany(f"INSERT INTO public.{TABLE} VALUES (%s, %s, %s)", held)
+
+
+def listed(cursor: Any) -> list[tuple[str, str, str]]:
+    """Returns the database, the kind and the name or ID of everything that is held."""
+    return sql.rows(cursor, f"SELECT DISTINCT * FROM public.{TABLE} ORDER BY 1, 2, 3") if sql.has_own_table(cursor, TABLE) else []
+
+
+def release(cursor: Any) -> None:
+    """Can be repeated after an interruption. Skips what the user has dropped meanwhile."""
+    databases = collation.databases(cursor)
+    for database, kind, name in listed(cursor):
+        if kind == SUBSCRIPTION:
+            cursor.execute("UPDATE pg_subscription SET subenabled = true FROM pg_database d WHERE d.oid = subdbid AND datname = %s "
+                           "AND subname = %s AND subslotname IS NOT NULL", (database, name))
+        elif database in databases:
+            with sql.superuser(database) as inside:
+                if sql.rows(inside, detach.HAS_CRON):
+                    inside.execute("UPDATE cron.job SET active = true WHERE jobid = %s", (name,))
+    cursor.execute("SELECT pg_reload_conf()")  # wakes the launcher of subscriptions, which otherwise looks every three minutes
+    cursor.execute(f"DROP TABLE public.{TABLE}")
+    logger.info("started the subscriptions and pg_cron jobs of the restored data")
+
+
+def in_words(held: list[tuple[str, str, str]]) -> tuple[str, ...]:
+    jobs = collections.Counter(database for database, kind, _ in held if kind == JOB)
+    names = [*(f"{count} pg_cron job{'s' * (count > 1)} in {database}" for database, count in jobs.items()),
+             *(f"the subscription {name} in {database}" for database, kind, name in held if kind == SUBSCRIPTION)]
+    return (*names[:MOST_NAMED], *([f"{len(names) - MOST_NAMED} more"] if len(names) > MOST_NAMED else []))
+
+
+class Hold:
+    """A member's duty. Only a restore adds to the table, so a primary reads it once."""
+
+    def __init__(self) -> None:
+        self.tag: tuple[str, ...] | None = None  # None: not read yet
+
+    def follow(self, is_wanted: bool, is_primary: bool) -> None:
+        if not is_primary:
+            self.tag = None
+        elif self.tag is None or (self.tag and not is_wanted):
+            with sql.superuser() as cursor:
+                if not is_wanted and sql.has_own_table(cursor, TABLE):
+                    release(cursor)
+                self.tag = in_words(listed(cursor))
