@@ -18,6 +18,7 @@
 #include "cli/database/restored_release.h"
 #include "cli/database/restored_volumes.h"
 #include "cli/database/swap_check.h"
+#include "cli/database/swap_config_maps.h"
 #include "cli/database/swap_manifest.h"
 #include "plan/backup/repository.h"
 #include "reconcile/resources.h"
@@ -301,13 +302,27 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
 
 // With -f, the cluster may have the restored application, or may not be there at all.
 base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const NamedApp* named,
-                                                   const std::string& original, Json& manifest) {
-    const bool keepsName = textAt(manifest, "/metadata/name") == original;
+                                                   const api::ScalableApp& original,
+                                                   Json& manifest) {
+    const bool keepsName = textAt(manifest, "/metadata/name") == original.name;
+    const auto checkIn = [&](const Session* session) -> base::Result<std::vector<std::string>> {
+        auto* client = session == nullptr ? nullptr : session->client.get();
+        auto notes =
+            keepsName ? std::vector<std::string>() : checkConfigMaps(client, original, manifest);
+        if (!notes || session == nullptr) {
+            return notes;
+        }
+        auto all = checkSwap(*session, manifest, keepsName);
+        if (all) {
+            all->insert(all->end(), notes->begin(), notes->end());
+        }
+        return all;
+    };
     if (named != nullptr) {
-        return keepsName ? std::vector<std::string>() : checkSwap(named->session, manifest, false);
+        return keepsName ? std::vector<std::string>() : checkIn(&named->session);
     }
     const auto session = connect(globals);
-    return session ? checkSwap(*session, manifest, keepsName) : std::vector<std::string>();
+    return checkIn(session ? &*session : nullptr);
 }
 
 // Empty if no such tool deploys the application.
@@ -329,7 +344,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
     if (!manifest) {
         return complain(manifest.error().message, kFailed);
     }
-    const auto checked = checkSwapIn(globals, named, app->name, *manifest);
+    const auto checked = checkSwapIn(globals, named, *app, *manifest);
     if (!checked) {
         return complain(checked.error().message, kFailed);
     }
@@ -349,7 +364,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
     std::cout << "# All of " << app->name << " on the restored data. Stop " << app->name
               << " before you apply this.\n"
                  "# Generated Secrets and Services have the new name here. Change it yourself in "
-                 "your own\n# ConfigMaps, Secrets, Ingresses and NetworkPolicies.\n"
+                 "your own\n# Secrets, Ingresses and NetworkPolicies.\n"
               << asComments(release.notes) << render(*manifest, "yaml");
     return kOk;
 }

@@ -1,0 +1,177 @@
+#include "cli/database/swap_config_maps.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "cli/common/addresses.h"
+#include "cli/common/generated_names.h"
+
+namespace cli {
+namespace {
+
+using base::Json;
+using base::textAt;
+
+constexpr const char* kEveryKey = "*";  // no key of a ConfigMap can have this name
+
+// Goes through the whole spec, because a `podTemplatePatch` can have a reference at any depth.
+void visitConfigMapReferences(Json& value, const std::string& field,
+                              const std::function<void(Json&)>& visit) {
+    if (field == "podTemplatePatch" && value.is_string()) {
+        if (auto patch = base::parseJson(value.get<std::string>())) {
+            visitConfigMapReferences(*patch, "", visit);
+            value = base::dumpJson(*patch);
+        }
+    } else if ((field == "configMap" || field == "configMapRef" || field == "configMapKeyRef") &&
+               !textAt(value, "/name").empty()) {
+        visit(value);
+    } else if (value.is_structured()) {
+        for (const auto& item : value.items()) {
+            visitConfigMapReferences(item.value(), item.key(), visit);
+        }
+    }
+}
+
+std::map<std::string, std::set<std::string>> usedKeysByConfigMap(Json& spec) {
+    std::map<std::string, std::set<std::string>> out;
+    visitConfigMapReferences(spec, "", [&](const Json& reference) {
+        auto& keys = out[textAt(reference, "/name")];
+        const auto& items = base::arrayAt(reference, "/items");
+        for (const auto& item : items) {
+            keys.insert(textAt(item, "/key"));
+        }
+        if (items.empty()) {
+            keys.insert(textAt(reference, "/key", kEveryKey));
+        }
+    });
+    return out;
+}
+
+// Returns `host` for the line `  "host": "shop-queue",`, and `key` for a line that is only a value.
+std::string settingOfLine(const std::string& line, const std::string& key) {
+    const auto name = line.substr(0, line.find_first_of(":="));
+    const auto last = name.find_last_not_of(" \t\"'");
+    return name == line || last == std::string::npos ? key : name.substr(0, last + 1);
+}
+
+// Returns only the name, because the rest of the line may have a password. Empty: it has none.
+std::string originalNameIn(const std::string& line, const std::string& key,
+                           const Addresses& addresses, const std::string& original) {
+    constexpr const char* kNameCharacters = "-abcdefghijklmnopqrstuvwxyz0123456789";
+    const auto first = line.find_first_not_of(" \t");
+    if (first == std::string::npos || line[first] == '#') {
+        return "";
+    }
+    const auto changed = addresses.rewritten(line, settingOfLine(line, key));
+    if (changed == line) {
+        return "";
+    }
+    const auto differs =
+        static_cast<size_t>(std::ranges::mismatch(line, changed).in1 - line.begin());
+    const auto begin = line.rfind(original, differs);
+    return begin == std::string::npos
+               ? original
+               : line.substr(begin, line.find_first_not_of(kNameCharacters, begin) - begin);
+}
+
+class ConfigMapSearch {
+  public:
+    ConfigMapSearch(const api::ScalableApp& original, const std::string& name)
+        : original_(original),
+          name_(name),
+          addresses_(original, {.name = name, .namespace_ = original.namespace_, .host = ""},
+                     generatedNamesOf(original).services) {}
+
+    std::string nameOfCopy(const std::string& configMap) const {
+        return configMap.starts_with(original_.name + "-")
+                   ? name_ + configMap.substr(original_.name.size())
+                   : name_ + "-" + configMap;
+    }
+
+    // Returns one line of text for each line of these keys that has an address of the original.
+    std::string findingsIn(const Json& configMap, const std::set<std::string>& keys) const {
+        std::string out;
+        const auto data = configMap.value("data", Json::object());
+        for (const auto& item : data.items()) {
+            if (!keys.contains(kEveryKey) && !keys.contains(item.key())) {
+                continue;
+            }
+            std::istringstream lines(textAt(item.value(), ""));
+            int number = 1;
+            for (std::string line; std::getline(lines, line); ++number) {
+                const auto found = originalNameIn(line, item.key(), addresses_, original_.name);
+                if (!found.empty()) {
+                    out += "\n  ConfigMap " + textAt(configMap, "/metadata/name") + ", key " +
+                           base::oneLine(item.key()) + ", line " + std::to_string(number) + ": " +
+                           found + " has to be " + name_ + found.substr(original_.name.size());
+                }
+            }
+        }
+        return out;
+    }
+
+  private:
+    const api::ScalableApp& original_;
+    std::string name_;
+    Addresses addresses_;
+};
+
+}  // namespace
+
+base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
+                                                       const api::ScalableApp& original,
+                                                       Json& manifest) {
+    const kube::ResourceType configMaps{"", "v1", "configmaps", "ConfigMap", true};
+    const ConfigMapSearch search(original, textAt(manifest, "/metadata/name"));
+    std::vector<std::string> notes;
+    const auto noteUnread = [&](const std::string& name, const std::string& why) {
+        notes.push_back("The ConfigMap " + name + " was not searched for the servers of " +
+                        original.name + ", so do that yourself: " + why);
+    };
+    std::map<std::string, std::string> replaced;
+    std::string findings;
+    std::string copies;
+    for (const auto& [name, keys] : usedKeysByConfigMap(manifest["spec"])) {
+        if (client == nullptr) {
+            noteUnread(name, "no cluster is configured");
+            continue;
+        }
+        const auto own = client->get(configMaps, {original.namespace_, name}, {});
+        if (!own) {
+            noteUnread(name, own.error().message);
+            continue;
+        }
+        auto found = search.findingsIn((*own)->json(), keys);
+        if (found.empty()) {
+            continue;
+        }
+        const auto nameOfCopy = search.nameOfCopy(name);
+        if (const auto copy = client->get(configMaps, {original.namespace_, nameOfCopy}, {})) {
+            found = search.findingsIn((*copy)->json(), keys);
+            replaced[name] = nameOfCopy;
+            notes.push_back("This manifest has the ConfigMap " + nameOfCopy + " in place of " +
+                            name + ".");
+        }
+        findings += found;
+        copies += found.empty() ? "" : (copies.empty() ? "" : ", ") + nameOfCopy;
+    }
+    if (!findings.empty()) {
+        return base::fail("these lines would lead the restored application to the servers of " +
+                          original.name + ":" + findings + "\n" + original.name +
+                          " still uses its ConfigMaps, so correct the lines in copies named " +
+                          copies + ", and run this command again");
+    }
+    visitConfigMapReferences(manifest["spec"], "", [&](Json& reference) {
+        if (const auto copy = replaced.find(textAt(reference, "/name")); copy != replaced.end()) {
+            reference["name"] = copy->second;
+        }
+    });
+    return notes;
+}
+
+}  // namespace cli
