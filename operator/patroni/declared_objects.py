@@ -1,4 +1,5 @@
-"""Creates the extensions, databases and roles of the spec on the primary. It drops nothing."""
+"""Creates the extensions, databases and roles of the spec on the primary, and locks the roles that have left it. It drops nothing."""
+import logging
 import re
 from typing import Any
 
@@ -6,11 +7,18 @@ import psycopg2
 
 from . import contract, sql
 from .mover import Problem, access, catalog, source
-from .shards import records
+from .shards import pooler_user, records
 
 APPLICATION = "app"  # its database and its role
 TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}
 SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
+# Comments of roles. The first is a pattern for `Objects.owner` of any application, because restored data has the roles of its source.
+DECLARED, REMOVED = "^ScalableApp [^ ]+ [^ ]*$", "no longer in the spec of its ScalableApp"
+COMMENT = "shobj_description(r.oid, 'pg_authid')"
+IS_LOCKED = f"(NOT r.rolcanlogin AND {COMMENT} = '{REMOVED}')"
+ALTER_ROLE = "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {0} "  # sql.set_password explains the lock
+
+logger = logging.getLogger(__name__)
 
 
 def problem(wanted: contract.Objects, reason: str, subject: str, message: str) -> contract.ObjectsTag:
@@ -97,6 +105,28 @@ def set_password(wanted: contract.Objects, role: str, password: str) -> None:
     with sql.superuser() as cursor:
         sql.set_password(cursor, role, password)
         cursor.execute("COMMENT ON ROLE " + psycopg2.extensions.quote_ident(role, cursor).replace("%", "%%") + " IS %s", (wanted.owner,))
+
+
+def lock_removed(cursor: Any, wanted: contract.Objects | None) -> None:
+    """A locked role that returns to the spec has the wrong comment, so it gets its password and its login again."""
+    for name, in sql.rows(cursor, f"SELECT rolname FROM pg_roles r WHERE {COMMENT} ~ %s AND rolname <> ALL(%s::name[])",
+                          DECLARED, logins_of(wanted) if wanted else []):
+        sql.run(cursor, ALTER_ROLE + f"NOLOGIN PASSWORD NULL; COMMENT ON ROLE {{0}} IS '{REMOVED}'", name)
+        logger.info("locked the role %s, which the spec no longer has", name)
+    # The poolers' login keeps its password, or the mover would set it again.
+    for name, is_locked in sql.rows(cursor, f"SELECT p.rolname, {IS_LOCKED} FROM pg_roles r JOIN pg_roles p ON p.rolname = r.rolname || %s "
+                                            f"WHERE p.rolcanlogin = {IS_LOCKED} AND ({COMMENT} ~ %s OR {COMMENT} = %s)",
+                                    pooler_user(""), DECLARED, REMOVED):
+        sql.run(cursor, ALTER_ROLE + ("NOLOGIN" if is_locked else "LOGIN"), name)
+
+
+def shut_out_removed(wanted: contract.Objects | None, is_primary: bool) -> None:
+    """Every member ends the sessions of locked roles, because NOLOGIN only refuses new ones."""
+    with sql.superuser() as cursor:
+        if is_primary:
+            lock_removed(cursor, wanted)
+        cursor.execute(f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ANY(ARRAY("
+                       f"SELECT unnest(ARRAY[rolname, (rolname || %s)::name]) FROM pg_roles r WHERE {IS_LOCKED}))", (pooler_user(""),))
 
 
 def ensure(wanted: contract.Objects) -> contract.ObjectsTag:
