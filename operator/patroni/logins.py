@@ -18,6 +18,7 @@ from psycopg2 import errors
 
 from . import paths, sql
 from .patching import Method, patch
+from .pooler import reset
 
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
@@ -128,7 +129,7 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
         for user in aliases:
             if user not in verifiers:
                 sql.run(cursor, "CREATE ROLE {} IN ROLE {}", user, OWNER)
-            copy_settings(cursor, user)
+            copy_settings(cursor, user, further=reset.ROLE_SETTINGS if user == POOLER else ())
             hand_over_objects(cursor, user)
         for user in wrong:
             sql.set_password(cursor, user, wanted[user])
@@ -137,6 +138,12 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
             sql.run(cursor, "ALTER ROLE {} PASSWORD NULL", user)
             logger.info("removed the password of %s, which the Secret no longer has", user)
     return True
+
+
+def was_rotated(mount: str, is_restored: bool) -> bool:
+    """Only a rotation creates the second user, but restored data may have it from its source."""
+    with sql.superuser() as cursor:
+        return read(mount).user == SECOND or (not is_restored and bool(sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", SECOND)))
 
 
 def guard(postgresql: Any) -> None:

@@ -126,9 +126,26 @@ kube::ApiResult<std::string> Passwords::derive(const std::string& about,
     return asText(digest.data(), length);
 }
 
+// The record is never cached, because `rotate` writes it without telling the operator.
+kube::ApiResult<std::string> Passwords::passwordToIssue(const kube::ObjectKey& app,
+                                                        const std::string& purpose,
+                                                        const std::stop_token& stop) {
+    if (wasRotated_) {
+        const auto rotated = wasRotated_(app, purpose, stop);
+        if (!rotated) {
+            return base::failWith(rotated.error());
+        }
+        if (*rotated) {
+            return randomText();
+        }
+    }
+    return password(app, purpose, stop);
+}
+
 kube::ApiResult<std::string> Passwords::fill(const std::string& text, const kube::ObjectKey& app,
                                              const std::stop_token& stop) {
     std::string out;
+    std::map<std::string, std::string> issued;  // by purpose
     size_t done = 0;
     for (size_t at = text.find(kOpening); at != std::string::npos; at = text.find(kOpening, done)) {
         size_t begin = at + kOpening.size();
@@ -136,11 +153,15 @@ kube::ApiResult<std::string> Passwords::fill(const std::string& text, const kube
         if (end == std::string::npos) {
             break;
         }
-        auto value = password(app, text.substr(begin, end - begin), stop);
-        if (!value) {
-            return value;
+        const auto purpose = text.substr(begin, end - begin);
+        if (!issued.contains(purpose)) {
+            auto value = passwordToIssue(app, purpose, stop);
+            if (!value) {
+                return value;
+            }
+            issued[purpose] = *value;
         }
-        out += text.substr(done, at - done) + *value;
+        out += text.substr(done, at - done) + issued[purpose];
         done = end + 1;
     }
     return out + text.substr(done);

@@ -32,8 +32,14 @@ class Passwords {
     using LoadSalt =
         std::function<kube::ApiResult<std::string>(const kube::ObjectKey&, const std::stop_token&)>;
 
-    explicit Passwords(LoadKey load, LoadSalt loadSalt = {})
-        : load_(std::move(load)), loadSalt_(std::move(loadSalt)) {}
+    // Whether `rotate` has replaced the password of a purpose (password_rotations.h).
+    using WasRotated = std::function<kube::ApiResult<bool>(
+        const kube::ObjectKey&, const std::string& purpose, const std::stop_token&)>;
+
+    explicit Passwords(LoadKey load, LoadSalt loadSalt = {}, WasRotated wasRotated = {})
+        : load_(std::move(load)),
+          loadSalt_(std::move(loadSalt)),
+          wasRotated_(std::move(wasRotated)) {}
 
     // Drops the cached salt when the name belongs to another object now. Empty `uid`: to none.
     void track(const kube::ObjectKey& app, const std::string& uid);
@@ -44,7 +50,8 @@ class Passwords {
     // Tells one key from another, and reveals nothing of it.
     kube::ApiResult<std::string> keyId(const std::stop_token& stop);
 
-    // With every "${password:PURPOSE}" replaced.
+    // With every "${password:PURPOSE}" replaced. A purpose that was rotated gets a random password,
+    // which is the same only within one call.
     kube::ApiResult<std::string> fill(const std::string& text, const kube::ObjectKey& app,
                                       const std::stop_token& stop);
 
@@ -56,9 +63,13 @@ class Passwords {
 
     kube::ApiResult<std::string> derive(const std::string& about, const std::stop_token& stop);
     kube::ApiResult<std::string> saltOf(const kube::ObjectKey& app, const std::stop_token& stop);
+    kube::ApiResult<std::string> passwordToIssue(const kube::ObjectKey& app,
+                                                 const std::string& purpose,
+                                                 const std::stop_token& stop);
 
     LoadKey load_;
     LoadSalt loadSalt_;
+    WasRotated wasRotated_;
     std::mutex mutex_;
     std::string key_;  // empty: not loaded yet
     std::map<kube::ObjectKey, Salt> salts_;

@@ -12,6 +12,7 @@
 #include "plan/pooler/binding.h"
 #include "plan/queue/backlog.h"
 #include "plan/queue/sets.h"
+#include "plan/rotated_logins.h"
 
 namespace cli {
 namespace {
@@ -122,7 +123,7 @@ std::string whyCannotFollow(const Target& target, const FollowedSecret& secret) 
 void refreshMounts(const Target& target, const FollowedSecret& secret) {
     const auto now = std::chrono::system_clock::now().time_since_epoch().count();
     const Json patch{
-        {"metadata", {{"annotations", {{"scalableapp.dev/secret-changed", std::to_string(now)}}}}}};
+        {"metadata", {{"annotations", {{plan::kSecretChangedAnnotation, std::to_string(now)}}}}}};
     auto pods = followersOf(target, secret);
     for (const auto& pod : pods ? *pods : std::vector<Json>()) {
         // A failure only costs time.

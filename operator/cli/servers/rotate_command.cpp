@@ -19,6 +19,8 @@
 #include "plan/database/regions/regions.h"
 #include "plan/pooler/binding.h"
 #include "plan/release/candidate.h"
+#include "plan/rotated_logins.h"
+#include "reconcile/password_rotations.h"
 #include "reconcile/passwords.h"
 
 namespace cli {
@@ -53,6 +55,18 @@ class Rotation {
                 }
                 return whyCannotFollow(target, secret);
             });
+    }
+
+    // Before the first Secret changes, so that the operator never generates the old password again.
+    std::string record() const {
+        return forEachSecret([](const Target& target, const FollowedSecret& secret) -> std::string {
+            const auto tier = plan::rotatedWith(secret.tier);
+            const auto done = reconcile::recordRotation(target.client, target.app, tier, {});
+            return done ? ""
+                        : "cannot record the rotation in the ConfigMap " +
+                              plan::rotationRecordName(target.app.name, tier) +
+                              ", so no password was changed: " + done.error().str();
+        });
     }
 
     std::string run() const {
@@ -334,6 +348,9 @@ int rotateIn(const std::vector<const Target*>& targets, const Globals& globals,
     const Rotation rotation(all, std::chrono::seconds(flags.timeoutSeconds));
     if (auto why = rotation.check(); !why.empty()) {
         return failWith({.message = why});
+    }
+    if (auto why = rotation.record(); !why.empty()) {
+        return complain(why, kFailed);
     }
     if (auto why = rotation.run(); !why.empty()) {
         return complain(why + "; every client's login still works, and the same command " +

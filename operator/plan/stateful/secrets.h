@@ -6,7 +6,8 @@
 //   }
 //
 // The passwords are derived from the operator's key, the app's namespace and name, and the purpose:
-// one that was deleted comes back as it was, and fits the data that stayed. Thread safety: pure.
+// one that was deleted comes back as it was, and fits the data that stayed. One that was rotated comes
+// back with a new password (plan/rotated_logins.h). Thread safety: pure.
 #pragma once
 
 #include <map>

@@ -1,0 +1,46 @@
+// Reads and completes the records of rotations (plan/rotated_logins.h).
+//
+//   Passwords passwords(key, saltInConfigMap(client), rotationsInConfigMaps(client));
+//   records.complete(app, observed, stop);
+//
+// Thread safety: all members from any thread. Blocking: requests to the API server.
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <set>
+#include <stop_token>
+#include <string>
+
+#include "api/scalable_app.h"
+#include "kube/client.h"
+#include "plan/types.h"
+#include "reconcile/passwords.h"
+
+namespace reconcile {
+
+Passwords::WasRotated rotationsInConfigMaps(kube::Client& client);
+
+// Creates the record unless it exists.
+kube::ApiResult<kube::ObjectPtr> recordRotation(kube::Client& client, const api::ScalableApp& app,
+                                                const std::string& tier,
+                                                const std::stop_token& stop);
+
+class RotationRecords {
+  public:
+    explicit RotationRecords(kube::Client& client) : client_(client) {}
+
+    // Records the rotations that the servers show, before their pods are replaced. A failure is logged,
+    // and the next call tries again.
+    void complete(const api::ScalableApp& app, const plan::Observed& observed,
+                  const std::stop_token& stop);
+
+    void forget(const kube::ObjectKey& app);
+
+  private:
+    kube::Client& client_;
+    std::mutex mutex_;
+    std::map<kube::ObjectKey, std::set<std::string>> recorded_;  // tiers
+};
+
+}  // namespace reconcile
