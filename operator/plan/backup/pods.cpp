@@ -255,13 +255,18 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     if (!backup.bucket) {
         members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
     }
+    const bool hasBackup = observed.assumeServing || db.remembered.backup.exists;
+    const bool rehearses = backup.rehearsal.enabled && hasBackup;
+    // Nodes that were chosen for the backups may all be of another architecture.
+    if (rehearses && backup.overrides.nodeSelector.empty()) {
+        pinToData(db, observed, *rehearsal);
+    }
     Json rehearsals = cronJobOf(db, rehearsalName(db), backup.rehearsal.schedule,
                                 {{"backoffLimit", 0},
                                  {"activeDeadlineSeconds", backup.rehearsal.timeoutSeconds},
                                  {"ttlSecondsAfterFinished", kKeepRehearsalSeconds},
                                  {"template", std::move(*rehearsal)}});
-    const bool hasBackup = observed.assumeServing || db.remembered.backup.exists;
-    rehearsals["spec"]["suspend"] = !backup.rehearsal.enabled || !hasBackup;
+    rehearsals["spec"]["suspend"] = !rehearses;
     return std::vector<Json>{std::move(members),
                              cronJobOf(db, repositoryName(db), backup.schedule,
                                        {{"backoffLimit", 3}, {"template", std::move(*schedule)}}),

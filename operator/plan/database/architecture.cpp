@@ -1,0 +1,111 @@
+#include "plan/database/architecture.h"
+
+#include <algorithm>
+#include <string>
+
+#include "api/pod.h"
+#include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/database/for_backups.h"
+#include "plan/database/names.h"
+
+namespace plan {
+namespace {
+
+using base::Json;
+
+constexpr const char* kArchitectureLabel = "kubernetes.io/arch";
+constexpr const char* kArchitectureAnnotation = "scalableapp.dev/architecture";
+constexpr const char* kSelectedArchitecture =
+    "/spec/template/spec/nodeSelector/kubernetes.io~1arch";
+
+bool choosesArchitecture(const Json& pod) {
+    return base::dumpJson(pod.at("spec")).contains(kArchitectureLabel);
+}
+
+// Returns the record of the data if the primary itself runs on that architecture, or else nothing. A
+// region that follows has the other region's record, and may have no such node.
+std::string architectureOfPrimary(const DatabaseCluster& cluster) {
+    constexpr size_t kLongestArchitecture = 16;
+    const auto* primary = cluster.primary();
+    if (primary == nullptr || !primary->tags.collation) {
+        return "";
+    }
+    const auto& recorded = primary->tags.collation->architecture;
+    const auto& own = primary->tags.architecture;
+    const bool runsOnIt = own.empty() ? !cluster.follows && recorded != "mixed" : own == recorded;
+    const bool isLabel =
+        recorded.size() <= kLongestArchitecture &&
+        recorded.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789") == std::string::npos;
+    return runsOnIt && isLabel ? recorded : "";
+}
+
+// The text is from refusal_of_architecture in operator/patroni/collation.py.
+bool hasRefusedArchitecture(const Json* pod) {
+    const auto server = api::containerStatus(*pod, kPostgresContainer);
+    const auto end = server.exit ? server.exit : server.lastExit;
+    return !server.running && end && end->message.contains("reads them differently");
+}
+
+bool hasStrayMember(const SetView& view, const DatabaseCluster& cluster, const std::string& home) {
+    return std::ranges::any_of(view.pods, hasRefusedArchitecture) ||
+           std::ranges::any_of(cluster.members, [&](const DatabaseMember& member) {
+               return !member.tags.architecture.empty() && member.tags.architecture != home;
+           });
+}
+
+bool answersNewRestartRequest(const Json& wanted, const Json& running) {
+    constexpr const char* kAnswered =
+        "/spec/template/metadata/annotations/scalableapp.dev~1restarted-at";
+    return base::viewAt(wanted, kAnswered) != base::viewAt(running, kAnswered);
+}
+
+}  // namespace
+
+// A patch, because a changed intent would end `Ready` for a moment.
+void recordArchitecture(const SetView& view, const DatabaseCluster& cluster, TierIntents& out) {
+    const auto architecture = architectureOfPrimary(cluster);
+    if (view.statefulSet != nullptr && !architecture.empty() &&
+        annotationOf(*view.statefulSet, kArchitectureAnnotation) != architecture) {
+        out.annotations.push_back(
+            annotationPatch(*view.statefulSet, kArchitectureAnnotation, architecture));
+    }
+}
+
+void pinMembers(const SetView& view, const DatabaseCluster& cluster, const Json& rendered,
+                Json& statefulSet) {
+    if (view.statefulSet == nullptr || choosesArchitecture(rendered)) {
+        return;
+    }
+    const auto& running = *view.statefulSet;
+    auto home = architectureOfPrimary(cluster);
+    if (home.empty()) {
+        home = annotationOf(running, kArchitectureAnnotation);
+    }
+    if (!home.empty() &&
+        (base::at(running, kSelectedArchitecture) != nullptr ||
+         answersNewRestartRequest(statefulSet, running) || hasStrayMember(view, cluster, home))) {
+        statefulSet["spec"]["template"]["spec"]["nodeSelector"][kArchitectureLabel] = home;
+    }
+}
+
+void pinToData(const Cluster& db, const Observed& observed, Json& pod) {
+    const auto* members = findChild(observed, "StatefulSet", db.name());
+    const auto home = members == nullptr ? "" : annotationOf(*members, kArchitectureAnnotation);
+    if (!home.empty() && !choosesArchitecture(pod)) {
+        pod["spec"]["nodeSelector"][kArchitectureLabel] = home;
+    }
+}
+
+void explainPin(const Cluster& db, const SetView& view, TierState& out) {
+    if (!out.cause || out.cause->reason != "Unschedulable" || view.statefulSet == nullptr ||
+        db.spec.overrides.nodeSelector.contains(kArchitectureLabel)) {
+        return;
+    }
+    if (const auto home = base::textAt(*view.statefulSet, kSelectedArchitecture); !home.empty()) {
+        out.cause->detail += "; the members need " + home +
+                             " nodes, as their data does (docs/database.md#cpu-architecture)";
+    }
+}
+
+}  // namespace plan
