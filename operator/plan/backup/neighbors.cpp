@@ -1,11 +1,20 @@
 #include "plan/backup/neighbors.h"
 
+#include <algorithm>
 #include <string>
 
 #include "plan/backup/report.h"
+#include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
+#include "plan/common/job_runs.h"
+#include "plan/common/lost_status.h"
+#include "plan/common/region.h"
 #include "plan/database/for_backups.h"
+#include "plan/release/candidate.h"
+#include "plan/release/migrated.h"
+#include "plan/release/stored.h"
+#include "plan/stateful/volumes.h"
 
 namespace plan {
 namespace {
@@ -31,6 +40,28 @@ Json neighborsIn(const Json& from) {
     return out;
 }
 
+bool isOfEarlierDatabase(const Json& neighbor) {
+    return textAt(neighbor, "/database") == "Earlier";
+}
+
+bool ignoresEarlierBackups(const Cluster& db, const Observed& observed) {
+    const auto* statefulSet = findChild(observed, "StatefulSet", db.name());
+    return statefulSet != nullptr &&
+           annotationOf(*statefulSet, kEarlierBackupsAnnotation) == "ignore";
+}
+
+std::string commandToIgnoreBackups(const Cluster& db) {
+    return "kubectl annotate --overwrite statefulset " + db.name() + " -n " + db.app.namespace_ +
+           " " + kEarlierBackupsAnnotation + "=ignore";
+}
+
+// Whether a program may have used the data. Holding a release would then protect nothing.
+bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
+    return !liveWebDeployments(observed).empty() || releaseStoreOf(observed) != nullptr ||
+           !app.remembered.release.history.empty() || !jobsOf(observed, kMigrationTier).empty() ||
+           anyPredates(volumesOf(observed, kDatabaseTier), app);
+}
+
 // Of several, the newest may be the empty database of an earlier attempt, so none is proposed.
 std::string earlierRepositoryText(const Cluster& db, const Json& earlier) {
     const auto in = " -n " + db.app.namespace_;
@@ -43,35 +74,82 @@ std::string earlierRepositoryText(const Cluster& db, const Json& earlier) {
            ". To list them: kubectl scalableapp backup list " + db.app.name + in +
            ". To restore: kubectl scalableapp restore " + db.app.name + in + " --repository " +
            (several ? "UID" : textAt(newest, "/name")) +
-           ". To keep this database: kubectl annotate --overwrite statefulset " + db.name() + in +
-           " " + kEarlierBackupsAnnotation + "=ignore";
+           ". To keep this database: " + commandToIgnoreBackups(db);
 }
 
-}  // namespace
-
-void reportNeighbors(const Cluster& db, const Observed& observed, const std::optional<Json>& report,
-                     TierState& out) {
+// Returns the warning's text if the user has to decide, and otherwise nothing.
+std::string listNeighbors(const Cluster& db, const Observed& observed,
+                          const std::optional<Json>& report, TierState& out) {
     const auto& before = db.remembered.backup;
     const bool searched = report && report->contains("otherRepositories");
     if (!searched && before.location != textAt(out.summary, "/location")) {
-        return;
+        return "";
     }
     Json earlier = Json::array();
     for (const auto& one : neighborsIn(searched ? *report : before.summary)) {
         out.summary["otherRepositories"].push_back(one);
-        if (textAt(one, "/database") == "Earlier") {
+        if (isOfEarlierDatabase(one)) {
             earlier.push_back(one);
         }
     }
-    const auto* statefulSet = findChild(observed, "StatefulSet", db.name());
-    if (earlier.empty() || (statefulSet != nullptr &&
-                            annotationOf(*statefulSet, kEarlierBackupsAnnotation) == "ignore")) {
+    return earlier.empty() || ignoresEarlierBackups(db, observed)
+               ? ""
+               : earlierRepositoryText(db, earlier);
+}
+
+void reportUnfinishedSearch(const Cluster& db, const std::optional<Json>& report, TierState& out) {
+    out.doing = "SearchingBackups";
+    out.progress = "the first release waits until the bucket has been searched for earlier backups";
+    const auto error = report ? backups::messageAt(*report, "/otherRepositoriesError") : "";
+    if (!error.empty() && !out.cause) {
+        out.cause =
+            Cause{.reason = "RepositoryUnavailable", .subject = "", .detail = error, .since = ""};
+    }
+    if (out.cause && !out.cause->starting) {
+        out.cause->detail += (out.cause->detail.empty() ? "" : "; ") + out.progress +
+                             ". To start without that: " + commandToIgnoreBackups(db);
+    }
+}
+
+}  // namespace
+
+bool firstReleaseAwaitsBackups(const api::ScalableApp& app, const Observed& observed) {
+    const auto& database = app.database;
+    if (!database || !database->backup || !database->backup->bucket || !writesHere(app) ||
+        database->restore || database->import || app.copy || observed.assumeServing ||
+        hasHadRelease(app, observed)) {
+        return false;
+    }
+    const auto db = clusterOf(app);
+    const auto report = repositoryReport(db, observed);
+    const bool foundNone = report && report->contains("otherRepositories") &&
+                           !report->contains("otherRepositoriesError") &&
+                           std::ranges::none_of(neighborsIn(*report), isOfEarlierDatabase);
+    return !foundNone && !ignoresEarlierBackups(db, observed);
+}
+
+void reportNeighbors(const Cluster& db, const Observed& observed, const std::optional<Json>& report,
+                     TierState& out) {
+    const auto undecided = listNeighbors(db, observed, report, out);
+    if (!undecided.empty()) {
+        out.warnings.push_back({.reason = "EarlierRepository", .message = undecided});
+        if (asksAboutEarlierBackups(db, observed)
+                .value_or(db.remembered.backup.summary.contains("decisionNeeded"))) {
+            out.summary["decisionNeeded"] = true;
+        }
+    }
+    if (db.number != 0 || !firstReleaseAwaitsBackups(db.app, observed)) {
         return;
     }
-    out.warnings.push_back(
-        {.reason = "EarlierRepository", .message = earlierRepositoryText(db, earlier)});
-    if (asksAboutEarlierBackups(db, observed).value_or(before.summary.contains("decisionNeeded"))) {
-        out.summary["decisionNeeded"] = true;
+    out.settled = false;
+    if (undecided.empty()) {
+        reportUnfinishedSearch(db, report, out);
+    } else {
+        out.cause = Cause{.reason = "EarlierRepository",
+                          .subject = "",
+                          .detail = "the first release waits for your decision: " + undecided,
+                          .since = "",
+                          .needsHelp = true};
     }
 }
 

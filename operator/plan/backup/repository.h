@@ -76,6 +76,10 @@ std::vector<SecretMount> bucketMounts(const Cluster& db);
 // The answer of the backup pod, if it is about the repository of the spec.
 std::optional<base::Json> repositoryReport(const Cluster& db, const Observed& observed);
 
+// Whether a new, empty database may not get its first release yet: the bucket has backups of an earlier
+// one and the user has not decided, or it has not been searched. Defined in neighbors.cpp.
+bool firstReleaseAwaitsBackups(const api::ScalableApp& app, const Observed& observed);
+
 // WAL archiving and restores. Requires neither field.
 DatabaseFeature backupFeature();
 

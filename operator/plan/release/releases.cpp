@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/copy_gate.h"
 #include "plan/common/names.h"
@@ -50,6 +51,9 @@ ScalableApp asCandidate(const ScalableApp& spec, const Observed& observed) {
 }
 
 HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) {
+    if (firstReleaseAwaitsBackups(candidate, observed)) {
+        return HeldBy::EarlierBackups;
+    }
     if (candidate.hold.awaitsStop) {
         return needsRefusedServer(candidate, observed) ? HeldBy::RefusedTier : HeldBy::Recreate;
     }

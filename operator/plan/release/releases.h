@@ -18,12 +18,13 @@
 
 namespace plan {
 
-enum class HeldBy { Nothing, Migration, RefusedTier, Canary, Recreate };
+// `EarlierBackups` holds only a first release, which neither the store nor the status lists yet.
+enum class HeldBy { Nothing, EarlierBackups, Migration, RefusedTier, Canary, Recreate };
 
 // As in `heldBy` of the status.
 const char* nameOf(HeldBy holder);
 
-// Empty for `Nothing` and `RefusedTier`.
+// Empty for `Nothing`, `EarlierBackups` and `RefusedTier`.
 std::string_view tierThatHolds(HeldBy holder);
 
 class Releases {
