@@ -43,7 +43,8 @@ void readImport(Fields& database, std::optional<Import>& out) {
             auto& import = out.emplace();
             from.require("secretName", "name the Secret that has the key `uri`");
             readSecretName(from, "secretName", import.secretName,
-                           "Secret with the application's login at the source, in the key `uri`.");
+                           "Secret with the application's login at the source, in the key `uri`. "
+                           "The copy keeps that login's row-level security and settings.");
             readSecretName(from, "replicationSecretName", import.replicationSecretName,
                            "Secret with the `uri` of a login that owns the source database and its "
                            "tables and may replicate. If unset, `secretName`.");

@@ -15,12 +15,14 @@ from scalableapp.mover import importer, move
 move.CATCH_UP_SECONDS = 3 if values[2] == 'impatient' else 60
 if values[2] == 'killed':
     move.Move._copy_sequences = lambda *_: print('null', flush=True) or os._exit(0)
+if values[2] == 'killed before the commit':
+    move.contents.begin_comparison = lambda *_: print('null', flush=True) or os._exit(0)
 one = importer.Importer()
 one.follow(contract.Import(id=values[1], request=values[0]), True)
 result = one.tag()"""
 REPUBLISH = """
 from scalableapp.mover import importer, move, source
-mover = move.Move(importer.source_of_secret(), 'scalableapp_test', None)
+mover = move.Move(importer.source_of_secret(), 'scalableapp_test', None, None)
 with mover.source.connect() as cursor:
     for _ in range(100):
         source.publish(cursor, mover.name, dict.fromkeys(values, 'true'))
@@ -168,7 +170,8 @@ class Import(ImportLab):
         for commands, undo, words in (
                 ("SET ROLE shop; CREATE TABLE notes (n int)", "DROP TABLE notes", "without a primary key, updates of public.notes"),
                 ("ALTER TABLE orders SET UNLOGGED", "ALTER TABLE orders SET LOGGED", "SET LOGGED for public.orders"),
-                ("ALTER TABLE orders FORCE ROW LEVEL SECURITY", "ALTER TABLE orders NO FORCE ROW LEVEL SECURITY", "would hide rows"),
+                ("ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY", "ALTER TABLE orders DISABLE ROW LEVEL SECURITY",
+                 "would hide rows"),
                 ("ALTER TABLE orders OWNER TO app", "ALTER TABLE orders OWNER TO shop", "does not own public.orders"),
                 ("SELECT lo_create(7)", "SELECT lo_unlink(7)", "large objects"),
                 ("ALTER ROLE shop NOREPLICATION", "ALTER ROLE shop REPLICATION", "REPLICATION attribute"),

@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 CUSTOMERS = 8
 ROW = "id int PRIMARY KEY, customer int NOT NULL"
+SECOND_LOGIN = "CREATE ROLE copier LOGIN REPLICATION BYPASSRLS PASSWORD 'copier' IN ROLE app"
 LONG_TEXT = "(SELECT string_agg(md5(concat({n}, ' ', i)), '') FROM generate_series(1, 300) i)"
 
 
@@ -65,7 +66,7 @@ FEATURES = [
           before="CREATE EXTENSION citext; CREATE EXTENSION hstore", changes=("CREATE EXTENSION pg_trgm",)),
     table("policed", "seen int", "0", "seen = {n}", changes=("ALTER POLICY own ON policed USING (customer > 2)",),
           after="ALTER TABLE policed ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON policed USING (customer = 1)"),
-    table("forced", "seen int", "0", "seen = {n}", remedies={"NO FORCE ROW LEVEL": "ALTER TABLE forced NO FORCE ROW LEVEL SECURITY"},
+    table("forced", "seen int", "0", "seen = {n}", remedies={"name a second login": SECOND_LOGIN},
           after="ALTER TABLE forced ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; CREATE POLICY anybody ON forced USING (true)"),
     table("unlogged", "seen int", "0", "seen = {n}", after="ALTER TABLE unlogged SET UNLOGGED",
           remedies={"SET LOGGED": "ALTER TABLE unlogged SET LOGGED"}),

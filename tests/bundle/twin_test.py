@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterator
 
 from lab import Pod, eventually
 from shard_lab import SmallShardLab, tables
-from twin_features import BASE, CUSTOMERS, FEATURES, Feature
+from twin_features import BASE, CUSTOMERS, FEATURES, SECOND_LOGIN, Feature
 
 FEATURES_OF_A_SCHEMA = 10
 SOURCE = "postgresql://app:it's%20a%20secret@pg-s1/source"
@@ -133,7 +133,11 @@ class Twin(SmallShardLab):
         self.assertLess(self.refusals.count(refusal), 2, "the remedy does not work: " + refusal)  # once for each of import and split
         self.refusals.append(refusal)
         pod.sql(advised[0], database=database)
-        self.other.sql(advised[0], database="twin")
+        if advised[0] == SECOND_LOGIN:
+            self.first.mount("import-login", {"uri": SOURCE})
+            self.first.mount("import", {"uri": "postgresql://copier:copier@pg-s1/source"})
+        else:
+            self.other.sql(advised[0], database="twin")
 
     def assert_equals_twin(self, *databases: tuple[Pod, str]) -> None:
         """databases: `app`, and then the shards that have left it."""

@@ -7,14 +7,20 @@ import contextlib
 import dataclasses
 from typing import Any
 
+from psycopg2 import errors, extensions
+
 from .. import certificates, logins, paths, sql
-from . import source
+from . import Unfit, source
 
 # The application's settings for its database must not affect these sessions.
 NEUTRAL = {"role": "none", "default_transaction_read_only": "off", "idle_in_transaction_session_timeout": "0",
            "idle_session_timeout": "0", "statement_timeout": "0", "lock_timeout": "0", "row_security": "off"}
 # A subscriber is silent while it applies a large transaction, and the members' 5 s are meant for standbys.
 OF_REPLICATION = {**NEUTRAL, "wal_sender_timeout": "60s"}
+OTHER_LOCALE = ("use an image with the source's locale, or choose another with `database.locale`. That needs a new database, so go back to "
+                "`external` and delete the PVCs first")
+
+Locale = dict[str, str]  # options of CREATE DATABASE, with the encoding; empty: those of the cluster
 
 
 def worker_of(owner: str) -> str:
@@ -36,9 +42,12 @@ def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> s
 
 
 def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
-    found = sql.rows(cursor, "SELECT rolpassword FROM pg_authid WHERE rolname = %s", user)
+    """No policy hides a row from it. The owner could turn its tables' policies off anyway."""
+    found = sql.rows(cursor, "SELECT rolpassword, rolbypassrls FROM pg_authid WHERE rolname = %s", user)
     if not found:
-        sql.run(cursor, f"CREATE ROLE {{0}} {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
+        sql.run(cursor, f"CREATE ROLE {{0}} BYPASSRLS {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
+    elif not found[0][1]:  # the lock is that of sql.set_password
+        sql.run(cursor, "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {} BYPASSRLS", user)
     if not (found and logins.matches(found[0][0], logins.movers_password())):
         sql.set_password(cursor, user, logins.movers_password())
 
@@ -46,6 +55,7 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
 def ensure_replicator(cursor: Any, owner: str) -> None:
     """It reads only in a read-only transaction. Its settings are the role's, because a subscriber sends `options` of its own."""
     ensure_login(cursor, replicator_of(owner), owner, "REPLICATION")
+    sql.run(cursor, "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables that the owner may not read
     settings = {**OF_REPLICATION, **({"transaction_timeout": "0"} if cursor.connection.server_version >= 170000 else {})}
     sql.run(cursor, ";".join(f"ALTER ROLE {{0}} SET {name} = '{value}'" for name, value in settings.items()), replicator_of(owner))
 
@@ -81,9 +91,27 @@ def local(name: str, owner: str) -> Database:
     return Database(paths.SOCKETS, name, owner, "postgres")
 
 
-def create_closed(cursor: Any, name: str, owner: str) -> None:
+def locale_of(cursor: Any, database: str) -> Locale:
+    encoding, row = sql.rows(cursor, "SELECT pg_encoding_to_char(encoding), to_jsonb(d) FROM pg_database d WHERE datname = %s", database)[0]
+    provider = {"c": "libc", "i": "icu", "b": "builtin"}[row.get("datlocprovider", "c")]
+    options = {"ENCODING": encoding, "LC_COLLATE": row["datcollate"], "LC_CTYPE": row["datctype"], "LOCALE_PROVIDER": provider,
+               provider.upper() + "_LOCALE": row.get("datlocale") or row.get("daticulocale"), "ICU_RULES": row.get("daticurules")}
+    return {name: value for name, value in options.items() if value}
+
+
+def create(cursor: Any, name: str, owner: str, locale: Locale, more: str = "") -> None:
+    options = [f"{option} %s" for option in locale if option != "LOCALE_PROVIDER" or cursor.connection.server_version >= 150000]
+    name, owner = (extensions.quote_ident(one, cursor).replace("%", "%%") for one in (name, owner))
+    try:
+        cursor.execute(f"CREATE DATABASE {name} OWNER {owner} TEMPLATE template0 {' '.join(options)} {more}",
+                       [value for option, value in locale.items() if f"{option} %s" in options])
+    except (errors.WrongObjectType, errors.InvalidParameterValue, errors.FeatureNotSupported) as error:
+        raise Unfit(f"{source.first_line(error)}: {OTHER_LOCALE}") from None
+
+
+def create_closed(cursor: Any, name: str, owner: str, locale: Locale) -> None:
     """A database to which no client of the application can connect."""
     ensure_login(cursor, worker_of(owner), owner)
-    sql.run(cursor, "CREATE DATABASE {} OWNER {} TEMPLATE template0 CONNECTION LIMIT 0", name, owner)
+    create(cursor, name, owner, locale, "CONNECTION LIMIT 0")
     sql.run(cursor, "REVOKE CONNECT ON DATABASE {0} FROM PUBLIC, {1}; GRANT CONNECT ON DATABASE {0} TO {2}; "
                     "ALTER DATABASE {0} CONNECTION LIMIT -1", name, owner, worker_of(owner))

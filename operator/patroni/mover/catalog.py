@@ -16,10 +16,10 @@ HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indre
 NO_IDENTITY = {
     f"relkind = 'r' AND NOT {HAS_IDENTITY}":
         "without a primary key, updates of {} would fail at the source: add one, or run ALTER TABLE ... REPLICA IDENTITY FULL"}
-UNPUBLISHABLE = {
-    "relkind = 'r' AND relpersistence = 'u'": "unlogged tables are not replicated: run ALTER TABLE ... SET LOGGED for {}",
-    "relkind = 'r' AND relforcerowsecurity":
-        "forced row-level security would hide rows of {}: run ALTER TABLE ... NO FORCE ROW LEVEL SECURITY until it has moved"}
+UNPUBLISHABLE = {"relkind = 'r' AND relpersistence = 'u'": "unlogged tables are not replicated: run ALTER TABLE ... SET LOGGED for {}"}
+IS_HIDDEN = "relkind = 'r' AND row_security_active(c.oid)"
+HIDDEN = {IS_HIDDEN: "row-level security would hide rows of {} from the copy: name a second login in `import.replicationSecretName`, with "
+                     "REPLICATION, BYPASSRLS and the owner's role"}
 NOT_OWNED = {"relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')":
              "the login does not own {}: run ALTER TABLE ... OWNER TO the owner of the database"}
 # They describe the application's tables in catalogs of their own, which only their own tools can restore.
@@ -121,6 +121,21 @@ def check_nothing_stays_behind(cursor: Any) -> None:
     refuse(cursor, UNPUBLISHABLE, "pg_relation_size(c.oid) > 0")
     if sql.rows(cursor, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
         raise Unfit("large objects are not replicated: store them as bytea, and remove them with lo_unlink()")
+
+
+def check_no_jobs(cursor: Any, database: str) -> None:
+    """cursor: in a database of the source that may have pg_cron. The jobs of `database` would fail once that is closed."""
+    if not sql.rows(cursor, "SELECT FROM pg_extension WHERE extname = 'pg_cron'"):
+        return
+    where = sql.rows(cursor, "SELECT current_database()")[0][0]
+    try:
+        jobs = [str(number) for number, in sql.rows(cursor, "SELECT jobid FROM cron.job WHERE active AND database = %s", database)]
+    except errors.InsufficientPrivilege:
+        raise Unfit(f"the login cannot see all jobs of pg_cron in the database {where}, which would stay behind: give the login of "
+                    "`import.replicationSecretName` BYPASSRLS, USAGE on the schema cron and SELECT on cron.job") from None
+    if jobs:
+        raise Unfit(f"pg_cron's job {some(jobs)} in the database {where} would stay behind: move it to `jobs`, or schedule it again after "
+                    "the cutover, and run SELECT cron.alter_job(ID, active := false) at the source")
 
 
 def check_event_functions(cursor: Any) -> None:

@@ -21,6 +21,7 @@ OF_A_PROVIDER = f"""EXISTS (
 # Changes with each write, once the writer's session has ended or reported its statistics.
 VERSION = ("concat_ws(' ', relfilenode, relispopulated, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), "
            "pg_stat_get_tuples_deleted(c.oid))")
+OF_A_REFRESH = ("search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output")  # see source.SESSION
 
 
 @dataclasses.dataclass(frozen=True)
@@ -116,8 +117,9 @@ def refresh_views(target: Any, filled: list[str], only: set[str] | None = None) 
     """By age, so a view of a restored schema comes after those that it reads."""
     for view, in sql.rows(target, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind = 'm' ORDER BY c.oid"):
         if only is None or view in only:
-            # With the database's own search_path, for the functions that it calls. As its owner sees the rows.
-            target.execute(f"SET LOCAL search_path TO DEFAULT; SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {view}" +
+            # With the database's own settings, on which its rows can depend. As its owner sees the rows.
+            target.execute("".join(f"SET LOCAL {name} TO DEFAULT; " for name in OF_A_REFRESH) +
+                           f"SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {view}" +
                            ("" if view in filled else " WITH NO DATA"))
 
 
@@ -210,7 +212,7 @@ def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool
         target.execute("SAVEPOINT comparison")
         try:
             if not is_part and sql.rows(origin, "SELECT FROM pg_class WHERE oid = %s::regclass AND pg_relation_size(oid) = 0 AND "
-                                                "(relforcerowsecurity OR relpersistence = 'u')", table):
+                                                "relpersistence = 'u'", table):
                 continue
             ours = checksum(origin, table, rows, recode)
             counts[table] = ours[0]

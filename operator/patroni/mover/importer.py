@@ -10,6 +10,7 @@ import logging
 import os
 import secrets
 import time
+import urllib.parse
 from typing import Any
 
 import psycopg2
@@ -18,10 +19,12 @@ from .. import contract, declared_objects, estimates, paths, sql
 from . import Problem, Unfit, access, contents, move, replication, schema, some, source
 
 MOUNT = "import"
+LOGIN_MOUNT = "import-login"  # the application's Secret, if replication has another one
 SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "CuttingOver"}
 POLL_SECONDS = 3
 RETRY_SECONDS = 10
 RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and creates a database
+APPLICATION_SECONDS = 60  # between two looks at its settings and restrictions
 KEPT = "app-copy-"  # and its number: the name of a complete copy that may have rows which the source lacks
 CONSENT = " accept-loss"  # at the end of a request
 APPLICATION = declared_objects.APPLICATION
@@ -29,7 +32,7 @@ APPLICATION = declared_objects.APPLICATION
 logger = logging.getLogger(__name__)
 
 
-def source_of_secret() -> source.Source:
+def address_of_secret() -> dict[str, str]:
     uri = paths.secret(MOUNT, "uri")
     if not uri:
         raise Problem("the Secret of `database.import` does not exist, or has no key `uri`")
@@ -37,7 +40,27 @@ def source_of_secret() -> source.Source:
     if paths.secret(MOUNT, "ca.crt"):
         # With libpq's default, a certificate that does not fit leads to a connection without TLS.
         address = {"sslmode": "verify-full", **address, "sslrootcert": os.path.join(paths.MOUNTS, MOUNT, "ca.crt")}
-    return source.Source(MOUNT, address)
+    return address
+
+
+def source_of_secret() -> source.Source:
+    return source.Source(MOUNT, address_of_secret())
+
+
+def application_of_secret() -> source.Source:
+    """Only the login and the options come from the application's URI, which may lead to a pooler or have a driver's own parameters."""
+    if not os.path.isdir(os.path.join(paths.MOUNTS, LOGIN_MOUNT)):
+        return source_of_secret()
+    try:
+        uri = urllib.parse.urlsplit((paths.secret(LOGIN_MOUNT, "uri") or "").strip())
+        given = {"user": uri.username or "", "password": uri.password or "", "options": "",
+                 **{name: value for name, _, value in (one.partition("=") for one in uri.query.split("&"))}}
+    except ValueError:  # its text can quote the password
+        given = {"user": ""}
+    if not given["user"]:
+        raise Problem("the Secret of `database.import.secretName` needs the key `uri`, as postgresql://USER:PASSWORD@HOST:PORT/DATABASE")
+    login = {name: urllib.parse.unquote(given[name]) for name in ("user", "password", "options")}
+    return source.Source(LOGIN_MOUNT, {**address_of_secret(), **login}, "the source with the login of `database.import.secretName`")
 
 
 def load() -> dict[str, Any]:
@@ -69,6 +92,7 @@ class Importer:
         self._kept: list[str] = []
         self._problem = ""
         self._next = 0.0
+        self._next_look = 0.0  # at the application
         self._pause = RETRY_SECONDS  # after a failure of what is being tried
         self._request = ""
 
@@ -123,7 +147,7 @@ class Importer:
         self._state = state
 
     def _move(self) -> move.Move:
-        return move.Move(source_of_secret(), self._state.get("slot", ""), access.local(APPLICATION, APPLICATION))
+        return move.Move(source_of_secret(), self._state.get("slot", ""), access.local(APPLICATION, APPLICATION), application_of_secret)
 
     def _schemas(self) -> schema.Baseline:
         if self._baseline.original != self._state["schema"]:
@@ -184,20 +208,21 @@ class Importer:
         elif not loss:
             self._cut_over(request)
         elif consents:
-            move.use_without_source(self._state["slot"], access.local(APPLICATION, APPLICATION))
-            self._record(step="Done", request=request, refusal=None, slot=None, sourceLost=True)
+            move.use_without_source(self._state["slot"], access.local(APPLICATION, APPLICATION), self._state.get("restrictions", []))
+            self._record(step="Done", request=request, refusal=None, slot=None, sourceLost=True, restrictions=None)
         else:
             self._record(request=request, refusal=f"if the source is lost for good, use the copy with --accept-loss: {loss}")
 
     def _begin_copy(self) -> None:
         mover, self._progress, self._unreplicated, self._pause = self._move(), None, contents.Unreplicated(), RETRY_COPY_SECONDS
-        move.discard_copy(mover.name, APPLICATION, APPLICATION, self._state.get("keepAs"))
+        move.discard_copy(mover.name, APPLICATION, APPLICATION, self._state.get("keepAs"), mover.locale())
         self._record(keepAs=None)
         self._kept = kept_copies()
         mover.clean_source()
         mover.check()
-        baseline = mover.start()
-        self._record(schema=baseline.original, copySchema=baseline.copy, step="Copying", copies=self._state["copies"] + 1)
+        baseline, commands = mover.start()
+        self._record(schema=baseline.original, copySchema=baseline.copy, step="Copying", copies=self._state["copies"] + 1,
+                     restrictions=commands, restricted=None)
 
     def _begin_again(self, mover: move.Move, why: str, slot_is_lost: bool) -> None:
         """Only a source that still has the slot is sure to have every row of the copy."""
@@ -217,14 +242,25 @@ class Importer:
         if self._state.get("closed"):
             mover.reopen()
             self._record(closed=None)
+        if self._state.get("restricted"):
+            mover.lift_restrictions()
+            self._record(restricted=None)
         self._progress = now = mover.progress()
         try:
             if now is None:
                 raise schema.Changed("the source's replication slot is lost")
             mover.check_schema(self._schemas())
+            if self._state["step"] == "Copying" and mover.hides_rows():
+                raise schema.Changed("the login has lost BYPASSRLS, so the copy may lack rows")
+            if "restrictions" not in self._state and not mover.has_locale():
+                raise schema.Changed("an earlier release has created the copy without the source's locale")
         except schema.Changed as change:
             self._begin_again(mover, str(change), now is None)
             return
+        if time.monotonic() >= self._next_look:
+            if (commands := mover.follow_application()) != self._state.get("restrictions"):
+                self._record(restrictions=commands)
+            self._next_look = time.monotonic() + APPLICATION_SECONDS
         if now.copied == now.tables and self._state["step"] == "Copying":
             mover.prepare_for_queries(self._unreplicated)
             self._record(step="Following")
@@ -234,16 +270,17 @@ class Importer:
     def _cut_over(self, request: str) -> None:
         try:
             mover = self._move()
-            self._prepare_cutover(mover)
+            commands = self._prepare_cutover(mover)
         except (Problem, psycopg2.Error) as error:
             self._record(request=request, refusal=source.text_of(error))
             if isinstance(error, schema.Changed):
                 self._begin_again(mover, str(error), slot_is_lost=False)
+            self._next_look = 0.0
             return
-        self._record(step="Fencing", pending=request)
+        self._record(step="Fencing", pending=request, restrictions=commands, restricted=True)
         try:
-            different = mover.cut_over(self._schemas(), self._unreplicated,
-                                       lambda: self._record(step="Done", request=request, pending=None, refusal=None))
+            different = mover.cut_over(self._schemas(), self._unreplicated, commands, lambda: self._record(
+                step="Done", request=request, pending=None, refusal=None, restrictions=None, restricted=None))
             self._record(different=some(different) or None)
         except (Problem, psycopg2.Error) as error:
             # A commit without an answer may still count, so the record decides.
@@ -251,14 +288,14 @@ class Importer:
             if self._state["step"] == "Fencing":
                 self._give_up_cutover(source.text_of(error))
 
-    def _prepare_cutover(self, mover: move.Move) -> None:
+    def _prepare_cutover(self, mover: move.Move) -> list[str]:
         before = mover.progress()
         if before is None or before.lag_bytes > move.MOST_LAG_BYTES:
             raise Problem("the copy is too far behind the source: try again when `status.database.import.lagMiB` is 0")
         if self._problem.startswith("the replication"):
             raise Unfit(self._problem)
         try:
-            mover.prepare_cutover(self._schemas(), self._unreplicated)
+            return mover.prepare_cutover(self._schemas(), self._unreplicated)
         except Problem:
             if (now := mover.progress()) and now.errors > before.errors:
                 raise Unfit(self._failure()) from None
@@ -275,13 +312,14 @@ class Importer:
     def _cancel(self) -> None:
         refusal = None
         if "slot" in self._state:
-            move.discard_copy(self._state["slot"], APPLICATION, APPLICATION, self._state.get("keepAs"))
+            move.discard_copy(self._state["slot"], APPLICATION, APPLICATION, self._state.get("keepAs"), {})
             try:
                 self._move().clean_source()
             except (Problem, psycopg2.Error) as error:
                 refusal = (f"the import is cancelled, but drop the source's slot and publication {self._state['slot']}: " +
                            source.text_of(error))
-        self._record(step="Cancelled", request=self._state["pending"], pending=None, slot=None, keepAs=None, closed=None, refusal=refusal)
+        self._record(step="Cancelled", request=self._state["pending"], pending=None, slot=None, keepAs=None, closed=None, refusal=refusal,
+                     restrictions=None, restricted=None)
 
     def _release_source(self) -> None:
         move.unsubscribe(self._state["slot"], APPLICATION)

@@ -10,13 +10,15 @@ import psycopg2
 from psycopg2 import extras
 
 from .. import sql
-from . import Problem, access, catalog, contents, replication, schema, some, source, trial
+from . import Problem, access, catalog, contents, environment, replication, restrictions, schema, single_owner, some, source, trial
 from .deadline import within
 
 CATCH_UP_SECONDS = 30  # while the source is closed
 CUTOVER_SECONDS = 90  # from closing the source to the commit
 MOST_LAG_BYTES = 64 << 20  # at which the source may be closed
 USABLE_SHARE = 0.7  # of the free space; WAL needs the rest
+
+Login = Callable[[], source.Source]  # a function, so that a cancellation works without its Secret
 
 
 def unsubscribe(name: str, database: str) -> None:
@@ -27,18 +29,23 @@ def unsubscribe(name: str, database: str) -> None:
         replication.drop_subscription(target, name)
 
 
-def discard_copy(name: str, database: str, owner: str, keep_as: str | None = None) -> None:
+def discard_copy(name: str, database: str, owner: str, keep_as: str | None, locale: access.Locale) -> None:
     unsubscribe(name, database)
     with sql.superuser() as cursor:
         if keep_as and not sql.rows(cursor, "SELECT FROM pg_database WHERE datname = %s", keep_as):
             cursor.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = %s", (database,))
             sql.run(cursor, "ALTER DATABASE {} RENAME TO {}", database, keep_as)
         sql.run(cursor, "DROP DATABASE IF EXISTS {} WITH (FORCE)", database)
-        sql.run(cursor, "CREATE DATABASE {} OWNER {}", database, owner)
+        access.create(cursor, database, owner, locale)
 
 
-def use_without_source(name: str, target: access.Database) -> None:
-    """Sequences are not replicated, so each goes on after the values in its columns."""
+def restrict(superuser: Any, commands: list[str]) -> None:
+    restrictions.impose(superuser, commands)
+    restrictions.drop_unused_roles(superuser)
+
+
+def use_without_source(name: str, target: access.Database, commands: list[str]) -> None:
+    """commands: the restrictions that were last read. Sequences are not replicated, so each goes on after the values in its columns."""
     unsubscribe(name, target.name)
     with target.connect() as cursor:
         for sequence, table, column, rises in sql.rows(cursor, f"""
@@ -51,6 +58,8 @@ def use_without_source(name: str, target: access.Database) -> None:
             if used is not None and (used >= last if rises else used <= last):
                 cursor.execute("SELECT setval(%s, %s)", (sequence, used))
         contents.refresh_views(cursor, contents.filled_views(cursor))
+    with target.as_superuser.connect() as superuser:
+        restrict(superuser, commands)
 
 
 @dataclasses.dataclass
@@ -58,6 +67,7 @@ class Move:
     source: source.Source
     name: str  # of the slot, the publication and the subscription
     target: access.Database
+    application: Login  # its own, at the source
 
     def check_empty(self) -> None:
         with sql.superuser(self.target.name) as target:
@@ -79,7 +89,7 @@ class Move:
             if not owns:
                 raise Problem("the login does not own the source database, which it has to close at the cutover: grant it the "
                               "owner's role")
-            catalog.refuse(cursor, catalog.NOT_OWNED)
+            catalog.refuse(cursor, {**catalog.NOT_OWNED, **catalog.HIDDEN})
             catalog.check_tables(cursor, [oid for oid, _ in catalog.tables(cursor)], target.connection.server_version)
             catalog.refuse(cursor, catalog.NO_IDENTITY)  # only now, because its advice does not suit every table
             catalog.check_nothing_stays_behind(cursor)
@@ -92,7 +102,41 @@ class Move:
         except psycopg2.Error as error:
             raise Problem("the login may not replicate, so give it the REPLICATION attribute (on Amazon RDS: the role "
                           "rds_replication): " + source.first_line(error)) from None
+        self._check_application()
         return int(size)
+
+    def _check_application(self) -> str:
+        """Returns the role as which the application acts at the source."""
+        with self.application().connect() as application:
+            login = str(sql.rows(application, "SELECT current_user")[0][0])
+        with self.source.connect() as cursor, self.source.connect_beside() as beside, sql.superuser() as target:
+            catalog.refuse(cursor, catalog.HIDDEN)
+            single_owner.check(cursor, login, self.target.owner, restrictions.logins_of(target))
+            for one in (cursor, beside):
+                catalog.check_no_jobs(one, self.source.database)
+        return login
+
+    def follow_application(self) -> list[str]:
+        """Gives the copy the settings that the application has at the source now, and returns its restrictions. No dump has either."""
+        return self._follow_application(self.target)
+
+    def _follow_application(self, into: access.Database) -> list[str]:
+        login = self._check_application()
+        with self.application().connect() as application:
+            environment.carry(application, into)
+        with self.source.connect() as cursor, into.as_superuser.connect() as superuser:
+            return restrictions.read(cursor, login, superuser, into.owner)
+
+    def locale(self) -> access.Locale:
+        """The source's, unless the cluster was created with another `database.locale` than the default."""
+        with self.source.connect() as cursor, sql.superuser() as target:
+            own = access.locale_of(target, "template0")
+            is_default = own["LC_COLLATE"] == "C.UTF-8" and own["LOCALE_PROVIDER"] != "icu"
+            return access.locale_of(cursor, self.source.database) if is_default else {}
+
+    def has_locale(self) -> bool:
+        with sql.superuser() as target:
+            return self.locale() in ({}, access.locale_of(target, self.target.name))
 
     def _copy_schema(self, cursor: Any, into: access.Database) -> schema.Objects:
         copied = schema.copy(cursor, self.source, into, with_pg_cron=into == self.target)
@@ -101,23 +145,30 @@ class Move:
         return copied
 
     def try_out(self) -> None:
-        with self.source.connect() as cursor, trial.database(self.target) as scratch:
+        locale = self.locale()
+        with self.source.connect() as cursor, trial.database(self.target, locale) as scratch:
             self._copy_schema(cursor, scratch)
+            commands = self._follow_application(scratch)
             tables = [name for _, name in catalog.tables(cursor)]
-            with scratch.connect() as target:
+            with scratch.connect() as target, scratch.as_superuser.connect() as superuser:
+                if locale:
+                    trial.check_text_order(cursor, target)
                 trial.copy_samples(cursor, target, tables)
                 trial.copy_unreplicated(cursor, target, whole=True)
+                restrictions.impose(superuser, commands)
 
-    def start(self) -> schema.Baseline:
+    def start(self) -> tuple[schema.Baseline, list[str]]:
+        """Also returns the restrictions."""
         with self.source.connect() as cursor:
             stored, tables = schema.storage(cursor), catalog.tables(cursor)
             baseline = schema.Baseline.of(stored, self._copy_schema(cursor, self.target), self.target.as_superuser)
+            commands = self.follow_application()
             source.publish(cursor, self.name, {name: "true" for _, name in tables})
             source.create_slot(cursor, self.name)
         with sql.superuser(self.target.name) as target:
             # The source forgets what is confirmed, so a standby that may take over must have it first.
             replication.subscribe(target, self.name, self.source.conninfo(), self.target.owner, "synchronous_commit = 'on'")
-        return baseline
+        return baseline, commands
 
     def progress(self) -> replication.Progress | None:
         with self.source.connect() as cursor, sql.superuser(self.target.name) as target:
@@ -128,6 +179,10 @@ class Move:
     def check_schema(self, baseline: schema.Baseline) -> None:
         with self.source.connect() as cursor:
             baseline.check(cursor, self.source)
+
+    def hides_rows(self) -> bool:
+        with self.source.connect() as cursor:
+            return bool(catalog.relations(cursor, catalog.IS_HIDDEN))
 
     def source_is_empty(self) -> bool:
         """It has none of the copy's tables, as after it was created again."""
@@ -141,21 +196,24 @@ class Move:
             unreplicated.update(cursor, target, contents.versions(cursor))
             contents.copy_sequences(cursor, target)
 
-    def prepare_cutover(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated) -> None:
-        """Everything that can fail or take long while the source is still open."""
+    def prepare_cutover(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated) -> list[str]:
+        """Everything that can fail or take long while the source is still open. Returns the restrictions. They are read last, so a
+        later GRANT or REVOKE changes the fingerprint."""
         with self.source.connect() as cursor, self.target.connect() as target:
             seen = contents.versions(cursor)
             self._catch_up(cursor, sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])
             unreplicated.update(cursor, target, seen)
             catalog.check_nothing_stays_behind(cursor)
             baseline.check(cursor, self.source, self.target.as_superuser)
+        return self.follow_application()
 
-    def cut_over(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated, commit: Callable[[], None]) -> list[str]:
+    def cut_over(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated, commands: list[str],
+                 commit: Callable[[], None]) -> list[str]:
         """Closes the source, and calls `commit` once the copy has everything. If it raises before that, call reopen().
         Returns the tables that differ all the same."""
-        with self.source.connect() as cursor, self.target.connect() as target:
+        with self.source.connect() as cursor, self.target.connect() as target, self.target.as_superuser.connect() as superuser:
             self.source.set_open(False)
-            with within(CUTOVER_SECONDS, (cursor, target), "the cutover"):
+            with within(CUTOVER_SECONDS, (cursor, target, superuser), "the cutover"):
                 source.end_sessions(cursor)
                 self._catch_up(cursor, self.source.set_open(False))
                 if source.sessions(cursor) or schema.fingerprint(cursor) != baseline.verified:
@@ -165,6 +223,7 @@ class Move:
                 self._copy_sequences(cursor, target)
                 carried = contents.carried_extension_tables(cursor, target, whole=True)
                 left = contents.extension_tables(cursor).keys() - carried.keys()
+                restrict(superuser, commands)
                 contents.begin_comparison(target)
             commit()
             with contextlib.suppress(psycopg2.Error):  # nobody can connect to drop it later, and it harms nothing
@@ -186,6 +245,10 @@ class Move:
 
     def reopen(self) -> None:
         self.source.set_open(True)
+
+    def lift_restrictions(self) -> None:
+        with self.target.as_superuser.connect() as superuser:
+            restrictions.lift(superuser, self.target.owner)
 
     def drop_slots(self) -> None:
         with self.source.connect_beside() as cursor, sql.superuser() as target:

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from .. import paths, sql
-from . import Problem, Unfit, access, catalog, some, source
+from . import Problem, Unfit, access, catalog, restrictions, some, source
 
 # Lines of `pg_restore --list`, such as "2; 3079 16385 EXTENSION - citext".
 KIND = r"\d+; \d+ \d+ "
@@ -100,8 +100,10 @@ def extensions_of_owner(origin: Any, target: access.Database) -> set[str]:
 
 
 def copy(origin: Any, address: source.Source, target: access.Database, with_pg_cron: bool = True) -> Objects:
-    """origin: a cursor at `address`. Returns what was copied."""
+    """origin: a cursor at `address`. Returns what was copied. The copy has no restrictions until they are imposed."""
     of_owner = extensions_of_owner(origin, target)
+    with target.as_superuser.connect() as superuser:
+        restrictions.create_roles_of_policies(origin, superuser)
 
     def needs_superuser(line: str) -> bool:
         found = EXTENSIONS.match(line)
@@ -119,6 +121,8 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
             login = ["--dbname=" + target.as_superuser.conninfo()] if privileged else \
                 ["--dbname=" + target.as_owner.conninfo(), "--role=" + target.owner]
             run("pg_restore", "--exit-on-error", "--no-password", *BARE, "--use-list=" + file.name, *login, dump)
+        with target.as_superuser.connect() as superuser:
+            restrictions.lift(superuser, target.owner)
         return objects_in(dump)
 
 

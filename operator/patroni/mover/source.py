@@ -17,10 +17,10 @@ SESSIONS_END_SECONDS = 5
 SLOT_SECONDS = 60
 FENCE_SECONDS = 30
 UNPUBLISH_SECONDS = 5
-# Most of them make rows print alike on every server.
+# Most of them make rows print alike on every server. Without row_security, a query fails if a policy could hide a row from it.
 SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
            "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
-           "SET extra_float_digits = 3; SET bytea_output = hex; SET jit = off")
+           "SET extra_float_digits = 3; SET bytea_output = hex; SET jit = off; SET row_security = off")
 
 
 def first_line(error: psycopg2.Error) -> str:
@@ -114,7 +114,10 @@ def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
     cursor.execute(f"BEGIN; CREATE PUBLICATION {name}" + (" FOR TABLE " + listed if filters else ""))
     try:
         for table in filters:
-            cursor.execute(f"EXPLAIN DELETE FROM ONLY {table} WHERE false")
+            # An owner may have revoked its own privilege.
+            may_delete = sql.rows(cursor, "SELECT has_table_privilege(%s, 'DELETE')", table)[0][0]
+            cursor.execute("SAVEPOINT probe; " + ("" if may_delete else f"GRANT DELETE ON {table} TO current_user; ") +
+                           f"EXPLAIN DELETE FROM ONLY {table} WHERE false; ROLLBACK TO probe; RELEASE probe")
     except (errors.InvalidColumnReference, errors.ObjectNotInPrerequisiteState) as error:
         cursor.execute("ROLLBACK")
         raise Unfit(f"replicating {table} would break its updates: {error.diag.message_detail or first_line(error)} Give it a primary "

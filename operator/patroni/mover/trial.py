@@ -13,20 +13,27 @@ from . import Problem, Unfit, access, catalog, contents
 DATABASE = "scalableapp-trial"
 LOCK = 0x545249414C  # "TRIAL"
 MOST_ROWS, MOST_BYTES = 200, 4 << 20  # of each table
+# Two C libraries can have a locale of the same name and sort by other rules: musl sorts every locale by bytes.
+TEXT_ORDER = "SELECT array_agg(word ORDER BY word) FROM unnest(ARRAY['a', 'B', 'b', 'a b', 'ab', 'a-c', 'A1', '_z', '9', '10']) AS word"
 
 
 @contextlib.contextmanager
-def database(beside: access.Database) -> Iterator[access.Database]:
+def database(beside: access.Database, locale: access.Locale) -> Iterator[access.Database]:
     with dataclasses.replace(beside, name="postgres").as_superuser.connect() as cursor:
         if not sql.rows(cursor, "SELECT pg_try_advisory_lock(%s)", LOCK)[0][0]:
             raise Problem("another check is running: try again when it has ended")
         drop = "DROP DATABASE IF EXISTS {} WITH (FORCE)"
         sql.run(cursor, drop, DATABASE)
         try:
-            access.create_closed(cursor, DATABASE, beside.owner)
+            access.create_closed(cursor, DATABASE, beside.owner, locale)
             yield dataclasses.replace(beside, name=DATABASE)
         finally:
             sql.run(cursor, drop, DATABASE)
+
+
+def check_text_order(origin: Any, target: Any) -> None:
+    if sql.rows(origin, TEXT_ORDER) != sql.rows(target, TEXT_ORDER):
+        raise Unfit("the image's locale of that name sorts text differently from the source's: " + access.OTHER_LOCALE)
 
 
 def remedy_for(message: str) -> str:

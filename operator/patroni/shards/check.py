@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from .. import contract, estimates, sql
-from ..mover import Problem, catalog, some
-from . import sequences, tables
+from ..mover import Problem, catalog, single_owner, some
+from . import APPLICATION, sequences, tables
 from .tables import Table
 
 TEXTS = ("text", "character varying")
@@ -79,6 +79,17 @@ def uses_of_unsharded(cursor: Any, sharded: list[Table], copied: list[Table], ve
             yield f"{trigger} of {table}", unsharded[name]
 
 
+def of_policies(cursor: Any, moved: list[Table], oids: list[int]) -> Iterator[str]:
+    """A policy that reads an empty table would hide rows without an error, or show too many."""
+    unsharded = {name.rpartition(".")[2].strip('"').lower(): name for name in tables.others(cursor, moved).values()}
+    for table in moved:  # of the same name in another schema
+        unsharded.pop(table.name.rpartition(".")[2].lower(), None)
+    for policy, reach in single_owner.reach_of_policies(cursor, APPLICATION, catalog.among(oids)):
+        for name in sorted(unsharded.keys() & {name for _, name in reach.privileges}):
+            yield (f"the policy {policy} reads {unsharded[name]}, which will be empty in the shards: give that table the key and add it "
+                   "to `sharding.tables`, or add it to `sharding.copiedTables` if it never changes")
+
+
 def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
     for column, in sql.rows(cursor, "SELECT attrelid::regclass || '.' || attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid "
                                     "WHERE attrelid = ANY(%s::oid[]) AND attnum > 0 AND 'oid'::regtype IN (t.oid, typbasetype, typelem) "
@@ -105,8 +116,10 @@ def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: boo
               "write in the application" for trigger, table in uses_of_unsharded(cursor, sharded, copied, WRITES)]
     found += of_large_objects(cursor, oids)
     leaves = [oid for table in (*sharded, *copied) for oid in table.leaves]
+    found += of_policies(cursor, [*sharded, *copied], [*oids, *leaves])
     try:
         catalog.check_tables(cursor, [*oids, *leaves], cursor.connection.server_version)
+        single_owner.check_materialized_views(cursor, APPLICATION, catalog.among([*oids, *leaves]))
         catalog.check_schema(cursor, cursor)
     except Problem as problem:
         found.append(str(problem))

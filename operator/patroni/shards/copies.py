@@ -4,19 +4,19 @@ import dataclasses
 import psycopg2
 
 from .. import sql
-from ..mover import Problem, access, replication, source
+from ..mover import Problem, access, environment, replication, source
 from . import MOVE, number_of, owner_of, records, split
 from .clusters import Cluster
 from .records import Record
 
 
-def create(target: Cluster, name: str, epoch: int, origin: int) -> Record:
-    """Only the mover can connect until it is active."""
+def create(target: Cluster, name: str, epoch: int, origin: Cluster, original: str) -> Record:
+    """With the locale of the database `original`. Only the mover can connect until it is active."""
     if sql.rows(target.cursor, "SELECT FROM pg_database WHERE datname = %s", name):
         raise Problem(f"cluster {target.number} already has a database {name} that is not in the map: rename or drop it")
-    record = Record(target.number, name, epoch, records.COPYING, origin)
+    record = Record(target.number, name, epoch, records.COPYING, origin.number)
     target.store(record)
-    access.create_closed(target.cursor, name, owner_of(name))
+    access.create_closed(target.cursor, name, owner_of(name), access.locale_of(origin.cursor, original))
     return record
 
 
@@ -89,17 +89,8 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
 
 
 def copy_settings(origin: Cluster, database: str, target: Cluster, name: str) -> None:
-    """Those of the database and of its owner, such as search_path. In the catalog, because ALTER DATABASE would quote a list again."""
-    found = sql.rows(origin.cursor, "SELECT setconfig FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase "
-                                    "WHERE (datname = %s OR setdatabase = 0) AND setrole IN (0, quote_ident(%s)::regrole) "
-                                    "ORDER BY setrole, setdatabase", database, owner_of(database))
-    settings = {setting.partition("=")[0]: setting for settings, in found for setting in settings}
-    with target.transaction():
-        target.cursor.execute("SET LOCAL synchronous_commit = local; DELETE FROM pg_db_role_setting USING pg_database d "
-                              "WHERE d.oid = setdatabase AND setrole = 0 AND datname = %s", (name,))
-        if settings:
-            target.cursor.execute("INSERT INTO pg_db_role_setting SELECT oid, 0, %s FROM pg_database WHERE datname = %s",
-                                  (list(settings.values()), name))
+    """Those of the database and of its owner, such as search_path."""
+    environment.store(target.cursor, name, environment.stored(origin.cursor, database, owner_of(database)))
 
 
 def note_location(first: Cluster, name: str, cluster: int) -> None:

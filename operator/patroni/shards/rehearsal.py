@@ -2,7 +2,7 @@
 from typing import Any
 
 from .. import contract
-from ..mover import Unfit, contents, schema, source, trial
+from ..mover import Unfit, access, contents, schema, source, trial
 from . import APPLICATION, MOVE, copies, identity, split, tables
 from .clusters import Cluster
 
@@ -11,7 +11,7 @@ def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int)
     """origin: a cursor in `app`, where nothing changes but the mover's permission to read the tables of extensions."""
     original = first.database(APPLICATION)
     try:
-        with trial.database(original) as scratch:
+        with trial.database(original, access.locale_of(first.cursor, APPLICATION)) as scratch:
             copies.copy_settings(first, APPLICATION, first, scratch.name)
             schema.copy(origin, original.as_superuser, scratch)
             contents.share_extensions(original, scratch)

@@ -4,6 +4,7 @@ import json
 
 from .. import contract, logins, sql
 from ..mover import Problem, catalog
+from ..pooler import reset
 from . import APPLICATION, copies, number_of, pooler_user, records, shard_name
 from .clusters import Cluster, Clusters
 from .records import Record
@@ -38,7 +39,7 @@ def create_empty_shard(clusters: Clusters, settings: contract.Sharding) -> bool:
     for record in clusters.records:
         target = settings.target.get(record.name)
         if record.state == records.NEW and target is not None and target in settings.ready and target in clusters.reachable:
-            copy = copies.create(clusters[target], record.name, 1, 0)
+            copy = copies.create(clusters[target], record.name, 1, clusters[0], APPLICATION)
             with clusters[target].connect_as_superuser(record.name) as cursor:
                 cursor.execute("SET search_path = public")
                 for extension in settings.extensions:
@@ -75,7 +76,7 @@ def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
         return
     if user not in verifiers:
         sql.run(cluster.cursor, "CREATE ROLE {} IN ROLE {}", user, owner)
-    logins.copy_settings(cluster.cursor, user, owner)
+    logins.copy_settings(cluster.cursor, user, owner, reset.ROLE_SETTINGS)
     if not logins.matches(verifiers.get(user), logins.poolers_password()):
         sql.set_password(cluster.cursor, user, logins.poolers_password())
 

@@ -11,7 +11,7 @@ import psycopg2
 from psycopg2 import errors
 
 from .. import contract, sql
-from ..mover import Problem, Unfit, access, catalog, contents, move, replication, schema, some, source
+from ..mover import Problem, Unfit, access, catalog, contents, move, replication, restrictions, schema, single_owner, some, source
 from ..mover.deadline import Overdue, within
 from . import MOVE, copies, identity, member, number_of, poolers, records, split, twins
 from .clusters import Cluster, Clusters
@@ -67,6 +67,7 @@ class Transfer:
         self._split: split.Split | None = None
         self._baseline = schema.Baseline("", "")
         self._unreplicated = contents.Unreplicated(whole=not record.is_in_app)
+        self._restrictions: list[str] = []
         self.has_begun = False
         self.pause_seconds = 0.0
 
@@ -80,7 +81,7 @@ class Transfer:
             self._check(old, tables)
             self.has_begun = True
             self._supervisor.report("Preparing", "")
-            copy = copies.create(self._target, record.name, record.epoch + 1, record.cluster)
+            copy = copies.create(self._target, record.name, record.epoch + 1, self._origin, record.database)
             copies.copy_settings(self._origin, record.database, self._target, record.name)
             new = End.of(self._target.database(record.name), sessions)
             self._subscribe(old, new)
@@ -108,6 +109,7 @@ class Transfer:
             catalog.refuse(old.cursor, catalog.NOT_OWNED)
             catalog.check_nothing_stays_behind(old.cursor)
             catalog.check_tables(old.cursor, list(catalog.publishable_tables(old.cursor)), version)
+            single_owner.check_materialized_views(old.cursor, old.database.owner)
         catalog.check_schema(old.cursor, self._target.cursor)
         size = self._split.bytes_per_shard() if self._split else self._origin.value("SELECT pg_database_size(%s)", self._record.name)
         free = int(self._target.value("SELECT pg_read_file(current_setting('unix_socket_directories') || '/' || %s)", member.FREE_BYTES))
@@ -184,6 +186,7 @@ class Transfer:
         self._catch_up()
         self._unreplicated.update(old.cursor, new.cursor, seen)
         self._baseline.check(old.cursor, old.database.as_superuser, new.database.as_superuser)
+        self._restrictions = restrictions.read(old.cursor, old.database.owner, new.superuser, new.database.owner)
         if self._split:
             self._split.await_writers()
         self._target.flush()  # a target that lacks its synchronous standby blocks here, and not in the commit
@@ -272,6 +275,7 @@ class Transfer:
         if self._split:
             self._split.separate_sequences(new.cursor, self._shard)
         copies.copy_settings(self._origin, self._record.database, self._target, self._record.name)
+        restrictions.impose(new.superuser, self._restrictions)
         contents.begin_comparison(new.cursor)
 
     def _compare(self, old: End, new: End) -> list[str]:

@@ -26,8 +26,8 @@ OUTLINE = f"""
 
 
 def has_rows(cursor: Any, table: str) -> bool:
-    """Under forced row-level security the owner cannot look, so the size decides."""
-    is_hidden, size = sql.rows(cursor, "SELECT relforcerowsecurity OR NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
+    """If the mover may not read the table, its size decides."""
+    is_hidden, size = sql.rows(cursor, "SELECT NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
                                        "FROM pg_class WHERE oid = %s::regclass", table)[0]
     return bool(size if is_hidden else sql.rows(cursor, f"SELECT FROM {table} LIMIT 1"))
 

@@ -92,6 +92,18 @@ TEST_F(Import, ARefusedCutoverIsNotRepeated) {
     EXPECT_EQ(secretOf(plan, "DATABASE_URL"), "rds");
 }
 
+TEST(ImportWithTwoLogins, GivesTheMembersBoth) {
+    const auto plan = plan::planApp(
+        app(R"({"import":{"secretName":"rds","replicationSecretName":"admin"}})"), {});
+    Json secrets = Json::object();
+    for (const auto& volume :
+         base::arrayAt(*find(plan, "StatefulSet", "shop-pg"), "/spec/template/spec/volumes")) {
+        secrets[textAt(volume, "/name")] = textAt(volume, "/secret/secretName");
+    }
+    EXPECT_EQ(textAt(secrets, "/secret-import"), "admin");
+    EXPECT_EQ(textAt(secrets, "/secret-import-login"), "rds");
+}
+
 TEST_F(Import, ShowsItsEstimate) {
     const auto plan = reconcile(R"({"step":"Copying","estimate":"about 9 min"})");
     EXPECT_THAT(database_test::conditionOf(plan, "DatabaseImported", "message"),

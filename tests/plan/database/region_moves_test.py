@@ -90,8 +90,8 @@ class ForcedFailover(unittest.TestCase):
         steps = ("_check", "_subscribe", "_await_copy", "_progress", "_catches_up", "_fence", "_check_unchanged", "_copy_sequences",
                  "_finish_copy")
         for owner, names in ((transfer.Transfer, steps), (copies, ("access", "split", "end_replication", "copy_settings")),
-                             (transfer, ("split", "contents", "catalog", "poolers", "within", "await_standbys")), (repair, ("split",)),
-                             (transfer.schema, ("Baseline",)), (copies.sql, ("run",))):
+                             (transfer, ("split", "contents", "catalog", "poolers", "within", "await_standbys", "restrictions")),
+                             (repair, ("split",)), (transfer.schema, ("Baseline",)), (copies.sql, ("run",))):
             self.enterContext(mock.patch.multiple(owner, **dict.fromkeys(names, NOTHING)))
         self.enterContext(mock.patch.object(copies.sql, "rows", lambda *_: []))
         self.enterContext(mock.patch.object(twins, "has_crossed", Cluster.has_crossed))

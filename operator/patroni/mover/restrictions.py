@@ -1,0 +1,133 @@
+"""Keeps in force what restricted the application at the origin: row-level security, and the privileges that it lacked.
+
+In a copy the application owns everything, and PostgreSQL neither binds an owner by policies nor withholds a privilege from it, unless
+told to. Replication writes as that owner, so a copy is unrestricted while it follows, and is restricted just before the commit."""
+import dataclasses
+import re
+from typing import Any
+
+from psycopg2 import extensions
+
+from .. import logins, sql
+from . import access, catalog
+
+PRIVILEGES = ("SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE")
+OF_COLUMNS = PRIVILEGES[:3]
+HAS_ROWS = "relkind IN ('r', 'p', 'v', 'm', 'f')"
+ROUTINES = "pg_proc p JOIN pg_namespace n ON n.oid = pronamespace WHERE p.oid >= 16384 AND nspname !~ '^(pg_|scalableapp(_guard)?$)'"
+IS_OWN_ROUTINE = "NOT " + catalog.IN_EXTENSION.format("pg_proc", "p.oid")
+# Whether the policies of the table `c` bind the role `r`.
+BINDS = "(relrowsecurity AND NOT (r.rolsuper OR r.rolbypassrls) AND (relforcerowsecurity OR NOT pg_has_role(r.oid, relowner, 'USAGE')))"
+STAND_IN = "named by a policy"  # the comment of a role that exists only for that reason
+# The bundle creates these when it needs them, with privileges that it would not add to an existing role.
+RESERVED_ROLES = re.compile(f"{logins.SECOND}|{logins.MIGRATION}|.*(_pooler|-mover|-replication)|(pg_|scalableapp-).*")
+
+
+@dataclasses.dataclass(frozen=True)
+class Limited:
+    """A table or view on which a role lacks a privilege."""
+    quoted: str
+    name: str
+    lacking: dict[str, list[str]]  # by privilege, with the quoted columns for which the role has it all the same
+
+
+def limited_relations(cursor: Any, role: str) -> dict[int, Limited]:
+    found: dict[int, Limited] = {}
+    cursor.execute(f"""
+        SELECT c.oid, c.oid::regclass::text, relname, privilege, CASE WHEN privilege = ANY(%(of_columns)s) AND is_visible THEN ARRAY(
+            SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND
+            has_column_privilege(%(role)s, c.oid, attnum, privilege) ORDER BY attnum) END
+        FROM (SELECT c.oid, relname, has_schema_privilege(%(role)s, n.oid, 'USAGE') AS is_visible FROM {catalog.RELATIONS} AND {HAS_ROWS}
+             ) AS c, unnest(%(all)s) AS privilege
+        WHERE NOT (is_visible AND has_table_privilege(%(role)s, c.oid, privilege)) ORDER BY 1, 4""",
+                   {"role": role, "all": list(PRIVILEGES), "of_columns": list(OF_COLUMNS)})
+    for oid, quoted, name, privilege, columns in cursor.fetchall():
+        found.setdefault(oid, Limited(quoted, name, {})).lacking[privilege] = columns or []
+    return found
+
+
+def withheld_routines(cursor: Any, role: str) -> dict[str, str]:
+    """The names of the application's routines that `role` may not call, by signature. A trigger fires without that privilege."""
+    return dict(sql.rows(cursor, f"SELECT p.oid::regprocedure::text, proname FROM {ROUTINES} AND {IS_OWN_ROUTINE} AND "
+                                 "prorettype <> 'trigger'::regtype AND NOT has_function_privilege(%s, p.oid, 'EXECUTE') ORDER BY 1", role))
+
+
+def logins_of(cursor: Any) -> set[str]:
+    return {name for name, in sql.rows(cursor, "SELECT rolname FROM pg_roles WHERE rolcanlogin AND NOT rolsuper")}
+
+
+def create_roles_of_policies(origin: Any, superuser: Any) -> None:
+    """A policy cannot be restored without its roles. They get no login and no privileges."""
+    for role, in sql.rows(origin, "SELECT DISTINCT rolname FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"):
+        if not RESERVED_ROLES.fullmatch(role) and not sql.rows(superuser, "SELECT FROM pg_roles WHERE rolname = %s", role):
+            sql.run(superuser, f"CREATE ROLE {{0}}; COMMENT ON ROLE {{0}} IS '{STAND_IN}'", role)
+
+
+def drop_unused_roles(superuser: Any) -> None:
+    """A later policy for the source's login has to fail, because it would never apply to the application."""
+    for role, in sql.rows(superuser, "SELECT rolname FROM pg_roles r WHERE shobj_description(oid, 'pg_authid') = %s AND NOT EXISTS "
+                                     "(SELECT FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass AND refobjid = r.oid)", STAND_IN):
+        sql.run(superuser, "DROP ROLE {}", role)
+
+
+def of_policies(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
+    """The owner takes the place of the login and of its groups. A role of the spec keeps the policies of its name."""
+    commands = [f"ALTER TABLE ONLY {table} FORCE ROW LEVEL SECURITY" for table, in sql.rows(
+        origin, f"SELECT c.oid::regclass::text FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND (relforcerowsecurity OR {BINDS}) "
+                "ORDER BY c.oid", login)]
+    declared = logins_of(superuser)
+    for policy, named, own in sql.rows(origin, f"""
+            SELECT format('%%I ON %%s', polname, polrelid::regclass), array_agg(r.rolname::text),
+                   array_agg(r.rolname::text) FILTER (WHERE r.oid = l.oid OR NOT l.rolsuper AND pg_has_role(l.oid, r.oid, 'USAGE'))
+            FROM pg_policy JOIN pg_roles r ON r.oid = ANY(polroles) JOIN pg_roles l ON l.rolname = %s
+            WHERE polrelid IN (SELECT c.oid FROM {catalog.RELATIONS}) GROUP BY 1 ORDER BY 1""", login):
+        roles = set(named) - (set(own or ()) - declared) - {owner, "pg_database_owner"} | ({owner} if own else set())
+        if roles != set(named):
+            listed = ", ".join(extensions.quote_ident(role, origin) for role in sorted(roles))
+            commands.append(f"ALTER POLICY {policy} TO {listed}" if roles else f"DROP POLICY IF EXISTS {policy}")
+    return commands
+
+
+def of_privileges(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
+    """The mover's login keeps all privileges, so that the database can be compared and moved again."""
+    worker, owner = (extensions.quote_ident(role, origin) for role in (access.worker_of(owner), owner))
+    commands = []
+    for one in limited_relations(origin, login).values():
+        commands += [f"GRANT ALL ON {one.quoted} TO {worker}", f"REVOKE {', '.join(one.lacking)} ON {one.quoted} FROM {owner}"]
+        commands += [f"GRANT {privilege} ({', '.join(columns)}) ON {one.quoted} TO {owner}"
+                     for privilege, columns in one.lacking.items() if columns]
+    # What an extension withholds from everybody here is granted to nobody.
+    present = {name for name, in sql.rows(superuser, f"SELECT p.oid::regprocedure::text FROM {ROUTINES} AND "
+                                                     f"({IS_OWN_ROUTINE} OR has_function_privilege('public', p.oid, 'EXECUTE'))")}
+    for routine, is_callable in sql.rows(origin, f"SELECT p.oid::regprocedure::text, prorettype = 'trigger'::regtype OR "
+                                                 f"has_function_privilege(%s, p.oid, 'EXECUTE') FROM {ROUTINES} AND "
+                                                 "NOT has_function_privilege('public', p.oid, 'EXECUTE') ORDER BY 1", login):
+        if routine in present:
+            commands += [f"REVOKE ALL ON ROUTINE {routine} FROM PUBLIC, {owner}",
+                         f"GRANT ALL ON ROUTINE {routine} TO {worker}" + (f", {owner}" if is_callable else "")]
+    if sql.rows(origin, "SELECT FROM pg_default_acl WHERE defaclnamespace = 0 AND defaclobjtype = 'f' AND NOT EXISTS (SELECT FROM "
+                        f"aclexplode(defaclacl) WHERE grantee = 0) AND defaclrole IN (SELECT relowner FROM {catalog.RELATIONS})"):
+        commands.append(f"ALTER DEFAULT PRIVILEGES FOR ROLE {owner} REVOKE ALL ON ROUTINES FROM PUBLIC")
+    return commands
+
+
+def read(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
+    """Returns the commands that restrict `owner` in the copy as `login` is restricted at the origin. superuser: a cursor in the copy."""
+    return of_policies(origin, login, superuser, owner) + of_privileges(origin, login, superuser, owner)
+
+
+def impose(superuser: Any, commands: list[str]) -> None:
+    """In one transaction. An autovacuum of the new rows would hold up each table's lock for a second."""
+    if commands:
+        superuser.execute("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND "
+                          "backend_type = 'autovacuum worker'; " + "; ".join(commands))
+
+
+def lift(superuser: Any, owner: str) -> None:
+    """Only for a copy that no client uses yet."""
+    quoted = extensions.quote_ident(owner, superuser)
+    commands = [f"ALTER TABLE ONLY {table} NO FORCE ROW LEVEL SECURITY" for table, in sql.rows(
+        superuser, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relforcerowsecurity")]
+    commands += [f"GRANT ALL ON {one.quoted} TO {quoted}" for one in limited_relations(superuser, owner).values()]
+    commands += [f"GRANT ALL ON ROUTINE {routine} TO {quoted}" for routine in withheld_routines(superuser, owner)]
+    impose(superuser, commands)

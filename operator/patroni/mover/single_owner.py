@@ -1,0 +1,193 @@
+"""Refuses what would behave differently in a copy, where one role is both the application's login and the owner of everything.
+
+Views, rules, SECURITY DEFINER functions and foreign keys act as their owner, so in the copy they share the application's restrictions
+(restrictions.py). PostgreSQL does not record what a function's body uses, so bodies are searched for names."""
+import dataclasses
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from psycopg2 import extensions
+
+from .. import sql
+from . import Unfit, catalog, restrictions, some
+
+WRITTEN = "written "  # before a table's name, it stands for the table's triggers and rules
+NAME = r'(?:"(?:[^"]|"")+"|\w+)'
+USES = re.compile(rf"\b(insert\s+into|update|delete\s+from|truncate(?:\s+table)?|from|join)\s+(?:only\s+)?(?:{NAME}\.)?({NAME})")
+NAMES_OF_THE_USER = {"current_user", "session_user", "current_role", "pg_has_role"}
+# The role is null for code that acts as its caller, and for code that the application cannot reach directly.
+CODE = f"""
+    SELECT CASE relkind WHEN 'm' THEN 'materialized view' ELSE 'view' END, c.oid::regclass::text, relname::text, (
+               SELECT string_agg(coalesce('from ' || quote_ident(used.relname), quote_ident(proname)), ' ') FROM pg_rewrite w
+               JOIN pg_depend d ON classid = 'pg_rewrite'::regclass AND objid = w.oid
+               LEFT JOIN pg_class used ON refclassid = 'pg_class'::regclass AND used.oid = refobjid AND used.oid <> c.oid
+               LEFT JOIN pg_proc p ON refclassid = 'pg_proc'::regclass AND p.oid = refobjid AND c.relkind = 'm' WHERE ev_class = c.oid),
+           CASE WHEN concat(reloptions) !~* 'security_invoker=(t|on|y|1)' AND
+                     has_any_column_privilege(%(login)s, c.oid, 'SELECT, INSERT, UPDATE') THEN pg_get_userbyid(relowner) END
+    FROM {catalog.RELATIONS} AND relkind IN ('v', 'm')
+    UNION ALL SELECT 'function', p.oid::regprocedure::text, proname, regexp_replace(pg_get_functiondef(p.oid), '^.*?\\n', ''),
+           CASE WHEN prosecdef AND (prorettype = 'trigger'::regtype OR has_function_privilege(%(login)s, p.oid, 'EXECUTE'))
+                THEN pg_get_userbyid(proowner) END
+    FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND prokind IN ('f', 'p')
+    UNION ALL SELECT 'rule', rulename || ' of ' || c.oid::regclass, '{WRITTEN}' || relname,
+           regexp_replace(pg_get_ruledef(w.oid), '^.*? DO ', ''), pg_get_userbyid(relowner)
+    FROM pg_rewrite w JOIN pg_class c ON c.oid = ev_class WHERE w.oid >= 16384 AND rulename <> '_RETURN'
+    UNION ALL SELECT 'trigger', tgname, '{WRITTEN}' || relname, quote_ident(proname), NULL
+    FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid JOIN pg_proc p ON p.oid = tgfoid WHERE NOT tgisinternal"""
+FOREIGN_KEYS = """
+    SELECT conname, conrelid, confrelid, confdeltype, confupdtype,
+           ARRAY(SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = conrelid AND attnum = ANY(conkey)),
+           ARRAY(SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = confrelid AND attnum = ANY(confkey))
+    FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 ORDER BY oid"""
+
+
+def plain(name: str) -> str:
+    return name[1:-1].replace('""', '"') if name.startswith('"') else name
+
+
+@dataclasses.dataclass
+class Reach:
+    """What some code uses, directly or through other code. Names are in lower case, and without their schema."""
+    names: set[str] = dataclasses.field(default_factory=set)
+    privileges: set[tuple[str, str]] = dataclasses.field(default_factory=set)  # with the table's name
+
+    def may_use(self, table: str) -> bool:
+        """Dynamic SQL can use any table."""
+        return not self.names.isdisjoint((table.lower(), "execute"))
+
+
+class Code:
+    def __init__(self, cursor: Any, login: str) -> None:
+        cursor.execute(CODE, {"login": login})
+        self.objects: list[tuple[str, str, str, str | None, str | None]] = cursor.fetchall()  # kind, label, name, text and role
+        self._texts: dict[str, list[str]] = {}
+        for _, _, name, text, _ in self.objects:
+            self._texts.setdefault(name.lower(), []).append(text or "")
+
+    def reach(self, text: str | None) -> Reach:
+        found, unread = Reach(), [text or ""]
+        while unread:
+            text = unread.pop().lower()
+            uses = {("SELECT" if verb in ("from", "join") else verb.split()[0].upper(), plain(name)) for verb, name in USES.findall(text)}
+            # The second pattern finds the words between two quotation marks that do not belong together.
+            names = {*map(plain, re.findall(NAME, text)), *re.findall(r"\w+", text),
+                     *(WRITTEN + name for privilege, name in uses if privilege != "SELECT")}
+            unread += [one for name in names - found.names for one in self._texts.get(name, ())]
+            found.names |= names
+            found.privileges |= uses
+        return found
+
+
+def bound_tables(cursor: Any, role: str, only: str = "true") -> dict[tuple[str, str], list[int]]:
+    """The policies that apply to `role`, by the quoted and the plain name of each table whose policies bind it."""
+    return {(quoted, name): policies for quoted, name, policies in sql.rows(cursor, f"""
+        SELECT c.oid::regclass::text, relname, ARRAY(
+            SELECT p.oid::int8 FROM pg_policy p WHERE polrelid = c.oid AND EXISTS (
+                SELECT FROM unnest(polroles) AS named WHERE CASE named WHEN 0 THEN true ELSE pg_has_role(r.oid, named, 'USAGE') END)
+            ORDER BY 1)
+        FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND {restrictions.BINDS} AND {only} ORDER BY c.oid""", role)}
+
+
+def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[tuple[str, Reach]]:
+    """For each policy that applies to `login`, its name with that of its table."""
+    if policies := [oid for oids in bound_tables(cursor, login, only).values() for oid in oids]:
+        code = Code(cursor, login)
+        for label, text in sql.rows(cursor, "SELECT polname || ' of ' || polrelid::regclass, concat(pg_get_expr(polqual, polrelid), ' ', "
+                                            "pg_get_expr(polwithcheck, polrelid)) FROM pg_policy WHERE oid = ANY(%s::oid[]) ORDER BY oid",
+                                    policies):
+            yield label, code.reach(re.sub(r"\bUSER\b", "current_user", text))
+
+
+def check_materialized_views(cursor: Any, login: str, only: str = "true") -> None:
+    """A copy refreshes them while no policy binds it."""
+    if bound := bound_tables(cursor, login, only):
+        code = Code(cursor, login)
+        for label, reach in ((label, code.reach(text)) for kind, label, _, text, _ in code.objects if kind == "materialized view"):
+            if found := [quoted for quoted, name in bound if reach.may_use(name)]:
+                raise Unfit(f"the materialized view {label} reads {some(found)}, whose policies decide which rows a refresh gets: "
+                            "replace it with a view or a table, or drop it and create it again afterwards")
+
+
+def check_login(cursor: Any, login: str, declared: set[str]) -> None:
+    """Refuses a login that is exempt from policies in a way that the copy cannot keep, or that is probably not the application's."""
+    exempt = f"FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND relrowsecurity AND NOT {restrictions.BINDS}"
+    if found := [name for name, in sql.rows(cursor, f"SELECT c.oid::regclass::text {exempt} AND relforcerowsecurity ORDER BY 1", login)]:
+        raise Unfit(f"{login} bypasses the forced row-level security of {some(found)}, and the application will not: name a login "
+                    f"without SUPERUSER and BYPASSRLS in `import.secretName`, and {login} in `replicationSecretName`")
+    may_become = "SET" if cursor.connection.server_version >= 160000 else "MEMBER"
+    if found := [name for name, in sql.rows(cursor, f"""
+            SELECT rolname FROM pg_roles r WHERE pg_has_role(%s, r.oid, %s) AND NOT pg_has_role(%s, r.oid, 'USAGE') AND EXISTS (
+                SELECT FROM {catalog.RELATIONS} AND r.oid IN (SELECT grantee FROM aclexplode(relacl))) ORDER BY 1""",
+                                            login, may_become, login)]:
+        raise Unfit(f"{login} has the privileges of {some(found)} only after SET ROLE, which will fail in the new database: let the "
+                    "application work without it, and revoke that membership or let the login inherit it")
+    others = sql.rows(cursor, f"""
+        SELECT DISTINCT rolname, c.oid::regclass::text FROM pg_class c, aclexplode(relacl) JOIN pg_roles r ON r.oid = grantee
+        WHERE c.oid IN (SELECT c.oid {exempt}) AND {restrictions.BINDS} AND rolname <> ALL(%s::name[]) ORDER BY 1, 2""",
+                      login, list(declared))
+    if others:
+        role = others[0][0]
+        raise Unfit(f"the policies of {some([table for name, table in others if name == role])} bind {role}, but not the application's "
+                    f"login {login}: if the application acts as {role}, name that login in `import.secretName`. Otherwise add {role} to "
+                    "`database.roles`, or revoke its privileges on those tables")
+
+
+def check_definers(cursor: Any, login: str, code: Code) -> None:
+    bound = {role: bound_tables(cursor, role) for role in {login, *(role for *_, role in code.objects if role)}}
+    for kind, label, _, text, role in code.objects:
+        if role and (different := [table for table in {**bound[login], **bound[role]}
+                                   if bound[login].get(table) != bound[role].get(table)]):
+            reach = code.reach(text)
+            if found := [quoted for quoted, name in different if reach.may_use(name)]:
+                raise Unfit(f"the {kind} {label} uses {some(found)} as {role}, and would get the rows of {login} instead: make {login} "
+                            "its owner at the source, and check that the application still works, or drop it")
+
+
+def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
+    """The constraint, and a privilege that its checks and actions need. They lock rows, which needs UPDATE of any column."""
+    def has(oid: int, privilege: str, columns: list[str] | None = None) -> bool:
+        """Without columns: for any column."""
+        allowed = limited[oid].lacking.get(privilege) if oid in limited else None
+        return allowed is None or bool(allowed) and set(columns or ()) <= set(allowed)
+
+    own_tables = {oid for oid, in sql.rows(cursor, "SELECT oid FROM pg_class WHERE relowner = quote_ident(%s)::regrole", login)}
+    for name, child, parent, on_delete, on_update, own, other in sql.rows(cursor, FOREIGN_KEYS):
+        deletes, updates = has(parent, "DELETE"), any(has(parent, "UPDATE", [column]) for column in other)
+        needs: list[tuple[int, str, list[str], bool]] = []  # with the columns, and whether any other column will do
+        if deletes or updates or has(child, "INSERT") or has(child, "UPDATE"):
+            needs += [(parent, "SELECT", other, False), (parent, "UPDATE", other[:1], True)]
+        for action in [on_delete.replace("c", "delete")] * deletes + [on_update] * updates:
+            needs += [(child, "SELECT", own, False),
+                      (child, "DELETE", [], True) if action == "delete" else (child, "UPDATE", own, action in ("a", "r"))]
+        for oid, privilege, columns, is_any in needs:
+            if oid not in own_tables and not has(oid, privilege, None if is_any else columns):
+                yield f"the foreign key {name}", privilege + f" ({', '.join(columns)})" * bool(columns) + " ON " + limited[oid].quoted
+
+
+def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
+    """The object, and a privilege that it uses. Code that this search misses fails with an error."""
+    withheld = restrictions.withheld_routines(cursor, login)
+    for kind, label, _, text, role in code.objects:
+        if role and role != login and (limited or withheld):
+            reach = code.reach(text)
+            yield from ((f"the {kind} {label}", f"{privilege} ON {one.quoted}") for one in limited.values() for privilege in one.lacking
+                        if (privilege, one.name.lower()) in reach.privileges)
+            yield from ((f"the {kind} {label}", f"EXECUTE ON ROUTINE {signature}") for signature, name in withheld.items()
+                        if kind != "view" and name.lower() in reach.names)
+
+
+def check(cursor: Any, login: str, owner: str, declared: set[str]) -> None:
+    """For an import. declared: the roles that can log in at the target."""
+    check_login(cursor, login, declared - {owner})
+    check_materialized_views(cursor, login)
+    for label, reach in reach_of_policies(cursor, login) if login != owner else ():
+        if reach.names & NAMES_OF_THE_USER:
+            raise Unfit(f"the policy {label} depends on the user's name or roles, and the user will be {owner}: let it compare a "
+                        "setting instead, such as current_setting('app.tenant'), or name the roles after TO")
+    code, limited = Code(cursor, login), restrictions.limited_relations(cursor, login)
+    check_definers(cursor, login, code)
+    if needs := [*needs_of_foreign_keys(cursor, login, limited), *needs_of_definers(cursor, login, code, limited)]:
+        subject, privilege = needs[0]
+        raise Unfit(f"{subject} acts as its owner, and will have only the privileges of {login}: run GRANT {privilege} TO "
+                    f"{extensions.quote_ident(login, cursor)}, or drop it")
