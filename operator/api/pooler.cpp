@@ -1,34 +1,63 @@
 #include "api/pooler.h"
 
-namespace api {
+#include <algorithm>
+#include <cstdlib>
 
-void readPooler(Fields& database, std::optional<Pooler>& out) {
+namespace api {
+namespace {
+
+// A client in `Session` mode keeps its server connection, so the pools get all that the database can
+// spare. A fifth of its connections, and at least 20, stay free for direct clients.
+int64_t sessionPoolSize(const std::vector<NameValue>& parameters, int64_t replicas) {
+    const auto given = std::ranges::find(parameters, "max_connections", &NameValue::name);
+    const int64_t all = given == parameters.end() ? kDefaultMaxConnections
+                                                  : std::strtoll(given->value.c_str(), nullptr, 10);
+    const int64_t pooled = std::max<int64_t>(all, 0) - std::max<int64_t>(all / 5, 20);
+    return std::clamp<int64_t>(pooled / std::max<int64_t>(replicas, 1), 1, 10000);
+}
+
+}  // namespace
+
+void readPooler(Fields& database, const std::vector<NameValue>& parameters,
+                std::optional<Pooler>& out) {
     database.object(
         "pooler",
         "PgBouncer in front of the database. DATABASE_URL and DATABASE_RO_URL lead through it. "
         "Migrations and DATABASE_DIRECT_URL connect directly.",
         [&](Fields& from) {
             auto& pooler = out.emplace();
-            from.oneOf("mode", pooler.mode, {kTransactionMode, "Session"},
-                       "How long a client keeps a server connection. Only `Transaction` hides "
-                       "planned changes of the database from clients. `Session` supports session "
-                       "state, such as SET, LISTEN and advisory locks.");
+            std::string mode;
+            from.oneOf("mode", mode, {kSessionMode, kTransactionMode},
+                       "How long a client keeps a server connection. `Session` supports everything "
+                       "that a direct connection does. `Transaction` serves many more clients and "
+                       "hides planned changes of the database, but erases session state, such as "
+                       "SET, LISTEN and advisory locks, after each transaction. Defaults to "
+                       "`Session`, and to `Transaction` with `sharding`.");
+            pooler.namesMode = !mode.empty();
+            pooler.mode = pooler.namesMode ? mode : kSessionMode;
             from.integer("replicas", pooler.replicas, 1, 16, "Number of pooler pods.");
             from.integer("maxClientConnections", pooler.maxClientConnections, 1, 50000,
                          "Maximum number of client connections to each pod.");
-            from.integer("poolSize", pooler.poolSize, 1, 10000,
+            std::optional<int64_t> poolSize;
+            from.integer("poolSize", poolSize, 1, 10000,
                          "Maximum number of connections from each pod to the primary, and the same "
-                         "number to the standbys.");
-            from.oneOf("statementProtection", pooler.statementProtection,
-                       {{"Enabled", true}, {"Disabled", false}},
-                       "Whether a driver that prepares and executes an unnamed statement in two "
-                       "transactions gets an error. Otherwise it can run another client's "
-                       "statement. It costs a round trip to the database after each transaction, "
-                       "and applies only to `Transaction` mode. If omitted, it is enabled, unless "
-                       "the pooler already runs in that mode without it.");
+                         "number to the standbys. Defaults to 20 in `Transaction` mode. In "
+                         "`Session` mode, the pods share `max_connections`, less a fifth or at "
+                         "least 20 for direct clients.");
+            pooler.namesPoolSize = poolSize.has_value();
+            pooler.poolSize = poolSize.value_or(pooler.mode == kSessionMode
+                                                    ? sessionPoolSize(parameters, pooler.replicas)
+                                                    : kTransactionPoolSize);
             readResources(from, pooler.resources, "Resource requests and limits of each pod.");
             readOverrides(from, pooler.overrides, kOverridesBesideDatabase);
         });
+}
+
+void defaultToTransactionMode(Pooler& pooler) {
+    if (!pooler.namesMode) {
+        pooler.mode = kTransactionMode;
+        pooler.poolSize = pooler.namesPoolSize ? pooler.poolSize : kTransactionPoolSize;
+    }
 }
 
 }  // namespace api

@@ -72,8 +72,8 @@ class Drivers(OnePooler):
         print(f"SCENE | {driver.name} | {driver.setting} | {dict(outcomes)} | {even} rows that were only read are gone |", flush=True)
         return outcomes, even, odd
 
-    def test_with_the_protection_a_driver_works_or_fails_harmlessly(self) -> None:
-        self.begin(protects=True, pool_size=5)
+    def test_a_driver_works_or_fails_harmlessly(self) -> None:
+        self.begin(pool_size=5)
         for driver in WORKING:
             with self.subTest(driver.name, setting=driver.setting):
                 self.assertEqual(self.try_driver(driver), ({"ok": ROWS}, 0, ROWS // 2))
@@ -81,13 +81,6 @@ class Drivers(OnePooler):
         for driver in IN_TWO_TRANSACTIONS:
             with self.subTest(driver.name, setting=driver.setting):
                 self.assertEqual(self.try_driver(driver), ({MISSING: ROWS}, 0, 0))
-        eventually("the member reports it", self.is_reported)
-
-    def test_without_it_reads_delete_rows(self) -> None:
-        self.begin(protects=False, pool_size=5)
-        for driver in IN_TWO_TRANSACTIONS:
-            with self.subTest(driver.name, setting=driver.setting):
-                self.assertGreater(self.try_driver(driver)[1], 0)
         eventually("the member reports it", self.is_reported)
 
 

@@ -1,4 +1,4 @@
-"""Pooler pods that are alive and cannot serve, scenes that only look so, and clients that need a session."""
+"""Pooler pods that are alive and cannot serve, and scenes that only look so."""
 import contextlib
 import ctypes
 import os
@@ -64,7 +64,7 @@ def passes(pod: str, path: str = "/ready") -> bool:
 
 
 def findings(pod: str) -> set[str]:
-    return {name for name, found in get(pod, "/findings").items() if found} - {"protectsStatements"}
+    return {name for name, found in get(pod, "/findings").items() if found}
 
 
 @contextlib.contextmanager
@@ -101,23 +101,6 @@ class Hung(Poolers):
         self.assertEqual((passes(SECOND), findings(SECOND)), (True, set()))
         self.processes[0].terminate()
         self.assertEqual(self.processes[0].wait(60), 0)
-
-
-class SessionState(Poolers):
-    def test_locks_and_listen_are_found_only_where_they_break(self) -> None:
-        self.primary.session(f"host={self.primary.folder} user=app", "SELECT pg_advisory_lock(1); LISTEN direct;")
-        self.primary.session(URL, "BEGIN; SELECT pg_advisory_xact_lock(2);")
-
-        def seen_after(statement: str, pod: str) -> set[str]:
-            """Repeated, because the pooler replaces its server connections when it first sees them."""
-            self.assertEqual(self.primary.run("psql", URL, "-c", statement).returncode, 0)
-            return findings(pod)
-
-        self.assertEqual(eventually("LISTEN is found", lambda: seen_after("LISTEN jobs", FIRST)), {"listen"})
-        eventually("the lock is found", lambda: "advisoryLocks" in seen_after("SELECT pg_advisory_lock_shared(3)", FIRST))
-        eventually("also on another connection than the poll's", lambda: seen_after("SELECT pg_advisory_lock_shared(3)", SECOND)
-                   or self.primary.run("psql", URL.replace("@pooler", "@pooler-2"), "-c", "SELECT").returncode)
-        self.assertEqual(findings(SECOND), {"advisoryLocks"})
 
 
 class Peers(Poolers):

@@ -10,7 +10,7 @@ MISSING = "unnamed prepared statement does not exist"
 
 
 class OnePooler(Lab):
-    def begin(self, protects: bool, mode: str = "Transaction", pool_size: int = 1) -> None:
+    def begin(self, mode: str = "Transaction", pool_size: int = 1, protects: bool = True) -> None:
         self.primary, self.pooler = Pod(self, "pg", HOSTS["pg"]), Pod(self, "pooler", HOSTS["pooler"])
         self.primary.create_database()
         self.primary.sql("CREATE TABLE notes (id int PRIMARY KEY)", "INSERT INTO notes VALUES (1)", user="app")
@@ -56,8 +56,7 @@ class Statements(OnePooler):
         return reader.execute(name)
 
     def test_a_client_gets_an_error_and_never_the_statement_of_another(self) -> None:
-        self.begin(protects=True)
-        eventually("the pod confirms it", lambda: get("pooler", "/findings")["protectsStatements"])
+        self.begin(protects=False)  # 0.8 could send that, and it has no effect
         reader, other = Client(self), Client(self)
         self.assertEqual(self.read_beside_a_delete(reader, other, b"named"), "")
         self.assertEqual(reader.prepare_and_execute(b"TABLE notes"), "")
@@ -68,17 +67,8 @@ class Statements(OnePooler):
         self.assertEqual(self.primary.sql("TABLE notes"), "1")
         eventually("the member reports it", self.is_reported)
 
-    def test_without_the_protection_the_symptom_is_reported(self) -> None:
-        self.begin(protects=False)
-        eventually("the pod denies it", lambda: get("pooler", "/findings")["protectsStatements"] is False)
-        reader, other = Client(self), Client(self)
-        eventually("no poll of the pooler comes between", lambda: self.read_beside_a_delete(reader, other, b"") == "")
-        self.assertEqual(self.primary.sql("TABLE notes"), "")
-        eventually("one has dropped the statement", lambda: MISSING in reader.execute(b""))
-        eventually("the member reports it", self.is_reported)
-
     def test_in_session_mode_the_next_client_inherits_nothing(self) -> None:
-        self.begin(protects=True, mode="Session")
+        self.begin(mode="Session")
         leave = "SET work_mem = '7MB'; CREATE TEMP TABLE mine (); PREPARE mine AS SELECT; SELECT FROM pg_advisory_lock(1);"
         leave += "BEGIN; LISTEN mine; COMMIT;"
         look = """SELECT pg_backend_pid(), current_setting('work_mem') = '7MB', to_regclass('mine') IS NOT NULL,

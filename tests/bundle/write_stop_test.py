@@ -4,8 +4,11 @@ import subprocess
 import time
 
 from archive_lab import VOLUME_MIB, ArchiveLab, SmallMember
-from lab import Pod, eventually, sh
+from lab import HOSTS, Pod, eventually, get, sh
 from member_lab import PASSWORD, main
+from pooler_sessions_test import Session
+from pooler_test import URL
+from scalableapp import contract
 
 
 class Stopped(ArchiveLab):
@@ -48,6 +51,37 @@ class WaysOut(Stopped):
         self.assertFalse(self.order())
         self.configure(scalableapp=json.dumps({**json.loads(self.config()["scalableapp"]), "mostWaitingMiB": 512}))
         self.expect_writes(primary)
+
+
+class BehindAPooler(Stopped):
+    def test_pooled_clients_follow_both_ends_of_the_stop(self) -> None:
+        def pooler(name: str, mode: str) -> str:
+            pod = Pod(self, name, HOSTS[name])
+            pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
+            pod.start(*pod.module("pooler.main", contract.PoolerSettings(
+                mode=mode, max_client_connections=100, pool_size=10, tls_required=False, tls_names=(name,), write_host="members",
+                read_host="members")))
+            eventually("the pooler is ready", lambda: get(name, "/ready") == {})
+            return URL.replace("@pooler", "@" + name)
+
+        def writers(clients: list[Session]) -> int:
+            return sum(client.ask("INSERT INTO carts DEFAULT VALUES RETURNING 'written'") == "written" for client in clients)
+
+        primary = self.begin(standbys=0)
+        primary.sql("SET ROLE app", "CREATE TABLE carts (n int)")
+        early = pooler("pooler", "Transaction")
+        clients = [Session(self, early) for _ in range(8)]
+        self.assertEqual(writers(clients), 8)
+        self.stop_writes_of(primary)
+        eventually("none writes", lambda: not writers(clients) and not writers(clients), 20)
+
+        late = pooler("pooler-2", "Session")
+        clients += [Session(self, late) for _ in range(4)]
+        self.assertEqual(writers(clients), 0)
+        self.repository("well")
+        self.expect_writes(primary)
+        eventually("all write", lambda: writers(clients) == 12, 20)
+        eventually("so do new clients", lambda: writers([Session(self, early), Session(self, late)]) == 2, 20)
 
 
 class InsistentClient(Stopped):

@@ -55,6 +55,10 @@ void adviseCapacity(const Cluster& cluster, Check& check) {
             "have the application pick the shard";
         check.changes = {{"/database/sharding/logicalShards", kSuggestedShards},
                          {"/database/sharding/clusters", 2}};
+        if (const auto& pooler = cluster.database.pooler;
+            pooler && pooler->mode != api::kTransactionMode) {
+            check.changes.push_back({"/database/pooler/mode", api::kTransactionMode});
+        }
     }
 }
 
@@ -125,6 +129,12 @@ void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     out.push_back(std::move(check));
 }
 
+// In `Session` mode, each client needs a connection to the database.
+void adviseTransactionMode(Check& check) {
+    check.step = "let clients share connections through a pooler in `Transaction` mode";
+    check.changes = {{"/database/pooler/mode", api::kTransactionMode}};
+}
+
 void checkConnections(const Cluster& cluster, std::vector<Check>& out) {
     const auto open = load::meanValue({&cluster.primary}, load::kConnections);
     const auto most = load::lastValue({&cluster.primary}, load::kMaxConnections);
@@ -135,13 +145,12 @@ void checkConnections(const Cluster& cluster, std::vector<Check>& out) {
                 .pressure = *open / *most,
                 .evidence = load::numberText(*open) + " of " + load::numberText(*most) +
                             " connections to " + cluster.primary.name + " are open"};
-    if (cluster.database.pooler || cluster.database.sharding) {
+    if (cluster.database.pooler && cluster.database.pooler->mode == api::kTransactionMode) {
         check.step =
             "raise `max_connections` in `database.parameters`, or move clients from "
             "DATABASE_DIRECT_URL to DATABASE_URL";
     } else {
-        check.step = "add a connection pooler";
-        check.changes = {{"/database/pooler", base::Json::object()}};
+        adviseTransactionMode(check);
     }
     out.push_back(std::move(check));
 }
@@ -175,12 +184,17 @@ void checkPool(const api::Pooler& pooler, const load::Load& load, double busiest
     if (!waiting || *waiting < 1 || busiestCpu >= kDue) {
         return;
     }
-    out.push_back({.id = "PoolSize",
-                   .pressure = 1,
-                   .evidence = load::numberText(*waiting) +
-                               " clients wait for one of the pooler's connections on average",
-                   .step = "enlarge the pool",
-                   .changes = {{"/database/pooler/poolSize", pooler.poolSize * 2}}});
+    Check check{.id = "PoolSize",
+                .pressure = 1,
+                .evidence = load::numberText(*waiting) +
+                            " clients wait for one of the pooler's connections on average",
+                .step = "enlarge the pool",
+                .changes = {{"/database/pooler/poolSize", pooler.poolSize * 2}}};
+    // The default pool of that mode already has all the connections that the database can spare.
+    if (pooler.mode == api::kSessionMode && !pooler.namesPoolSize) {
+        adviseTransactionMode(check);
+    }
+    out.push_back(std::move(check));
 }
 
 // A hot shard matters only when its cluster is busy.

@@ -8,7 +8,6 @@
 #include "api/pod.h"
 #include "cli/common/pod_state.h"
 #include "plan/database/names.h"
-#include "plan/pooler/binding.h"
 #include "reconcile/resources.h"
 
 namespace cli {
@@ -18,39 +17,19 @@ Check poolingCheck(const load::Statements& statements) {
         return {Verdict::Warning, obstacle, load::kPoolingRemedy};
     }
     if (!statements.problem.empty()) {
-        return {Verdict::Warning, "not checked whether the statements would work through a pooler",
+        return {Verdict::Warning,
+                "not checked whether the statements would work with transaction pooling",
                 statements.problem};
     }
-    return {Verdict::Good, "no session-level advisory lock or LISTEN is on record", ""};
-}
-
-std::vector<Check> statementProtectionChecks(const api::ScalableApp& app) {
-    if (!app.database || !app.database->pooler ||
-        app.database->pooler->mode != api::kTransactionMode) {
-        return {};
-    }
-    const auto state = base::textAt(app.lastStatus, "/pooler/statementProtection");
-    const auto seeStatus = "see `kubectl scalableapp status " + app.name + "`";
-    if (state == "Enabled") {
-        return {{Verdict::Good, "the pooler's pods confirm its statement protection", ""}};
-    }
-    if (state != "Disabled") {
-        return {{Verdict::Warning, "no pod has confirmed the pooler's statement protection",
-                 seeStatus}};
-    }
-    return {{Verdict::Warning,
-             "the pooler's statement protection is off, so some drivers can run other clients' "
-             "statements",
-             app.database->pooler->statementProtection.value_or(false)
-                 ? seeStatus + " for the restarts that it needs"
-                 : std::string(plan::kDriverSettings) +
-                       "; then set `database.pooler.statementProtection: Enabled`"}};
+    return {Verdict::Good, "no session state that transaction pooling would erase is on record",
+            ""};
 }
 
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
-    if (!app.database || app.database->pooler || app.database->sharding) {
-        return statementProtectionChecks(app);
+    if (!app.database ||
+        (app.database->pooler && app.database->pooler->mode == api::kTransactionMode)) {
+        return {};
     }
     const auto pods =
         named.client.list(*reconcile::childType("v1", "Pod"),

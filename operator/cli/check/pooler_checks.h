@@ -1,5 +1,4 @@
-// `check APP`: whether an application without a pooler could take one, and whether a pooler
-// protects statements.
+// `check APP`: whether an application could use a pooler in `Transaction` mode.
 //
 //   for (const cli::Check& check : cli::poolerChecks(globals, named, app)) { ... }
 //
@@ -17,10 +16,7 @@ namespace cli {
 
 Check poolingCheck(const load::Statements& statements);
 
-// By the status. Empty without a pooler in `Transaction` mode.
-std::vector<Check> statementProtectionChecks(const api::ScalableApp& app);
-
-// Without a pooler, it is empty unless a member is ready.
+// Empty if no member is ready, or if the pooler is in that mode already: then the status tells.
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app);
 

@@ -83,11 +83,10 @@ std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json&
     return std::nullopt;
 }
 
-// The pooler's statement protection follows each transaction with an empty one, which PostgreSQL
-// counts too.
+// In `Transaction` mode, the pooler follows each transaction with a reset, which PostgreSQL counts too.
 int countsPerTransaction(const base::Json& status) {
     const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
-                         base::viewAt(status, "/pooler/statementProtection") == "Enabled";
+                         base::viewAt(status, "/pooler/mode") == "Transaction";
     return doubled ? 2 : 1;
 }
 

@@ -5,8 +5,8 @@
 #include "api/labels.h"
 #include "api/object.h"
 #include "api/pod.h"
+#include "base/decimal.h"
 #include "base/json.h"
-#include "cli/common/decimal.h"
 #include "cli/common/pod_state.h"
 #include "cli/common/redis_login.h"
 #include "cli/load/embedded.h"
@@ -41,7 +41,7 @@ Values numbersIn(std::string_view text, char separator) {
         if (at == std::string_view::npos || line.starts_with('#')) {
             continue;
         }
-        if (const auto value = decimalNumber(line.substr(at + 1))) {
+        if (const auto value = base::decimalNumber(line.substr(at + 1))) {
             out[std::string(line.substr(0, at))] = *value;
         }
     }

@@ -45,8 +45,9 @@ struct Statements {
 std::string poolingObstacle(const Statements& statements);
 
 inline constexpr const char* kPoolingRemedy =
-    "with a pooler, give those clients DATABASE_DIRECT_URL, or set `database.pooler.mode: "
-    "Session`; calls by the migration do not matter, because it connects directly";
+    "keep the pooler's default, `database.pooler.mode: Session`, or give those clients "
+    "DATABASE_DIRECT_URL, or set such state up in each transaction; calls by the migration do not "
+    "matter, because it connects directly";
 
 // To run in a member's container `postgres`. It ends by itself after `time`.
 Words statementsCommand(std::chrono::seconds time);

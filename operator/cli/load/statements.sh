@@ -41,13 +41,28 @@ from (select query, s.calls - coalesce(b.calls, 0) as calls, s.total_exec_time -
       left join json_to_recordset(:'before') b (userid oid, dbid oid, queryid int8, calls int8, total_exec_time float8)
              on (b.userid, b.dbid, b.queryid) = (s.userid, s.dbid, s.queryid) and b.calls <= s.calls
       where toplevel and not rolsuper) grown
-where calls > 0 and query !~ '\mpg_(postmaster_start_time|db_role_setting|attribute|listening_channels)\M'
+where calls > 0 and query !~ 'exit_on_error|^SET LOCAL lock_timeout' and query !~ '\mpg_(postmaster_start_time|db_role_setting|attribute|prepared_statements|policy)\M'
 order by milliseconds desc limit 20;
-select json_build_object('session', feature, 'calls', sum(calls))
-from :home.pg_stat_statements(true) s join pg_roles r on r.oid = s.userid
-join (values ('session-level advisory locks', '\mpg_(try_)?advisory_lock(_shared)?"?\s*\('),
-             ('LISTEN', '^(\s|/\*.*\*/|--[^\n]*\n)*listen\M')) features (feature, pattern) on query ~* pattern
-where not rolsuper group by feature;
+-- The settings that are left out follow their client through the pooler, or are set by drivers and change no result.
+with texts as (
+    select regexp_replace(query, '^(\s|/\*([^*]|\*+[^*/])*\*+/|--[^\n]*\n)+', '') as query, calls
+    from :home.pg_stat_statements(true) s join pg_roles r on r.oid = s.userid where not rolsuper
+), uses as (
+    select feature, calls from texts
+    join (values ('session-level advisory locks', '\mpg_(try_)?advisory_lock(_shared)?"?\s*\('),
+                 ('LISTEN', '^listen\M'),
+                 ('PREPARE', '^prepare\s+(?!transaction\M)'),
+                 ('cursors WITH HOLD', '^declare\M.*\mcursor\s+with\s+hold\M'),
+                 ('temporary tables', '^create\s+((global|local)\s+)?temp(orary)?\s+table\M(?!.*\mon\s+commit\s+drop\M)')
+         ) features (feature, pattern) on query ~* pattern
+    union all
+    select 'SET ' || name, calls
+    from texts, replace(substring(lower(query) from '^set\s+(?:session\s+)?("?[a-z_][a-z0-9_."]{0,62})'), '"', '') name
+    where name not in ('local', 'transaction', 'constraints', 'time', 'names', 'timezone', 'datestyle', 'intervalstyle', 'client_encoding',
+                       'standard_conforming_strings', 'application_name', 'default_transaction_read_only', 'client_min_messages',
+                       'extra_float_digits', 'characteristics')
+      and not (name in ('search_path', 'schema') and current_setting('server_version_num')::int >= 180000))
+select json_build_object('session', feature, 'calls', sum(calls)) from uses group by feature order by sum(calls) desc limit 10;
 \endif
 SQL
 } | psql -XAtq -v ON_ERROR_STOP=1 -v VERBOSITY=terse

@@ -1,5 +1,6 @@
 """Replaces server connections that have outdated state: prepared statements from before a change of the schema, and the settings
-that a role or database had. PgBouncer would hand those to new clients for as long as the connection lives.
+that the server, a role or a database had.
+PgBouncer would hand those to new clients for as long as the connection lives.
 
 PostgreSQL announces neither change, so this polls its catalog. It does that through PgBouncer, which costs no further connection."""
 import collections
@@ -8,15 +9,14 @@ import logging
 import time
 from typing import Any
 
-from . import jdbc, pgbouncer
+from . import defaults, jdbc, pgbouncer
 from .holds import Holds
 
 POLL_SECONDS = 1
 ANSWER_SECONDS = 2
 REPEAT_AFTER_SECONDS = 5  # for standbys, of which a poll sees only one
 
-SETTINGS = """SELECT (SELECT sum(hashtext(concat(setdatabase, ' ', setrole, setconfig))) FROM pg_db_role_setting),
-                     (SELECT reset_val FROM pg_settings WHERE name = 'TimeZone')"""
+SETTINGS = f"SELECT (SELECT sum(hashtext(concat(setdatabase, ' ', setrole, setconfig))) FROM pg_db_role_setting), ({defaults.DEFAULTS})"
 # What decides the columns of a result.
 SCHEMA = """SELECT sum(hash) FROM (
     SELECT hashtext(concat(c.oid, ' ', attnum, attname, atttypid, ' ', atttypmod, ' ', attcollation))
@@ -32,17 +32,13 @@ def ask(database: str, query: str) -> Any:
 
 
 class Freshness:
-    def __init__(self, holds: Holds) -> None:
+    def __init__(self, holds: Holds, keeps_sessions: bool) -> None:
         self._holds = holds
         self._settings: dict[str, Any] = {}  # the last answers, by database
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
         self._jdbc = jdbc.Clients(ask)
-
-    def _settings_changed(self, database: str) -> bool:
-        before = self._settings.get(database)
-        self._settings[database] = ask(database, SETTINGS) or before
-        return bool(self._settings[database] != before)
+        self._defaults = defaults.Defaults(ask, keeps_sessions)
 
     def _schema_changed(self, database: str, has_jdbc_clients: bool) -> bool:
         """Also at the first look, because a statement may have been prepared just before a change."""
@@ -58,7 +54,8 @@ class Freshness:
         for server in servers:
             by_address[server["addr"]].add(server["database"])
         # The settings of all databases are in one catalog.
-        settings = {address: pool.submit(self._settings_changed, min(names)) for address, names in by_address.items()}
+        sessions = self._defaults.sessions()
+        settings = {address: pool.submit(ask, min(names), SETTINGS) for address, names in by_address.items()}
         of_jdbc = self._jdbc.databases_in_use()
         prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
         schemas = {pool.submit(self._schema_changed, name, name in of_jdbc): name for name in prepared}
@@ -66,16 +63,25 @@ class Freshness:
             if future.result():
                 self._reconnect(schemas[future])
                 self._jdbc.note_change(schemas[future])
-        for address, future in settings.items():
-            for name in by_address[address] if future.result() else ():
-                self._reconnect(name)
+        self._follow_settings({name: future.result() for address, future in settings.items() for name in by_address[address]}, sessions)
         for name in [name for name, moment in self._repeat_at.items() if moment <= time.monotonic()]:
             del self._repeat_at[name]
             self._reconnect(name, is_repetition=True)
         self._jdbc.disconnect_outdated()
+        self._defaults.disconnect_outdated()
+
+    def _follow_settings(self, answers: dict[str, Any], sessions: set[int]) -> None:
+        """answers: by database. One that had no server connection at the time of a change is renewed when it has one again."""
+        changed = {name: answer for name, answer in answers.items() if answer and answer != self._settings.get(name)}
+        if not changed and not self._repeat_at and all(answers.values()):
+            self._defaults.note_unchanged(sessions)
+        self._settings.update(changed)
+        for name in changed:
+            self._reconnect(name)
 
     def _reconnect(self, database: str, is_repetition: bool = False) -> None:
-        if not self._holds.reconnect(database, ANSWER_SECONDS):
+        if not (self._defaults.note_first(database) and self._holds.reconnect(database, ANSWER_SECONDS)
+                and self._defaults.compare(database)):
             self._repeat_at[database] = time.monotonic()
         elif database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
             self._repeat_at[database] = time.monotonic() + REPEAT_AFTER_SECONDS

@@ -69,7 +69,7 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: process.stop())
     configuration, held = Configuration(settings), holds.Holds()
     failed, database = failed_logins.FailedLogins(held), pgbouncer.client_login()["dbname"]
-    state, pooled = health.Health(settings.write_host, process, lambda: failed.cannot_connect(database)), sessions.Sessions()
+    state = health.Health(settings.write_host, process, lambda: failed.cannot_connect(database))
     free = slots.Slots(settings.max_client_connections)
 
     def on_peers(found: list[str]) -> None:
@@ -81,21 +81,21 @@ def main() -> None:
     region = forced.ForcedFailover(shards, held)
     shards.after_refresh = region.follow
     threading.Thread(target=shards.follow, daemon=True).start()
-    fresh = freshness.Freshness(held)
+    fresh = freshness.Freshness(held, keeps_sessions=settings.mode == "Session")
     threading.Thread(target=fresh.follow, daemon=True).start()
     threading.Thread(target=failover.follow, args=(shards, held), daemon=True).start()
     threading.Thread(target=failed.follow, daemon=True).start()
     if settings.peers_host:
         threading.Thread(target=peers.follow, args=(settings.peers_host, on_peers), daemon=True).start()
     if settings.mode == "Transaction":
-        threading.Thread(target=pooled.follow, daemon=True).start()
+        threading.Thread(target=sessions.follow, daemon=True).start()
     threading.Thread(target=await_first_login, args=(state, shards, settings), daemon=True).start()
     threading.Thread(target=free.follow, daemon=True).start()
     threading.Thread(target=state.follow, daemon=True).start()
     threading.Thread(target=keep_current, args=(configuration, own), daemon=True).start()
     http_api.serve({"GET /ready": lambda _: (200 if state.is_ready() else 503, {}),
                     "GET /serves": lambda _: (200 if state.serves() else 503, {}),
-                    "GET /findings": lambda _: (200, {**state.findings(), **pooled.findings(), **free.findings(), **fresh.findings()}),
+                    "GET /findings": lambda _: (200, {**state.findings(), **free.findings(), **fresh.findings()}),
                     "GET /live": lambda _: (200 if pgbouncer.admin("SHOW VERSION", 4) else 503, {}),
                     "GET /waits": lambda _: (200, waits.of_pooler(pgbouncer.show("POOLS"))),
                     "GET /clients": lambda _: (200, clients.of_pooler(pgbouncer.show("CLIENTS"))),

@@ -12,7 +12,7 @@ import psycopg2
 from psycopg2 import extensions
 
 from .. import certificates, contract, logins, paths, resolver, shards
-from . import peers
+from . import peers, reset
 
 PORT = 5432
 MOUNT = "pooler"
@@ -21,9 +21,6 @@ READ_SUFFIX = "_ro"
 UNKNOWN_PASSWORD = secrets.token_hex()
 # PgBouncer admits its own user on the Unix socket without a password.
 ADMIN = {"host": paths.WORK, "user": "pgbouncer", "dbname": "pgbouncer"}
-# PgBouncer tracks only named statements. The unnamed one stays on the server connection, where the next client could execute it in
-# place of its own. Any simple query drops it, and an empty one stays out of pg_stat_statements.
-STATEMENT_PROTECTION = {"server_reset_query": "/* drops the unnamed statement */", "server_reset_query_always": "1"}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -92,6 +89,7 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
                "auth_file": os.path.join(paths.WORK, "users.txt"), "peer_id": peers.id_of(peers.own_address()),
                "pool_mode": settings.mode.lower(), "max_client_conn": settings.max_client_connections,
                "default_pool_size": settings.pool_size, "max_prepared_statements": 200,
+               "server_reset_query": reset.QUERIES[settings.mode], "server_reset_query_always": 1,
                "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
                "client_tls_sslmode": "require" if settings.tls_required else "prefer", "server_tls_sslmode": "prefer",
                "client_tls_cert_file": certificates.FOR_CLIENTS, "client_tls_key_file": certificates.FOR_CLIENTS,
@@ -105,8 +103,6 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
                "tcp_keepidle": 5, "tcp_keepintvl": 2, "tcp_keepcnt": 3, "tcp_user_timeout": 15000,
                # Reads return to a standby that was away, because connections are replaced in time.
                "server_lifetime": 300, "log_connections": 0, "log_disconnections": 0, "log_stats": 0}
-    if settings.protects_statements and settings.mode == "Transaction":  # `Session` needs the default, DISCARD ALL
-        options.update(STATEMENT_PROTECTION)
     changed |= paths.write_private("hba.conf", access_rules(list(owners)))
     lines = ["[databases]", f"{client['dbname']} = host={settings.write_host} {target}",
              f"{client['dbname']}{READ_SUFFIX} = host={settings.read_host} {target}",

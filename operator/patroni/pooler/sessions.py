@@ -1,58 +1,39 @@
-"""Looks for session state that clients have left on server connections. Transaction pooling hands it to other clients without an
-error, so two of them can hold the same advisory lock."""
+"""Tells the reset (reset.py) which custom settings to look for, such as the `app.tenant` of a row-level security policy. PostgreSQL has no
+list of the ones that a session has set, so the names come from the policies, defaults and functions that read them."""
 import logging
 import random
 import time
 
-from . import freshness, pgbouncer
+from . import freshness, pgbouncer, reset
 
-POLL_SECONDS = 2
-START_POLL_SECONDS = 0.1
-REPORT_SECONDS = 3600
-FINDINGS = ("advisoryLocks", "listen")
-# A lock belongs to the session if its holder is in no transaction (number 0), or in this query's. Subscriptions are visible only on
-# the connection that runs the query, which is the one that PgBouncer uses most.
-QUERY = """SELECT EXISTS (SELECT FROM pg_locks JOIN pg_stat_activity USING (pid)
-                          WHERE locktype = 'advisory' AND granted AND usename = session_user
-                            AND (pid = pg_backend_pid() OR virtualtransaction LIKE '%/0')),
-                  EXISTS (SELECT FROM pg_listening_channels())"""
+POLL_SECONDS = 10
+MOST_NAMES = 20
+# The setting stays on the connection that runs this query, which is the one that PgBouncer uses most. pg_get_expr locks the table.
+QUERY = rf"""SET LOCAL lock_timeout = 50;
+SELECT set_config('{reset.CUSTOM_SETTINGS}',
+                  coalesce(json_object_agg(name, hashtext(coalesce(current_setting(name, true), '')))::text, ''), false) FROM (
+    SELECT DISTINCT lower(found[1]) FROM (
+        SELECT concat(pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)) FROM pg_policy
+        UNION ALL SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adbin::text ~ ':funcid (2077|3294) '
+        UNION ALL SELECT coalesce(pg_get_function_sqlbody(oid), prosrc) FROM pg_proc p
+            WHERE oid >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (p.tableoid, p.oid, 'e'))
+        ) AS sources (source),
+        regexp_matches(source, 'current_setting\s*\(\s*''(?!scalableapp\.)([a-z_][a-z0-9_]*\.[a-z0-9_.]+)''', 'gi') AS found
+    ORDER BY 1 LIMIT {MOST_NAMES}) AS names (name)"""
 
 logger = logging.getLogger("pooler")
 
 
-class Sessions:
-    def __init__(self) -> None:
-        self._report_until = dict.fromkeys(FINDINGS, 0.0)
-        self._protects_statements: bool | None = None
+def poll() -> None:
+    """Uses an idle server connection, so that it opens none and does not queue with the clients."""
+    if idle := [server["database"] for server in pgbouncer.show("SERVERS") if server["state"] in ("idle", "used")]:
+        freshness.ask(random.choice(idle), QUERY)
 
-    def findings(self) -> dict[str, bool | None]:
-        return {**{name: time.monotonic() < until for name, until in self._report_until.items()},
-                "protectsStatements": self._protects_statements}
 
-    def _confirm_protection(self) -> None:
-        """Once, because the settings of a pod never change."""
-        while not (in_force := {row["key"]: row["value"] for row in pgbouncer.show("CONFIG")}):
-            time.sleep(START_POLL_SECONDS)
-        self._protects_statements = pgbouncer.STATEMENT_PROTECTION.items() <= in_force.items()
-
-    def poll(self) -> None:
-        """Uses an idle server connection, so that it opens none and does not queue with the clients."""
-        idle = [server["database"] for server in pgbouncer.show("SERVERS") if server["state"] in ("idle", "used")]
-        if not idle:
-            return
-        database = random.choice(idle)
-        first = freshness.ask(database, QUERY)
-        # A transaction that is ending loses its number just before its locks, so one sighting is not enough.
-        second = freshness.ask(database, QUERY) if first and any(first) else None
-        for name, *sightings in zip(FINDINGS, first or (), second or ()):
-            if all(sightings):
-                self._report_until[name] = time.monotonic() + REPORT_SECONDS
-
-    def follow(self) -> None:
-        self._confirm_protection()
-        while True:
-            time.sleep(POLL_SECONDS)
-            try:
-                self.poll()
-            except Exception:
-                logger.exception("cannot look for session state")
+def follow() -> None:
+    while True:
+        time.sleep(POLL_SECONDS)
+        try:
+            poll()
+        except Exception:
+            logger.exception("cannot look for custom settings")

@@ -33,4 +33,7 @@ inline std::string poolerSelector(const api::ScalableApp& app) {
 // In the last minute, a pod had no client slot left, or a client waited a second for a full pool.
 bool poolerIsFull(const Observed& observed);
 
+// A warning's message if every process names the database's direct address; otherwise empty.
+std::string unusedPoolerProblem(const api::ScalableApp& app);
+
 }  // namespace plan

@@ -1,8 +1,9 @@
 #include "plan/pooler/findings.h"
 
-#include <algorithm>
+#include <ranges>
 #include <string>
 
+#include "base/text.h"
 #include "plan/common/children.h"
 #include "plan/common/polls.h"
 #include "plan/common/rollout.h"
@@ -65,71 +66,36 @@ void addPoolerClients(const Observed& observed, std::vector<Warning>& out) {
     }
 }
 
+// The members read both findings from PostgreSQL's log (operator/patroni/server_log.py).
 void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
                            std::vector<Warning>& out) {
-    // Shards need transaction pooling.
-    const bool sharded = app.database && app.database->sharding;
-    const auto cure = std::string(": give those clients DATABASE_DIRECT_URL") +
-                      (sharded ? "" : ", or set `database.pooler.mode: Session`");
-    if (!poolersReporting("/advisoryLocks", observed).empty()) {
-        out.push_back({.reason = "PooledSessionState",
-                       .message = "clients took session-level advisory locks through the pooler "
-                                  "in the last hour, where two clients can hold the same lock" +
-                                  cure});
-    }
-    if (!poolersReporting("/listen", observed).empty()) {
-        out.push_back({.reason = "PooledSessionState",
-                       .message = "clients used LISTEN through the pooler in the last hour, where "
-                                  "they miss notifications" +
-                                  cure});
-    }
-}
-
-// A pod that does not know yet reports null.
-bool anyPoolerIsUnprotected(const Observed& observed) {
-    return std::ranges::any_of(answersTo(observed, kPoolerFindingsPoll), [](const auto& entry) {
-        const auto body = base::parseJson(entry.second->body);
-        return entry.second->status == 200 && body &&
-               base::boolAt(*body, "/protectsStatements") == false;
-    });
-}
-
-Warning lostStatementsWarning(bool isProtected) {
-    return {.reason = "PooledSessionState",
-            .message =
-                std::string("a driver prepared and executed statements in two transactions in the "
-                            "last hour, ") +
-                (isProtected ? "which fails through the pooler with \"unnamed prepared statement "
-                               "does not exist\": "
-                             : "so it can run other clients' statements through the pooler: ") +
-                kDriverSettings +
-                (isProtected ? "" : "; then set `database.pooler.statementProtection: Enabled`")};
-}
-
-void addStatementProtection(const api::ScalableApp& app, const Observed& observed,
-                            TierState& state) {
-    if (!app.database || !app.database->pooler ||
-        app.database->pooler->mode != api::kTransactionMode) {
+    constexpr size_t kMostNames = 8;
+    if (poolerInForce(app, observed).mode != api::kTransactionMode) {
         return;
     }
-    const bool wanted = wantsStatementProtection(app, *app.database->pooler, observed);
-    const bool off = !wanted || anyPoolerIsUnprotected(observed);
-    if (off) {
-        state.summary["statementProtection"] = "Disabled";
-    } else {
-        state.summary["statementProtection"] =
-            poolersReporting("/protectsStatements", observed).empty() ? "Unconfirmed" : "Enabled";
+    std::string names;
+    for (const auto& name : erasedSessionState(app, observed) | std::views::take(kMostNames)) {
+        names += (names.empty() ? "" : ", ") + base::cutUtf8(base::oneLine(name), 63);
     }
-    if (wanted && off) {
-        state.warnings.push_back(
-            {.reason = "StatementsUnprotected",
+    if (!names.empty()) {
+        // Shards need transaction pooling.
+        out.push_back(
+            {.reason = "PooledSessionState",
              .message =
-                 "the pooler's statement protection is off, because pods have earlier settings: "
-                 "if this outlasts their rollout, run `kubectl scalableapp restart " +
-                 app.name + " --tier pooler`"});
+                 "in the last hour, the pooler erased session state that clients had left "
+                 "at the end of a transaction (" +
+                 names +
+                 "): set it up in each transaction, as with SET LOCAL, or give those "
+                 "clients DATABASE_DIRECT_URL" +
+                 (app.database->sharding ? "" : ", or set `database.pooler.mode: Session`")});
     }
     if (anyMemberLostStatements(app, observed)) {
-        state.warnings.push_back(lostStatementsWarning(!off));
+        out.push_back({.reason = "PooledSessionState",
+                       .message = std::string("a driver prepared and executed statements in two "
+                                              "transactions in the last hour, which fails through "
+                                              "the pooler with \"unnamed prepared statement does "
+                                              "not exist\": ") +
+                                  kDriverSettings});
     }
 }
 
@@ -154,7 +120,6 @@ void addPoolerFindings(const api::ScalableApp& app, const Observed& observed, Ti
     addPoolerFaults(observed, state.warnings);
     addPoolerClients(observed, state.warnings);
     addPooledSessionState(app, observed, state.warnings);
-    addStatementProtection(app, observed, state);
     warnOfSilentPods(readyPodsOf(childrenOf(observed, kPoolerTier)), kPoolerFindingsPoll, observed,
                      state);
 }

@@ -1,5 +1,5 @@
-// What pooler pods report about themselves and their clients (patroni/pooler/health.py and
-// sessions.py), as warnings.
+// What pooler pods report about themselves and their clients (patroni/pooler), and what the members
+// report about pooled sessions, as warnings.
 //
 //   plan::addPoolerFindings(app, observed, state);   // from the answers to poolerPolls()
 //

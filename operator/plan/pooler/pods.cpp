@@ -1,5 +1,6 @@
 #include "plan/pooler/pods.h"
 
+#include "plan/common/annotations.h"
 #include "plan/common/children.h"
 #include "plan/common/exporter.h"
 #include "plan/common/names.h"
@@ -20,6 +21,8 @@ using base::Json;
 constexpr int64_t kPoolerDrainSeconds = 10;
 constexpr int64_t kTransactionGraceSeconds = 30;
 constexpr const char* kKeyVolume = "ca-key";
+// On the Deployment of each pooler, except one that keeps `Transaction` mode.
+constexpr const char* kDefaultModeAnnotation = "scalableapp.dev/default-mode";
 
 contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
     const auto& tls = app.database->tls;
@@ -66,20 +69,30 @@ Json signerContainer(const ScalableApp& app, const std::string& image) {
               {{"name", kKeyVolume}, {"mountPath", "/etc/scalableapp/ca"}, {"readOnly", true}}})}};
 }
 
+contract::Pooler settingsIn(const Json& deployment) {
+    return contract::fromJson<contract::Pooler>(bundleSettingsOf(deployment));
+}
+
+// 0.8 could run `Transaction` mode without a reset.
+bool runsWithoutReset(const Json& deployment) {
+    const auto settings = settingsIn(deployment);
+    return settings.mode == api::kTransactionMode && !settings.protectsStatements;
+}
+
 }  // namespace
 
-bool wantsStatementProtection(const ScalableApp& app, const api::Pooler& pooler,
-                              const Observed& observed) {
-    if (pooler.mode != api::kTransactionMode) {
-        return false;
-    }
+bool keepsTransactionMode(const ScalableApp& app, const Observed& observed) {
     const auto* running = findChild(observed, "Deployment", poolerName(app));
-    if (pooler.statementProtection.has_value() || running == nullptr) {
-        return pooler.statementProtection.value_or(true);
+    return running != nullptr && annotationOf(*running, kDefaultModeAnnotation).empty() &&
+           settingsIn(*running).mode == api::kTransactionMode;
+}
+
+api::Pooler poolerInForce(const ScalableApp& app, const Observed& observed) {
+    auto out = *app.database->pooler;
+    if (keepsTransactionMode(app, observed)) {
+        api::defaultToTransactionMode(out);
     }
-    // An affected application mostly works without the protection, and would stop at once with it.
-    const auto settings = contract::fromJson<contract::Pooler>(bundleSettingsOf(*running));
-    return settings.protectsStatements.value_or(settings.mode == "Session");
+    return out;
 }
 
 base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& pooler,
@@ -87,7 +100,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
     auto settings = settingsOf(app, pooler);
-    if (wantsStatementProtection(app, pooler, observed)) {
+    // For the bundle of 0.8, which runs until the members have restarted.
+    if (pooler.mode == api::kTransactionMode) {
         settings.protectsStatements = true;
     }
     auto secrets = certificateMounts(app);
@@ -123,6 +137,9 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         return pod;
     }
     Json out = childOf(app, "apps/v1", "Deployment", poolerName(app), kPoolerTier);
+    if (!keepsTransactionMode(app, observed)) {
+        out["metadata"]["annotations"][kDefaultModeAnnotation] = api::kSessionMode;
+    }
     out["spec"] = {
         {"selector", {{"matchLabels", selector}}},
         {"progressDeadlineSeconds", app.progressDeadlineSeconds},
@@ -143,11 +160,11 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (hasShardsInTwoRegions(app)) {
         inputs["shardsInTwoRegions"] = true;
     }
-    if (settings.protectsStatements.has_value()) {
+    const auto* running = findChild(observed, "Deployment", poolerName(app));
+    if (settings.protectsStatements && (running == nullptr || !runsWithoutReset(*running))) {
         inputs["protectsStatements"] = true;
     }
     addExporterInput(app, inputs);
-    const auto* running = findChild(observed, "Deployment", poolerName(app));
     // A pooler runs the members' bundle, so it has a release's fixes only after they do.
     return withKeptTemplate(std::move(out), running, inputs,
                             bundleRelease(clusterOf(app), observed));

@@ -12,9 +12,12 @@
 
 namespace plan {
 
-// Whether the pods are told to drop the unnamed statement after each transaction.
-bool wantsStatementProtection(const api::ScalableApp& app, const api::Pooler& pooler,
-                              const Observed& observed);
+// Whether the pooler has run in `Transaction` mode since that was the default. A tool that replaces
+// the resource, or takes over its fields, drops the default that the API server had stored in it.
+bool keepsTransactionMode(const api::ScalableApp& app, const Observed& observed);
+
+// The spec's pooler, with the mode that it keeps.
+api::Pooler poolerInForce(const api::ScalableApp& app, const Observed& observed);
 
 // Error: `pooler.overrides` cannot be applied.
 base::Result<base::Json> poolerDeployment(const api::ScalableApp& app, const api::Pooler& pooler,

@@ -79,7 +79,7 @@ std::string passwordPurpose(const Json* running) {
 }
 
 TierIntents poolerIntents(const ScalableApp& app, const Observed& observed) {
-    const auto& pooler = *app.database->pooler;
+    const auto pooler = poolerInForce(app, observed);
     const auto name = poolerName(app);
     const auto purpose = passwordPurpose(findChild(observed, "Deployment", name));
     TierIntents out;
@@ -115,7 +115,8 @@ TierIntents poolerIntents(const ScalableApp& app, const Observed& observed) {
 }
 
 TierState poolerState(const ScalableApp& app, const Observed& observed) {
-    const int64_t replicas = app.database->pooler->replicas;
+    const auto pooler = poolerInForce(app, observed);
+    const int64_t replicas = pooler.replicas;
     const auto workload = workloadOf(poolerName(app), childrenOf(observed, kPoolerTier));
     const int64_t ready = countAt(workload.deployment, "/status/readyReplicas");
     TierState out;
@@ -136,7 +137,12 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     out.summary = {{"replicas", countAt(workload.deployment, "/status/replicas")},
                    {"ready", ready},
                    {"summary", std::to_string(ready) + "/" + std::to_string(replicas)},
-                   {"bound", poolerIsBound(app) || ready > 0}};
+                   {"bound", poolerIsBound(app) || ready > 0},
+                   {"mode", pooler.mode},
+                   {"poolSize", pooler.poolSize}};
+    if (keepsTransactionMode(app, observed)) {
+        out.summary["keepsMode"] = true;
+    }
     if (replicas > 1) {
         out.singlePoints = sharedPlaces(kPoolerTier, workload.readyPods);
     } else {

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "plan/database/bundle.h"
 #include "plan/database/members.h"
 #include "plan/plan.h"
 
@@ -83,67 +84,53 @@ TEST(Pooler, TheStatusHasWhatItsPodsFind) {
     EXPECT_THAT(warningsAfter(R"({"hung": true})"), HasSubstr("hangs in shop-pooler-a"));
     EXPECT_THAT(warningsAfter(R"({"replaced": true})"), HasSubstr("hung in shop-pooler-a"));
     EXPECT_THAT(warningsAfter(R"({"cutOff": true})"), HasSubstr("shop-pooler-a cannot reach"));
-    EXPECT_THAT(warningsAfter(R"({"advisoryLocks": true})"), HasSubstr("mode: Session"));
-    EXPECT_THAT(warningsAfter(R"({"listen": true})"), HasSubstr("used LISTEN"));
 }
 
 api::ScalableApp withPooler(const std::string& fields) {
     return app(R"({"replicas": 1, "pooler": {)" + fields + "}}");
 }
 
-constexpr const char* kUnprotected = R"("statementProtection": "Disabled")";
+constexpr const char* kNamesTransaction = R"("mode": "Transaction")";
 
-TEST(Pooler, ProtectsStatementsUnlessItAlreadyRunsWithout) {
-    const auto runningWith = [](const char* fields) {
-        return running(withPooler(fields), {{"leader"}, {"sync_standby"}});
-    };
-    const auto templateOf = [](const char* fields, const plan::Observed& seen) {
-        const auto plan = plan::planApp(withPooler(fields), seen);
-        return base::dumpJson(find(plan, "Deployment", "shop-pooler")->at("spec").at("template"));
-    };
-    const auto protects = testing::HasSubstr("protectsStatements");
-    const auto* session = R"("mode": "Session")";
-    EXPECT_THAT(templateOf("", {}), protects);
-    EXPECT_THAT(templateOf(R"("poolSize": 5)", runningWith("")), protects);
-    EXPECT_THAT(templateOf("", runningWith(session)), protects);
-    EXPECT_THAT(templateOf(session, runningWith("")), testing::Not(protects));
-    EXPECT_THAT(templateOf(kUnprotected, runningWith("")), testing::Not(protects));
-
-    auto earlier = runningWith(kUnprotected);
-    auto& deployment = *find(earlier, "Deployment", "shop-pooler");
-    EXPECT_EQ(templateOf("", earlier), base::dumpJson(deployment["spec"]["template"]));
-    EXPECT_THAT(templateOf(R"("statementProtection": "Enabled")", earlier), protects);
-    EXPECT_THAT(templateOf(R"("poolSize": 5)", earlier), testing::Not(protects));
-    deployment["metadata"]["annotations"]["scalableapp.dev/restart-requested"] = "now";
-    EXPECT_THAT(templateOf("", earlier), testing::Not(protects));
+std::string poolOf(const api::ScalableApp& shop, const plan::Observed& seen = {}) {
+    const auto plan = plan::planApp(shop, seen);
+    const auto settings = plan::bundleSettingsOf(*find(plan, "Deployment", "shop-pooler"));
+    EXPECT_EQ(settings.at("mode"), plan.status.at("pooler").at("mode"));
+    return base::textAt(settings, "/mode") + " " + settings.at("poolSize").dump();
 }
 
-TEST(Pooler, ItsProtectionCountsWhenThePodsConfirmIt) {
-    const auto shop = withPooler("");
-    auto seen = running(shop, {{"leader"}, {"sync_standby"}});
-    for (const char* name : {"shop-pooler-a", "shop-pooler-b"}) {
-        seen.children.push_back(
-            {{"kind", "Pod"},
-             {"metadata", {{"name", name}, {"labels", {{"scalableapp.dev/tier", "pooler"}}}}},
-             {"status", {{"phase", "Running"}, {"podIP", "10.0.1.1"}}}});
+TEST(Pooler, ANewOneKeepsSessionsAndSharesWhatTheDatabaseCanSpare) {
+    EXPECT_EQ(poolOf(withPooler("")), "Session 40");
+    EXPECT_EQ(poolOf(withPooler(R"("replicas": 5)")), "Session 16");
+    EXPECT_EQ(poolOf(withPooler(R"("poolSize": 7)")), "Session 7");
+    EXPECT_EQ(
+        poolOf(
+            app(R"({"pooler": {}, "parameters": [{"name": "max_connections", "value": "500"}]})")),
+        "Session 200");
+    EXPECT_EQ(poolOf(withPooler(kNamesTransaction)), "Transaction 20");
+    EXPECT_EQ(poolOf(app(R"({"pooler": {}, "sharding": {"logicalShards": 2}})")), "Transaction 20");
+}
+
+TEST(Pooler, OneFromBeforeTheNewDefaultKeepsItsModeWhenTheSpecLosesIt) {
+    auto seen = running(withPooler(kNamesTransaction), {{"leader"}, {"sync_standby"}});
+    auto shop = withPooler("");
+    EXPECT_EQ(poolOf(shop, seen), "Session 40") << "a new one follows its spec";
+
+    auto& deployment = *find(seen, "Deployment", "shop-pooler");
+    deployment["metadata"]["annotations"].erase("scalableapp.dev/default-mode");
+    const auto before = deployment["spec"]["template"];
+    for (int plans = 0; plans < 2; ++plans) {
+        EXPECT_EQ(poolOf(shop, seen), "Transaction 20");
+        const auto plan = plan::planApp(shop, seen);
+        deployment = *find(plan, "Deployment", "shop-pooler");
+        EXPECT_EQ(deployment["spec"]["template"], before);
+        shop.remember(plan.status);
+        EXPECT_EQ(shop.database->pooler->mode, "Transaction") << "for other tiers and the plugin";
     }
-    auto polls = plan::pollsOf(shop, seen);
-    std::erase_if(polls, [](const auto& poll) { return poll.path != "/findings"; });
-    const auto afterAnswer = [&](size_t pod, const char* body) {
-        seen.answers[polls.at(pod).id] = {200, body};
-        const auto status = plan::planApp(shop, seen).status;
-        const auto warnings = base::dumpJson(base::arrayAt(status, "/warnings"));
-        return base::textAt(status, "/pooler/statementProtection") +
-               (warnings.find("restart shop --tier pooler") == std::string::npos ? ""
-                                                                                 : ", restart");
-    };
-    EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": null})"), "Unconfirmed");
-    EXPECT_EQ(afterAnswer(0, R"({"protectsStatements": true})"), "Enabled");
-    EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": false})"), "Disabled, restart");
-    EXPECT_EQ(afterAnswer(1, R"({"protectsStatements": true})"), "Enabled");
+    EXPECT_EQ(poolOf(withPooler(R"("mode": "Session")"), seen), "Session 40");
 }
 
-TEST(Pooler, TheStatusNamesTheSettingOfADriverThatLosesStatements) {
+TEST(Pooler, TheStatusNamesErasedStateAndTheSettingOfADriverThatLosesStatements) {
     const auto warningsWith = [](const char* fields, const char* tags) {
         const auto shop = withPooler(fields);
         const auto seen = running(shop, {{"leader"}, {"sync_standby", {.tags = tags}}});
@@ -151,11 +138,38 @@ TEST(Pooler, TheStatusNamesTheSettingOfADriverThatLosesStatements) {
     };
     using testing::HasSubstr;
     const auto* lost = R"({"lostStatements": true})";
-    EXPECT_THAT(warningsWith("", lost),
+    const auto* erased = R"({"sessionState": ["LISTEN", "SET role"]})";
+    EXPECT_THAT(warningsWith(kNamesTransaction, lost),
                 testing::AllOf(HasSubstr("does not exist"), HasSubstr("binary_parameters=yes")));
-    EXPECT_THAT(warningsWith(kUnprotected, lost), HasSubstr("statementProtection: Enabled"));
-    EXPECT_THAT(warningsWith(kUnprotected, "{}"), testing::Not(HasSubstr("statement")));
-    EXPECT_THAT(warningsWith(R"("mode": "Session")", lost), testing::Not(HasSubstr("statement")));
+    EXPECT_THAT(warningsWith(kNamesTransaction, erased),
+                testing::AllOf(HasSubstr("PooledSessionState"), HasSubstr("(LISTEN, SET role)"),
+                               HasSubstr("mode: Session")));
+    const auto none = testing::Not(HasSubstr("PooledSessionState"));
+    EXPECT_THAT(warningsWith(kNamesTransaction, "{}"), none);
+    EXPECT_THAT(warningsWith("", lost), none);
+    EXPECT_THAT(warningsWith("", erased), none);
+}
+
+TEST(Pooler, OneThatEveryProcessBypassesGetsAWarning) {
+    const auto isUnused = [](const std::string& spec) {
+        const auto shop = app(R"({"replicas": 0, "pooler": {}})", spec);
+        const auto status = plan::planApp(shop, running(shop, {{"leader"}})).status;
+        return base::dumpJson(base::arrayAt(status, "/warnings")).contains("PoolerUnused");
+    };
+    const auto env = [](const std::string& secret, const std::string& key = "host") {
+        return R"("env": [{"name": "DB", "valueFrom": {"secretKeyRef": {"name": ")" + secret +
+               R"(", "key": ")" + key + R"("}}}])";
+    };
+    const auto worker = [](const std::string& fields) {
+        return R"("workers": [{"name": "a", "replicas": 1, )" + fields + "}]";
+    };
+    EXPECT_TRUE(isUnused("{" + env("shop-database") + "}"));
+    EXPECT_TRUE(isUnused(R"({"envFrom": [{"secretRef": {"name": "shop-database"}}]})"));
+    EXPECT_FALSE(isUnused("{}"));
+    EXPECT_FALSE(isUnused("{" + env("shop-pooler") + "}"));
+    EXPECT_FALSE(isUnused("{" + env("shop-database", "port") + "}"));
+    EXPECT_FALSE(isUnused("{" + worker(env("shop-database")) + "}")) << "the web pods use it";
+    EXPECT_FALSE(isUnused("{" + env("shop-database") + "," + worker(env("shop-pooler")) + "}"));
 }
 
 TEST(Pooler, ANewBundleDoesNotRestartIt) {
