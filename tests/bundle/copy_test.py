@@ -1,6 +1,7 @@
 """The stream into a copy, the watch on its migration's locks, and a restored copy, with real PostgreSQL and pgBackRest."""
 import json
 import os
+import pathlib
 import shutil
 import subprocess
 import unittest
@@ -45,6 +46,87 @@ OF_SUPERUSER = """
 
 FACTS = ("SELECT md5(string_agg(users::text, '' ORDER BY id)) FROM users", "TABLE orders", "TABLE total", "TABLE private", "TABLE units",
          "SELECT lo_get(4711)", "SHOW search_path", "SELECT indexdef FROM pg_indexes WHERE tablename = 'users' ORDER BY indexname")
+
+WITH_ROLES = """
+    CREATE ROLE keeper;
+    CREATE ROLE tenant;
+    CREATE ROLE readers;
+    GRANT readers TO tenant;
+    ALTER ROLE app NOINHERIT;
+    GRANT CREATE ON SCHEMA public TO app;
+    GRANT tenant TO app;
+    CREATE TABLE invoices (id serial, tenant int);
+    INSERT INTO invoices (tenant) VALUES (1), (2), (2), (3), (3), (3);
+    ALTER TABLE invoices OWNER TO keeper, ENABLE ROW LEVEL SECURITY;
+    CREATE POLICY own ON invoices TO app USING (tenant = current_setting('app.tenant')::int);
+    CREATE POLICY second ON invoices TO readers USING (tenant = 2);
+    GRANT SELECT ON invoices TO app, readers;
+    CREATE FUNCTION total() RETURNS bigint SECURITY DEFINER LANGUAGE sql AS 'SELECT count(*) FROM public.invoices';
+    ALTER ROLE app SET app.tenant = '1'"""
+WITH_PRIVILEGES = """
+    CREATE MATERIALIZED VIEW visible AS TABLE invoices;
+    CREATE TABLE salaries AS SELECT 3 AS id, 4 AS amount;
+    REVOKE ALL ON salaries FROM reports;
+    GRANT SELECT (id) ON salaries TO reports;
+    REVOKE DELETE ON salaries FROM app;
+    CREATE FUNCTION internal() RETURNS int LANGUAGE sql AS 'SELECT 1';
+    REVOKE ALL ON FUNCTION internal FROM PUBLIC;
+    REVOKE TEMPORARY ON DATABASE app FROM PUBLIC;
+    ALTER DEFAULT PRIVILEGES REVOKE ALL ON ROUTINES FROM PUBLIC"""
+OF_APPLICATION = ("SELECT count(*) FROM invoices", "SELECT count(*) FROM visible", "SELECT id FROM salaries", "SELECT total()",
+                  "SET ROLE tenant", "SELECT count(*) FROM invoices")
+ACCESS_FACTS = ("SELECT encoding, datcollate, has_database_privilege('reports', oid, 'TEMP') FROM pg_database WHERE datname = 'app'",
+                "SELECT relname, relowner::regrole, ARRAY(SELECT unnest(coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE "
+                "'r' END::\"char\", relowner)))::text ORDER BY 1) FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY 1",
+                "SELECT attname, attacl FROM pg_attribute WHERE attrelid = 'salaries'::regclass AND attnum > 0 ORDER BY 1",
+                "SELECT has_function_privilege('reports', 'internal()', 'EXECUTE')",
+                "SELECT defaclobjtype, ARRAY(SELECT unnest(defaclacl)::text ORDER BY 1) FROM pg_default_acl ORDER BY 1")
+
+SECRET = "real-address"
+# Short values, which PostgreSQL does not compress. outer_view is older than the view that it reads through a function.
+WITH_SECRETS = f"""
+    CREATE FUNCTION harmless(value text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN
+        IF (SELECT rolsuper FROM pg_catalog.pg_roles WHERE rolname = session_user) THEN RAISE 'ran as a superuser'; END IF;
+        RETURN value; END $$;
+    CREATE TABLE people (id int, email text, letter text, phone text, unplanned text);
+    ALTER TABLE people ALTER letter SET STORAGE EXTERNAL;
+    INSERT INTO people SELECT n, '{SECRET}' || n, repeat('{SECRET}', 400), '{SECRET}', '{SECRET}' FROM generate_series(1, 50) n;
+    CREATE INDEX ON people (email);
+    CREATE INDEX ON people (harmless(email));
+    CREATE STATISTICS pairs (mcv) ON email, phone FROM people;
+    CREATE STATISTICS expressions ON (lower(email)) FROM people;
+    CREATE TABLE emptied AS SELECT email, phone FROM people;
+    CREATE STATISTICS of_emptied (mcv) ON email, phone FROM emptied;
+    CREATE TABLE parted (email text) PARTITION BY LIST (email);
+    CREATE TABLE part PARTITION OF parted DEFAULT;
+    CREATE TABLE parent (email text);
+    CREATE TABLE child () INHERITS (parent);
+    INSERT INTO parted SELECT email FROM people;
+    INSERT INTO child SELECT email FROM people;
+    CREATE FUNCTION addresses() RETURNS SETOF text LANGUAGE plpgsql AS 'BEGIN RETURN QUERY SELECT email FROM public.inner_view; END';
+    CREATE MATERIALIZED VIEW outer_view AS SELECT addresses() AS email WITH NO DATA;
+    CREATE MATERIALIZED VIEW inner_view AS SELECT harmless(email) AS email FROM people;
+    CREATE MATERIALIZED VIEW unused AS SELECT email FROM people WITH NO DATA;
+    CREATE INDEX ON inner_view (email);
+    REFRESH MATERIALIZED VIEW outer_view;
+    SELECT lo_from_bytea(n, '{SECRET}') FROM generate_series(4711, 4712) n"""
+MASK_OF_SECRETS = """
+    UPDATE people SET email = 'masked' || id, letter = NULL, unplanned = NULL;
+    ALTER TABLE people DROP phone, ALTER unplanned SET STATISTICS 0;
+    DELETE FROM emptied;
+    UPDATE parted SET email = 'masked';
+    UPDATE parent SET email = 'masked';
+    SELECT lo_unlink(oid) FROM pg_largeobject_metadata"""
+OLD_SNAPSHOT = """
+import time
+from scalableapp.mover import access
+
+with access.local("app", "app").connect() as cursor:
+    cursor.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+    print("reading", flush=True)
+    time.sleep(300)
+"""
+ISOLATION_CHECK = pathlib.Path(__file__).parents[2] / "operator/plan/copy/isolation_check.py"
 
 LOGINS_BESIDE_THE_AGENT = """
 from concurrent import futures
@@ -121,7 +203,7 @@ class Stream(Lab):
             self.assertFalse(secret in stream, secret)
         answer = self.load(stream)
         self.assertEqual(answer.get("leftOut"), ["the database scratch, which is not in `database.databases`",
-                                                 "the setting app.jwt_secret of app", "the event trigger audit in app",
+                                                 "the setting app.jwt_secret of app, which may be a key", "the event trigger audit in app",
                                                  "the logins at the foreign server warehouse in app"], answer)
         self.assertEqual(self.copy.sql(*FACTS), facts)
         self.assertEqual(self.copy.sql("SELECT nextval('users_id_seq')"), "30001")
@@ -134,6 +216,30 @@ class Stream(Lab):
         self.copy.sql("UPDATE users SET email = 'masked'", user="app")
         self.assertEqual(self.load(stream), {"done": True, "loadedBefore": True})
         self.assertEqual(self.copy.sql("SELECT DISTINCT email FROM users"), "masked")
+
+    def test_keeps_the_locale_settings_owners_and_privileges(self) -> None:
+        self.source.sql("DROP DATABASE app", "CREATE DATABASE app OWNER app TEMPLATE template0 ENCODING 'LATIN1' LOCALE 'C'",
+                        database="postgres")
+        self.source.sql(WITH_ROLES)
+        for pod in (self.source, self.copy):  # as the agent does for `database.roles`
+            pod.sql("CREATE ROLE reports LOGIN", "ALTER DEFAULT PRIVILEGES FOR ROLE app GRANT SELECT ON TABLES TO reports")
+        self.source.sql("ALTER ROLE reports SET timezone = 'Asia/Tokyo'")
+        self.source.sql(WITH_PRIVILEGES, user="app")
+
+        def answers(pod: Pod) -> list[str]:
+            return [pod.sql(*ACCESS_FACTS), pod.sql(*OF_APPLICATION, user="app"), pod.sql("SHOW timezone", user="reports")]
+
+        before = answers(self.source)
+        self.assertEqual(before[1:], ["1\n1\n3\n6\n2", "Asia/Tokyo"])
+        stream = self.dump("app")
+        self.assertEqual(self.load(stream).get("leftOut"), [])
+        self.assertEqual(answers(self.copy), before)
+        self.assertEqual(self.copy.sql("SELECT rolsuper, rolcanlogin FROM pg_roles JOIN pg_proc ON pg_roles.oid = proowner "
+                                       "WHERE proname = 'total'"), "f|f")
+
+        self.copy.write("copy-load", "started")  # as after a crash at the end of that load
+        self.assertEqual(self.load(stream).get("leftOut"), [])
+        self.assertEqual(answers(self.copy), before)
 
     def test_the_agent_may_check_a_login_while_the_load_creates_it(self) -> None:
         self.copy.stop_postgres()
@@ -180,31 +286,100 @@ class Locks(Lab):
 
 
 class Mask(Lab):
+    def setUp(self) -> None:
+        super().setUp()
+        self.copy = new_copy(self)
+        self.copy.environment["SCALABLEAPP_COPY"] = "true"
+
+    def follow(self, wanted: bool) -> Any:
+        """Returns the tag, or the problem with Failed. Each call is an agent that has just started."""
+        return self.copy.evaluate("from scalableapp.copies import mask\nown = mask.Masking()\nown.follow(values[0], True)\n"
+                                  "result = f'{own.tag}: {own.problem}' if own.problem else own.tag", wanted)
+
+    def files_with_secrets(self) -> list[str]:
+        self.copy.sql("CHECKPOINT")
+        return [str(path) for path in pathlib.Path(self.copy.data, "base").glob("*/*") if SECRET.encode() in path.read_bytes()]
+
     def test_hidden_rows_fail_it_and_committed_changes_are_counted(self) -> None:
-        copy = new_copy(self)
-        copy.environment["SCALABLEAPP_COPY"] = "true"
+        copy = self.copy
         copy.sql("CREATE ROLE auditor", "CREATE TABLE of_superuser AS SELECT 1 AS n", "CREATE DATABASE scratch")
-        copy.sql(SCHEMA, "CREATE VIEW everyone AS TABLE users; CREATE MATERIALIZED VIEW emails AS SELECT email FROM everyone LIMIT 3",
-                 *(f"CREATE TABLE {name} AS SELECT 1 AS n" for name in ("emptied", "dropped", '"100%"')), user="app")
-
-        def follow(wanted: bool) -> Any:
-            return copy.evaluate("from scalableapp.copies import mask\nown = mask.Masking()\nown.follow(values[0], True)\n"
-                                 "result = own.tag", wanted)
-
-        self.assertEqual(follow(True), "On")
+        copy.sql(SCHEMA, *(f"CREATE TABLE {name} AS SELECT 1 AS n, 2 AS m" for name in ("emptied", "dropped", "narrowed", '"100%"')),
+                 user="app")
+        self.assertEqual(self.follow(True), "On")
         with self.assertRaisesRegex(AssertionError, "row-level security"):
             copy.sql("UPDATE private SET n = 0", user="app")
         copy.sql("ALTER TABLE private NO FORCE ROW LEVEL SECURITY; UPDATE private SET n = 0; ALTER TABLE private FORCE ROW LEVEL SECURITY",
                  *["UPDATE users SET email = NULL WHERE id <= 10"] * 2, "DELETE FROM orders", "TRUNCATE emptied", "DROP TABLE dropped",
-                 "REFRESH MATERIALIZED VIEW total", "VACUUM FULL users", 'BEGIN; UPDATE "100%" SET n = 2', user="app")
-        self.assertEqual([follow(True), follow(False)], ["On", "Off"])  # the agent has restarted meanwhile
+                 "ALTER TABLE narrowed DROP m", "VACUUM FULL users", 'BEGIN; UPDATE "100%" SET n = 2', user="app")
+        self.assertEqual([self.follow(True), self.follow(False)], ["On", "Off"])
         self.assertEqual(copy.sql("SELECT count(*) FROM private", user="app"), "0")
 
         answer = answer_of(copy.run(self.python, "-I", "-m", "scalableapp.copies.mask").stderr.encode())
         self.assertEqual({one["table"]: (one["changed"], one["rows"]) for one in answer["tables"]},
                          {"users": (10, 30000), "private": (2, 2), '"Odd one".orders': (1, 1), "emptied": (1, 1), "dropped": (1, 1),
-                          "total": (1, 1), "emails": (0, 3), '"100%"': (0, 1)})
-        self.assertRegex("\n".join(answer["warnings"]), r"^.*database scratch.*\n.*public.of_superuser.*\n.*view public.emails.*$")
+                          "narrowed": (1, 1), '"100%"': (0, 1)})
+        self.assertRegex("\n".join(answer["warnings"]), r"^.*database scratch.*\n.*public.of_superuser.*$")
+
+    def test_it_fails_until_it_changes_a_row_and_every_view_can_follow(self) -> None:
+        copy = self.copy
+        self.assertEqual([self.follow(True), self.follow(False)], ["On", "Off"], "an empty database has nothing to mask")
+        copy.sql("CREATE TABLE users AS SELECT 'person' || n AS name FROM generate_series(1, 9) n",
+                 "CREATE TABLE forced AS TABLE users; ALTER TABLE forced ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+                 "CREATE MATERIALIZED VIEW early AS TABLE users",
+                 "CREATE MATERIALIZED VIEW names AS TABLE users; CREATE UNIQUE INDEX ON names (name)", user="app")
+        self.assertEqual(self.follow(True), "On")
+        copy.sql("BEGIN; UPDATE users SET name = ''; ROLLBACK", "SET row_security = on; UPDATE forced SET name = ''",
+                 "UPDATE users SET name = replace(name, 'typo', '')", user="app")
+        self.assertRegex(self.follow(False), "^Failed: the mask changed no row")
+
+        self.assertEqual(self.follow(True), "On")
+        copy.sql("UPDATE users SET name = 'hidden'", user="app")
+        problem = self.follow(False)
+        self.assertRegex(problem, "^Failed: .*view public.names of app .UniqueViolation")
+        self.assertNotIn("hidden", problem)
+
+        self.assertEqual(self.follow(True), "On")
+        copy.sql("REFRESH MATERIALIZED VIEW names WITH NO DATA", user="app")
+        self.assertEqual(self.follow(False), "Off")
+        self.assertEqual(copy.sql("SELECT DISTINCT name FROM early"), "hidden")
+
+    def test_no_old_value_stays_in_the_files_of_any_database(self) -> None:
+        copy = self.copy
+        copy.sql("CREATE ROLE billing LOGIN", "CREATE DATABASE billing OWNER billing")
+        for name in ("app", "billing"):
+            copy.sql(WITH_SECRETS, "ANALYZE", database=name, user=name)
+        copy.sql("CREATE MATERIALIZED VIEW of_superuser AS SELECT email FROM people")
+        self.assertGreater(len(self.files_with_secrets()), 20)
+        self.assertEqual(self.follow(True), "On")
+        # Its snapshot would make VACUUM FULL keep the old rows.
+        reader = self.start(self.python, "-I", "-c", OLD_SNAPSHOT, stdout=subprocess.PIPE, **copy.options())
+        assert reader.stdout
+        self.addCleanup(reader.stdout.close)
+        self.assertEqual(reader.stdout.readline(), b"reading\n")
+        for name in ("app", "billing"):
+            copy.sql(MASK_OF_SECRETS, database=name, user=name)
+        self.assertEqual(self.follow(False), "Off")
+        self.assertEqual(self.files_with_secrets(), [])
+        for name in ("app", "billing"):
+            self.assertEqual(copy.sql("SELECT count(*) FROM outer_view WHERE email ~ 'masked'",
+                                      "SELECT count(*) FROM pg_stats WHERE tablename = 'parted' AND attname = 'email'",
+                                      "SELECT relispopulated FROM pg_class WHERE relname = 'unused'", database=name, user=name),
+                             "50\n1\nf")
+
+
+class IsolationCheck(Lab):
+    def verdict(self, allowed: int, denied: int) -> str:
+        result = pathlib.Path(self.folder, "verdict")
+        subprocess.run([self.python, "-I", "-c", ISOLATION_CHECK.read_text(), "probe", str(allowed), str(denied), "127.0.0.1", "0.5",
+                        result], check=True, timeout=60)
+        return result.read_text()
+
+    def test_only_a_target_that_answers_on_one_port_is_evidence(self) -> None:
+        """A closed port stands for one that a policy denies."""
+        self.start(self.python, "-I", "-c", ISOLATION_CHECK.read_text(), "target", "8471", "8472")
+        eventually("the target listens", lambda: self.verdict(8471, 8472) == "NotEnforced")
+        self.assertEqual(self.verdict(8471, 8473), "Enforced")
+        self.assertEqual(self.verdict(8474, 8473), "Unknown")
 
 
 class FromBackups(VolumeBackups):

@@ -16,17 +16,14 @@ from psycopg2 import extensions
 
 from .. import guard, paths, sql
 from ..backup import recovery
-from ..mover import Problem, access, contents
-from . import locks, run_program, source, stream
+from ..mover import Problem, access, contents, environment
+from . import locks, privileges, run_program, source, stream
 
 READER = "scalableapp-copy"
 EXTENSIONS = ("SELECT extname, nspname, rolsuper FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace "
               "JOIN pg_roles r ON r.oid = extowner ORDER BY e.oid")
-# In the order in which they override each other.
-SETTINGS = """
-    SELECT setting, setrole <> 0 FROM pg_db_role_setting, unnest(setconfig) AS setting
-    WHERE setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))
-      AND setrole IN (0, (SELECT oid FROM pg_roles WHERE rolname = current_database())) ORDER BY setrole, setdatabase"""
+# Applications keep their keys in settings of their own.
+LIKE_A_KEY = re.compile(r"[^=]*\.[^=]*(secret|key|pass|pw|token|salt|pepper|credential|auth|jwt|cert|dsn|conn)|[^=]*\.[^=]*=.*://", re.S)
 NOT_COPIED = """
     SELECT 'the event trigger ' || evtname FROM pg_event_trigger WHERE evtname !~ '^scalableapp_'
     UNION ALL SELECT DISTINCT 'the logins at the foreign server ' || srvname FROM pg_user_mappings
@@ -51,14 +48,17 @@ def create_reader(cursor: Any, databases: list[str]) -> None:
         sql.run(cursor, "GRANT CONNECT ON DATABASE {0} TO {1}; ALTER DATABASE {0} ALLOW_CONNECTIONS true CONNECTION LIMIT -1", name, READER)
 
 
+def settings_of(cursor: Any, database: str, role: str | None, left_out: list[str]) -> environment.Settings:
+    """Of a role, only those that differ from the database's."""
+    shared = environment.stored(cursor, database, None) if role else {}
+    found = {key: value for key, value in environment.stored(cursor, database, role).items() if shared.get(key) != value}
+    keys = [key for key, value in found.items() if LIKE_A_KEY.match(f"{key}={value}")]
+    left_out += [f"the setting {key} of {role or database}, which may be a key" for key in keys]
+    return {key: value for key, value in found.items() if key not in keys}
+
+
 def describe(cursor: Any, name: str, left_out: list[str]) -> stream.Database:
-    settings = []
-    for setting, of_owner in sql.rows(cursor, SETTINGS):
-        key, _, value = setting.partition("=")
-        if "." in key:  # applications keep their keys in such settings
-            left_out.append(f"the setting {key} of {name}")
-        else:
-            settings.append((key, value, of_owner))
+    settings = [(key, value, bool(role)) for role in (None, name) for key, value in settings_of(cursor, name, role, left_out).items()]
     left_out += [f"{what} in {name}" for what, in sql.rows(cursor, NOT_COPIED)]
     return stream.Database(name, sql.rows(cursor, EXTENSIONS), settings, contents.filled_views(cursor))
 
@@ -71,14 +71,24 @@ def contents_of(wanted: list[str]) -> stream.Contents:
     left_out = [f"the database {name}, which is not in `database.databases`" for name in sorted(set(present) - set(wanted))]
     left_out += [f"the database {name}, which the backup does not have yet" for name in wanted if name not in present]
     databases: list[stream.Database] = []
-    roles: set[str] = set()
-    for name in names:
-        with superuser(name) as cursor:
-            databases.append(describe(cursor, name, left_out))
-            # pg_dump would put all of them into its archive. Nobody else uses this server.
-            cursor.execute("DELETE FROM pg_db_role_setting USING pg_database d WHERE d.oid = setdatabase AND datname = %s", (name,))
-            roles.update(role for role, in sql.rows(cursor, "SELECT rolname FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"))
-    return stream.Contents(databases, sorted(roles), left_out)
+    of_policies: set[str] = set()
+    commands = {}
+    with superuser() as server:
+        reader = privileges.Reader(server)
+        for name in names:
+            with superuser(name) as cursor:
+                databases.append(describe(cursor, name, left_out))
+                commands[name] = reader.of_database(cursor, name)
+                of_policies.update(role for role, in sql.rows(cursor, "SELECT rolname FROM pg_roles r JOIN pg_policy "
+                                                                      "ON r.oid = ANY(polroles)"))
+        roles, role_commands = reader.roles()
+        settings = {name: {role: found for role in roles if role not in (name, privileges.STAND_IN) and
+                           (found := settings_of(server, name, role, left_out))} for name in names}
+        # pg_dump would put all of them into its archive. Nobody else uses this server.
+        server.execute("DELETE FROM pg_db_role_setting USING pg_database d WHERE d.oid = setdatabase AND datname = ANY(%s::name[])",
+                       (names,))
+        return stream.Contents(databases, sorted({*roles, *of_policies}), list(dict.fromkeys(left_out)), role_commands, commands,
+                               {name: access.locale_of(server, name) for name in names}, settings)
 
 
 def archive(database: stream.Database, part: str) -> Iterator[bytes]:

@@ -1,7 +1,7 @@
 """python3 -m copies.load: loads the stream on stdin (stream.py) into the empty databases of this member, a copy's primary.
 
-The dump has the application's code, so it is restored by a login that has only the owner's privileges (mover/access.py). Everything
-goes to that owner. A load that fails is undone."""
+The dump has the application's code, so it is restored by a login that has only the owner's privileges (mover/access.py). The source's
+owners and privileges are applied afterwards (privileges.py). A load that fails is undone."""
 import contextlib
 import os
 import re
@@ -12,14 +12,18 @@ from collections.abc import Iterable
 from typing import IO, Any
 
 import psycopg2
+import psycopg2.errors
 
 from .. import data_directory, logins, paths, sql
-from ..mover import Problem, access, catalog, contents, schema
-from . import run_program, stream
+from ..mover import Problem, access, catalog, contents, environment, schema
+from . import run_program, scrub, stream
 
 RECORD = "copy-load"  # beside the data directory
 STARTED, DONE = "started", "done"
 LOCK = 0x636F7079
+SPARE, REPLACED = "scalableapp-new", "scalableapp-replaced"  # databases, while one gets another locale
+OWNERS = ("SELECT DISTINCT rolname FROM pg_shdepend JOIN pg_roles r ON r.oid = refobjid JOIN pg_database d ON d.oid = dbid "
+          "WHERE deptype = 'o' AND datname = current_database() AND r.oid >= 16384 AND NOT rolsuper")
 # Lines of `pg_restore --list` for what only a superuser may create, or what is created before.
 SKIPPED = re.compile(schema.KIND + r"((COMMENT - )?(EXTENSION|EVENT TRIGGER)|USER MAPPING) ")
 
@@ -36,7 +40,21 @@ def wipe(names: list[str]) -> None:
         with sql.superuser(name) as cursor:
             if sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", access.worker_of(name)):
                 logins.hand_over_objects(cursor, access.worker_of(name), name)
-            sql.run(cursor, "SET lock_timeout = '60s'; DROP OWNED BY {} CASCADE", name)
+            for owner in dict.fromkeys([name, *(one for one, in sql.rows(cursor, OWNERS))]):
+                sql.run(cursor, "SET lock_timeout = '60s'; DROP OWNED BY {} CASCADE", owner)
+            environment.store(cursor, name, {})
+
+
+def take_locale(cursor: Any, name: str, locale: access.Locale) -> None:
+    """An imported database can have another locale than its spec. The agent creates a database that is missing, so the two empty
+    ones change places in one transaction."""
+    if locale and locale != access.locale_of(cursor, name):
+        for leftover in (SPARE, REPLACED):
+            sql.run(cursor, "DROP DATABASE IF EXISTS {}", leftover)
+        access.create(cursor, SPARE, name, locale)
+        cursor.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = %s", (name,))
+        sql.run(cursor, "ALTER DATABASE {0} RENAME TO {1}; ALTER DATABASE {2} RENAME TO {0}", name, REPLACED, SPARE)
+        sql.run(cursor, "DROP DATABASE {} WITH (FORCE)", REPLACED)
 
 
 def create_extensions(database: stream.Database, target: access.Database) -> None:
@@ -91,23 +109,24 @@ def restore_data(blocks: Iterable[bytes], target: access.Database) -> None:
         pass
 
 
-def apply_settings(database: stream.Database, target: access.Database) -> list[str]:
-    """Returns those that the owner may not set. FROM CURRENT keeps a list, such as search_path, from being quoted again."""
-    refused = []
-    for name, value, of_owner in database.settings:
-        with target.connect() as cursor:
-            try:
-                sql.run(cursor, "SET ROLE {}", target.owner)
-                sql.rows(cursor, "SELECT pg_catalog.set_config(%s, %s, false)", name, value)
-                sql.run(cursor, ("ALTER ROLE {0} IN" if of_owner else "ALTER") + " DATABASE {0} SET {1} FROM CURRENT", target.name, name)
-            except psycopg2.Error:
-                refused.append(f"the setting {name} of {target.name}")
-    return refused
+def apply_access(cursor: Any, database: stream.Database, found: stream.Contents) -> None:
+    """Sets the owners, privileges and settings. None of these commands runs the application's code."""
+    for commands in found.privileges.get(database.name, []):
+        # The copy has the default version of each extension, which may lack an object.
+        with contextlib.suppress(psycopg2.errors.UndefinedTable, psycopg2.errors.UndefinedFunction):
+            cursor.execute(commands)
+    for role in (None, database.name):
+        environment.store(cursor, database.name,
+                          {key.lower(): value for key, value, of_owner in database.settings if of_owner == bool(role)}, role)
+    for role, settings in found.role_settings.get(database.name, {}).items():
+        environment.store(cursor, database.name, settings, role)
 
 
-def load_database(database: stream.Database, incoming: IO[bytes]) -> list[str]:
-    """Returns what was left out."""
+def load_database(database: stream.Database, found: stream.Contents, incoming: IO[bytes]) -> None:
     target = access.local(database.name, database.name)
+    with sql.superuser(target.name) as cursor:  # an earlier attempt, or NOINHERIT, may have closed these to the owner
+        sql.run(cursor, "GRANT ALL ON DATABASE {0} TO {0}; CREATE SCHEMA IF NOT EXISTS public AUTHORIZATION pg_database_owner; "
+                        "GRANT ALL ON SCHEMA public TO {0}", target.name)
     create_extensions(database, target)
     with tempfile.TemporaryDirectory(dir=paths.WORK) as folder:
         dump, entries = os.path.join(folder, "schema"), os.path.join(folder, "entries")
@@ -119,15 +138,16 @@ def load_database(database: stream.Database, incoming: IO[bytes]) -> list[str]:
         schema.run(*of_schema, "--section=pre-data", dump)
         restore_data(stream.receive(incoming), target)
         schema.run(*of_schema, "--section=post-data", "--jobs=2", dump)
-    refused = apply_settings(database, target)
-    with target.connect() as cursor:
-        contents.refresh_views(cursor, database.filled_views)
-        cursor.execute("ANALYZE")
     with sql.superuser(target.name) as cursor:
         logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # the large objects
         for wrapper, in sql.rows(cursor, "SELECT fdwname FROM pg_foreign_data_wrapper"):
             sql.run(cursor, "REVOKE USAGE ON FOREIGN DATA WRAPPER {} FROM {}", wrapper, target.owner)
-    return refused
+        apply_access(cursor, database, found)
+    # In a new session, which has the database's settings.
+    with scrub.maintenance(target.name) as cursor:
+        views = [view for view in scrub.relations(cursor, "relkind = 'm'") if view.name in database.filled_views]
+        scrub.refresh_views(cursor, target.name, views, "correct or drop that view in the source")
+        scrub.analyze(cursor, target.name)
 
 
 def read_record(path: str) -> str:
@@ -161,20 +181,22 @@ def load() -> dict[str, Any]:
         for name in names:
             check_empty(name)
         write_record(record, STARTED)
-        left_out = list(found.left_out)
         try:
             for role in found.roles:
                 if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", role):
                     sql.run(cursor, "CREATE ROLE {}", role)
+            for command in found.role_commands:  # the lock is that of sql.set_password
+                cursor.execute("LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; " + command)
             for database in found.databases:
-                left_out += load_database(database, sys.stdin.buffer)
+                take_locale(cursor, database.name, found.locales.get(database.name, {}))
+                load_database(database, found, sys.stdin.buffer)
         except (Problem, psycopg2.Error):
             with contextlib.suppress(psycopg2.Error):
                 wipe(names)
             raise
         write_record(record, DONE)
         size = sql.rows(cursor, "SELECT sum(pg_database_size(oid))::int8 FROM pg_database WHERE datname = ANY(%s::name[])", names)[0][0]
-        return {"sizeMiB": (size or 0) >> 20, "leftOut": left_out}
+        return {"sizeMiB": (size or 0) >> 20, "leftOut": found.left_out}
 
 
 if __name__ == "__main__":

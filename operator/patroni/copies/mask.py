@@ -1,101 +1,135 @@
 """The primary's part in the mask of a copy. As a program, it prints the rows that the mask has changed.
 
 While the mask may run, `row_security` is off for every role, so a statement from which a policy would hide rows fails with any driver.
-Rows are counted in the tables themselves, because PostgreSQL's statistics include changes that were never committed."""
+Afterwards the tables themselves are compared, because PostgreSQL's statistics include changes that were never committed. A mask that
+changed no row has failed. After any other, the old values are removed (scrub.py)."""
 import collections
 import json
 import os
-from typing import Any
+from typing import Any, TypedDict
 
 import psycopg2
 
 from .. import logins, sql
 from ..mover import Problem, access, catalog
-from . import run_program
+from . import run_program, scrub
 from .detach import IS_COPY
 from .load import read_record, write_record
 
-STARTING, ON, OFF = "Starting", "On", "Off"
-BEFORE, RESULT = "mask-before.json", "mask-result.json"  # beside the data directory
+STARTING, ON, OFF, FAILED = "Starting", "On", "Off", "Failed"
+BEFORE, RESULT = "mask-baseline.json", "mask-result.json"  # beside the data directory
 IS_ON = "SELECT FROM pg_db_role_setting WHERE setrole = 0 AND setdatabase = 0 AND 'row_security=off' = ANY(setconfig)"
 DATABASES = ("SELECT datname, rolname = datname AND NOT rolsuper FROM pg_database JOIN pg_roles r ON r.oid = datdba "
              "WHERE datallowconn AND NOT datistemplate AND datname <> 'postgres' ORDER BY datname <> %s, datname")
-TABLES = ("SELECT c.oid::text, c.oid::regclass::text, coalesce(pg_partition_root(c.oid), c.oid::regclass)::text, relforcerowsecurity "
-          f"FROM {catalog.RELATIONS} AND relkind IN ('r', 'm') AND relispopulated")
-# Each materialized view with what it reads, also through views.
-VIEW_SOURCES = """
-    WITH RECURSIVE reads AS (
-        SELECT oid AS reader, oid AS source FROM pg_class WHERE relkind = 'm' AND relispopulated
-        UNION SELECT reader, refobjid FROM reads JOIN pg_rewrite r ON ev_class = source
-              JOIN pg_depend ON classid = 'pg_rewrite'::regclass AND objid = r.oid AND refclassid = 'pg_class'::regclass)
-    SELECT reader::regclass::text, source::regclass::text FROM reads"""
+TABLES = ("SELECT c.oid::text, c.oid::regclass::text, coalesce(pg_partition_root(c.oid), c.oid::regclass)::text, "
+          "(SELECT json_object_agg(attnum, quote_ident(attname) ORDER BY attnum) FROM pg_attribute "
+          f"WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped) FROM {catalog.RELATIONS} AND relkind = 'r'")
+CHANGED_NOTHING = ("the mask changed no row: check that it uses DATABASE_URL, commits, and fails on an error (psql -v ON_ERROR_STOP=1). "
+                   "It has to lift FORCE ROW LEVEL SECURITY while it changes such a table")
 
-Counts = dict[str, tuple[str, int | None]]  # by OID: the name, which partitions share, and the rows. None: the owner cannot read them
+
+class Table(TypedDict):
+    name: str  # partitions have that of their root
+    columns: list[str]  # their numbers
+    rows: int | None  # those from before the mask. None: the owner cannot read them
+    digest: str  # of these columns in all rows
 
 
 def record_path(cursor: Any, name: str) -> str:
     return os.path.join(os.path.dirname(sql.rows(cursor, "SHOW data_directory")[0][0]), name)
 
 
-def count_older_rows(database: str, transaction: int) -> Counts:
-    """The rows that were written before that transaction."""
-    out: Counts = {}
+def read_tables(database: str, transaction: int, before: dict[str, Table]) -> dict[str, Table]:
+    """Returns the tables by OID. Of a table in `before`, only the columns that it had then count."""
+    out: dict[str, Table] = {}
     with access.local(database, database).connect() as cursor:
         cursor.execute("SET search_path = pg_catalog, pg_temp; SET lock_timeout = '30s'")
-        for oid, table, name, is_forced in sql.rows(cursor, TABLES):
-            cursor.execute("BEGIN")
+        for oid, table, name, names in sql.rows(cursor, TABLES):
+            columns = [number for number in names or {} if oid not in before or number in before[oid]["columns"]]
+            rows, digest = None, ""
             try:
-                if is_forced:
-                    cursor.execute(f"ALTER TABLE ONLY {table} NO FORCE ROW LEVEL SECURITY")
-                out[oid] = name, sql.rows(cursor, f"SELECT count(*) FROM ONLY {table} "
-                                                  f"WHERE age(xmin) NOT BETWEEN 0 AND age('{transaction}'::xid)")[0][0]
-            except psycopg2.Error:
-                out[oid] = name, None
-            cursor.execute("ROLLBACK")
+                rows, digest = sql.rows(cursor, f"""
+                    SELECT count(*) FILTER (WHERE age(xmin) NOT BETWEEN 0 AND age('{transaction}'::xid)),
+                           coalesce(sum(hashtextextended(ROW({", ".join(names[number] for number in columns)})::text, 0)), 0)::text
+                    FROM ONLY {table}""")[0]
+            except psycopg2.Error as error:
+                if scrub.is_passing(error):
+                    raise
+            out[oid] = Table(name=name, columns=columns, rows=rows, digest=digest)
     return out
 
 
-def count_before(cursor: Any) -> dict[str, Any]:
+def read_before(cursor: Any) -> dict[str, Any]:
     transaction = int(sql.rows(cursor, "SELECT pg_current_xact_id()::xid")[0][0])
-    counts, warnings = {}, []
+    tables, warnings = {}, []
     for database, has_own_owner in sql.rows(cursor, DATABASES, logins.OWNER):
         if not has_own_owner:
             warnings.append(f"the database {database} is not in `database.databases`, so its rows were not counted")
             continue
         try:
-            counts[database] = count_older_rows(database, transaction)
-        except (Problem, psycopg2.Error):
+            tables[database] = read_tables(database, transaction, {})
+        except Problem:
             warnings.append(f"the rows of the database {database} could not be counted")
-    return {"transaction": transaction, "counts": counts, "warnings": warnings}
+    return {"transaction": transaction, "tables": tables, "warnings": warnings}
 
 
-def changes_in(database: str, before: Counts, transaction: int, warnings: list[str]) -> list[dict[str, Any]]:
-    after = count_older_rows(database, transaction)
+def changes_in(database: str, before: dict[str, Table], after: dict[str, Table], warnings: list[str]) -> list[dict[str, Any]]:
     rows: collections.Counter[str] = collections.Counter()
     changed: collections.Counter[str] = collections.Counter()
-    for oid, (name, count) in before.items():
-        left = after.get(oid, (name, 0))[1]
-        if count is None or left is None:
-            warnings.append(f"the owner of {database} cannot read all rows of {name}, so the mask may have missed them")
-        else:
-            rows[name] += count
-            changed[name] += max(count - left, 0)
-    with sql.superuser(database) as cursor:
-        stale = {view for view, source in sql.rows(cursor, VIEW_SOURCES) if changed[source] and rows[view] and not changed[view]}
-    warnings += [f"the materialized view {view} of {database} has all its rows from before the mask: refresh it in the mask"
-                 for view in sorted(stale)]
+    for oid, old in before.items():
+        new = after.get(oid)
+        left = new["rows"] if new and new["columns"] == old["columns"] else 0
+        if old["rows"] is None or left is None:
+            warnings.append(f"the owner of {database} cannot read all rows of {old['name']}, so the mask may have missed them")
+            continue
+        rows[old["name"]] += old["rows"]
+        if not new or new["digest"] != old["digest"]:
+            changed[old["name"]] += max(old["rows"] - left, 0)
     return [{"database": database, "table": name.removeprefix("public."), "changed": changed[name], "rows": count}
             for name, count in sorted(rows.items()) if count]
 
 
-def count_changes(before: dict[str, Any]) -> dict[str, Any]:
+def conclude(before: dict[str, Any]) -> dict[str, Any]:
+    """Returns the result for the plugin, or raises the Problem because of which the data must not be released."""
+    scrub.end_older_transactions()
     tables, warnings = [], list(before["warnings"])
-    for database, counts in before["counts"].items():
-        try:
-            tables += changes_in(database, counts, before["transaction"], warnings)
-        except (Problem, psycopg2.Error):
-            warnings.append(f"the rows of the database {database} could not be counted")
+    unchanged: dict[str, set[str]] = collections.defaultdict(set)
+    for database, old in before["tables"].items():
+        new = read_tables(database, before["transaction"], old)
+        tables += changes_in(database, old, new, warnings)
+        unchanged[database] = {oid for oid, table in old.items() if table["rows"] and new.get(oid) == table}
+    if (tables or warnings) and not any(table["changed"] for table in tables):
+        raise Problem("; ".join([CHANGED_NOTHING, *warnings[:1]]))
+    with sql.superuser() as cursor:
+        databases = [name for name, _ in sql.rows(cursor, DATABASES, logins.OWNER)]
+    for database in databases:
+        scrub.scrub(database, unchanged[database])
+    with sql.superuser() as cursor:
+        # The copy's own backups must not begin with a WAL segment that has old rows.
+        cursor.execute("SELECT pg_switch_wal()")
+        cursor.execute("CHECKPOINT")
     return {"tables": tables, "warnings": list(dict.fromkeys(warnings))}
+
+
+def begin() -> None:
+    """A mask that runs again is compared with the same rows as its first run, which may have changed some."""
+    with sql.superuser() as cursor:
+        if not (sql.rows(cursor, IS_ON) and read_record(record_path(cursor, BEFORE))):
+            write_record(record_path(cursor, BEFORE), json.dumps(read_before(cursor)))
+            cursor.execute("ALTER ROLE ALL SET row_security = off")
+
+
+def end() -> None:
+    """`row_security` stays off until all is done, so a member that restarts or is promoted meanwhile does not report Off."""
+    with sql.superuser() as cursor:
+        if not sql.rows(cursor, IS_ON):
+            return
+        before, result = read_record(record_path(cursor, BEFORE)), record_path(cursor, RESULT)
+    if not before:
+        raise Problem("the database got another primary during the mask, so its changes cannot be checked: make the copy again")
+    write_record(result, json.dumps(conclude(json.loads(before))))
+    with sql.superuser() as cursor:
+        cursor.execute("ALTER ROLE ALL RESET row_security")
 
 
 class Masking:
@@ -103,23 +137,21 @@ class Masking:
 
     def __init__(self) -> None:
         self.tag = STARTING if os.environ.get(IS_COPY) else None
+        self.problem: str | None = None
 
     def follow(self, wanted: bool, is_primary: bool) -> None:
         goal = STARTING if not is_primary else ON if wanted else OFF
-        if self.tag in (None, goal):
+        if self.tag in (None, goal) or (self.tag, goal) == (FAILED, OFF):
             return
-        self.tag = STARTING
-        if not is_primary:
-            return
-        with sql.superuser() as cursor:
-            is_on = bool(sql.rows(cursor, IS_ON))
-            if wanted and not is_on:
-                write_record(record_path(cursor, BEFORE), json.dumps(count_before(cursor)))
-                cursor.execute("ALTER ROLE ALL SET row_security = off")
-            elif is_on and not wanted:
-                if before := read_record(record_path(cursor, BEFORE)):
-                    write_record(record_path(cursor, RESULT), json.dumps(count_changes(json.loads(before))))
-                cursor.execute("ALTER ROLE ALL RESET row_security")
+        self.tag, self.problem = STARTING, None
+        if goal == ON:
+            begin()
+        elif goal == OFF:
+            try:
+                with scrub.failing_as("check the mask", "run the mask again"):
+                    end()
+            except Problem as problem:
+                self.problem, goal = str(problem), FAILED
         self.tag = goal
 
 

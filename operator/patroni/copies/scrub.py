@@ -1,0 +1,154 @@
+"""Removes the values that a mask has replaced from wherever PostgreSQL still has them: materialized views, dead rows with their index
+and TOAST entries, and the planner's statistics. A load fills its views and statistics with the same functions.
+
+REFRESH, VACUUM and ANALYZE run the application's functions in a security-restricted operation, which cannot change the session's
+user back. So a superuser's session may run these commands, and no others, as each relation's owner."""
+import contextlib
+import time
+from collections.abc import Collection, Iterator
+from typing import Any, NamedTuple
+
+import psycopg2
+from psycopg2 import errors
+
+from .. import sql
+from ..mover import Problem, environment
+
+OLD_TRANSACTIONS_SECONDS = 60
+RELATIONS = ("SELECT c.oid::text, c.oid::regclass::text, rolname, rolsuper FROM pg_class c JOIN pg_roles r ON r.oid = relowner "
+             "WHERE relpersistence <> 't' AND {} ORDER BY c.oid")
+OF_USERS = "c.oid >= 16384"
+OLDER_SESSIONS = """
+    SELECT format('the session %%s of %%s', pid, usename),
+           CASE WHEN backend_type = 'autovacuum worker' OR (backend_type = 'client backend' AND NOT rolsuper)
+                THEN pg_terminate_backend(pid) END
+    FROM pg_stat_activity LEFT JOIN pg_roles r ON r.oid = usesysid
+    WHERE pid <> pg_backend_pid() AND greatest(age(backend_xmin), age(backend_xid)) > age(%s::xid)"""
+OLDER_SLOTS = "SELECT 'the slot ' || slot_name FROM pg_replication_slots WHERE greatest(age(xmin), age(catalog_xmin)) > age(%s::xid)"
+
+
+class Relation(NamedTuple):
+    oid: str
+    name: str
+    owner: str
+    settings: environment.Settings  # of the owner's own sessions, on which the result of a function can depend
+
+
+def is_passing(error: psycopg2.Error) -> bool:
+    """Whether another attempt can succeed: after a lost connection, a shutdown, a demotion or a deadlock."""
+    return error.pgcode is None or error.pgcode.startswith(("08", "25006", "40", "57"))
+
+
+def end_older_transactions() -> None:
+    """Returns when no snapshot can see a row that is dead now. Until then, VACUUM FULL would copy such rows into the new file."""
+    with sql.superuser() as cursor:
+        for database, name in sql.rows(cursor, "SELECT database, gid FROM pg_prepared_xacts"):
+            with sql.superuser(database) as there:
+                there.execute("ROLLBACK PREPARED %s", (name,))
+        now = sql.rows(cursor, "SELECT pg_current_xact_id()::xid")[0][0]
+        deadline = time.monotonic() + OLD_TRANSACTIONS_SECONDS
+        while older := sql.rows(cursor, OLDER_SESSIONS, now) + sql.rows(cursor, OLDER_SLOTS, now):
+            if time.monotonic() > deadline:
+                raise Problem(f"{older[0][0]} still sees the rows from before the mask: end it, and run the mask again")
+            time.sleep(0.2)
+
+
+@contextlib.contextmanager
+def maintenance(database: str) -> Iterator[Any]:
+    """Yields the superuser's cursor for the functions below."""
+    with sql.superuser(database) as cursor:
+        # Event triggers would run outside the restricted operation.
+        cursor.execute("SET session_replication_role = replica; SET row_security = on; SET lock_timeout = '60s'; "
+                       "SET idle_session_timeout = 0; SET idle_in_transaction_session_timeout = 0; "
+                       "SET default_transaction_isolation = 'read committed'")
+        if cursor.connection.server_version >= 170000:
+            cursor.execute("SET transaction_timeout = 0")
+        yield cursor
+
+
+def relations(cursor: Any, condition: str) -> list[Relation]:
+    """A superuser's relations get no settings, because the application can choose those of its database."""
+    found = sql.rows(cursor, RELATIONS.format(condition))
+    restricted = {name for name, in sql.rows(cursor, "SELECT lower(name) FROM pg_settings WHERE context <> 'user'")}
+    settings = {}
+    for owner in {owner for _, _, owner, is_superuser in found if not is_superuser}:
+        stored = {"search_path": '"$user", public', **environment.stored(cursor, cursor.connection.info.dbname, owner)}
+        settings[owner] = {name: value for name, value in stored.items()
+                           if name in environment.OF_RESULTS or ("." in name and name not in restricted)}
+    return [Relation(oid, name, owner, settings.get(owner, {})) for oid, name, owner, _ in found]
+
+
+def run_as_owner(cursor: Any, command: str, relation: Relation) -> None:
+    """command: with {} for the relation. After an error, only a rollback makes the session usable again."""
+    sql.run(cursor, "SET SESSION AUTHORIZATION {}", relation.owner)
+    for setting in relation.settings.items():
+        cursor.execute("SELECT pg_catalog.set_config(%s, %s, false)", setting)
+    cursor.execute(command.format(relation.name))
+    sql.run(cursor, "RESET SESSION AUTHORIZATION" + "; RESET {}" * len(relation.settings), *relation.settings)
+
+
+@contextlib.contextmanager
+def failing_as(what: str, remedy: str) -> Iterator[None]:
+    """Reports only the class of an error, because its text may quote a row."""
+    try:
+        yield
+    except errors.DiskFull:
+        raise Problem(f"the volume has no room to {what}: raise `database.storage.sizeGiB`, and try again") from None
+    except psycopg2.Error as error:
+        if is_passing(error):
+            raise
+        raise Problem(f"the database cannot {what} ({type(error).__name__}; its log has the details): {remedy}") from None
+
+
+def refresh_views(cursor: Any, database: str, waiting: list[Relation], remedy: str) -> None:
+    """The catalog does not show what a view reads through a function. So all views are emptied first, and a view that reads an
+    empty one is tried again later. One transaction keeps a failure from leaving any view empty."""
+    def failing(view: Relation) -> contextlib.AbstractContextManager[None]:
+        return failing_as(f"refresh the materialized view {view.name} of {database}", remedy)
+
+    cursor.execute("BEGIN")
+    for view in waiting:
+        with failing(view):
+            run_as_owner(cursor, "REFRESH MATERIALIZED VIEW {} WITH NO DATA", view)
+    has_advanced = True
+    while waiting:
+        postponed = []
+        for view in waiting:
+            with failing(view):
+                cursor.execute("SAVEPOINT attempt")
+                try:
+                    run_as_owner(cursor, "REFRESH MATERIALIZED VIEW {}", view)
+                except errors.ObjectNotInPrerequisiteState:
+                    if not has_advanced:
+                        raise
+                    cursor.execute("ROLLBACK TO attempt")
+                    postponed.append(view)
+                cursor.execute("RELEASE attempt")
+        has_advanced, waiting = len(postponed) < len(waiting), postponed
+    cursor.execute("COMMIT")
+
+
+def maintain(cursor: Any, database: str, command: str, verb: str, tables: list[Relation]) -> None:
+    for table in tables:
+        with failing_as(f"{verb} {table.name} of {database}", "correct or drop that table"):
+            run_as_owner(cursor, command, table)
+
+
+def analyze(cursor: Any, database: str) -> None:
+    maintain(cursor, database, "ANALYZE {}", "analyze", relations(cursor, "relkind IN ('r', 'p', 'm') AND relispopulated"))
+
+
+def scrub(database: str, unchanged: Collection[str]) -> None:
+    """unchanged: the OIDs of tables that need no rewrite. Call end_older_transactions() first."""
+    with maintenance(database) as cursor:
+        refresh_views(cursor, database, relations(cursor, "relkind = 'm' AND relispopulated"),
+                      "let the mask drop that view, or refresh it WITH NO DATA")
+        tables = relations(cursor, f"relkind = 'r' AND ({OF_USERS} OR c.oid = 'pg_largeobject'::regclass)")
+        maintain(cursor, database, "VACUUM FULL {}", "rewrite", [table for table in tables if table.oid not in unchanged])
+        # ANALYZE keeps the statistics of an empty table, of a former parent, and of a column whose target is 0.
+        cursor.execute("DELETE FROM pg_statistic; UPDATE pg_statistic_ext_data "
+                       "SET stxdndistinct = NULL, stxddependencies = NULL, stxdmcv = NULL, stxdexpr = NULL")
+        end_older_transactions()
+        maintain(cursor, database, "VACUUM FULL {}", "rewrite",
+                 relations(cursor, "c.oid IN ('pg_statistic'::regclass, 'pg_statistic_ext_data'::regclass)"))
+        analyze(cursor, database)
