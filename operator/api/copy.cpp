@@ -39,9 +39,15 @@ void readCopy(Fields& spec, std::optional<Copy>& out) {
                        "succeed before the migration or any other pod gets the data.");
             from.boolean("streamed", copy.streamed,
                          "If true, the copy waits for `kubectl scalableapp copy --load`.");
-            from.flag("isolated", copy.isolated,
-                      "If true, a NetworkPolicy lets the copy's programs reach only its own pods "
-                      "and DNS.");
+            // Without a default in the CRD, which the API server would add to existing copies.
+            bool isolated = false;
+            from.flag("isolated", isolated,
+                      "If false, the copy's programs may connect to any address. Otherwise a new "
+                      "copy reaches only its own pods and DNS, and starts only when that is "
+                      "enforced.");
+            if (from.find("isolated") != nullptr) {
+                copy.isolated = isolated;
+            }
             from.serverRule(
                 "`mask` may not be removed, and `streamed` may not change: delete the copy and "
                 "make a new one",

@@ -16,7 +16,8 @@ struct Copy {
     std::string expiresAt;          // RFC 3339; empty: never
     std::vector<std::string> mask;  // a command; empty: the data is not masked
     bool streamed = false;          // the plugin loads the data
-    bool isolated = false;
+    // Empty: yes, unless the copy was made without isolation by an operator before 0.9.
+    std::optional<bool> isolated = {};
     bool operator==(const Copy&) const = default;
 };
 

@@ -34,7 +34,7 @@ case "$*" in
     *"copies.locks app") echo watching >&2; cat
         echo '{"done": true, "gaps": [], "locks": [{"database": "app", "table": "orders", "mode": "ShareLock", "blocks": "writes", "milliseconds": 2500}]}' >&2 ;;
     *copies.mask) [ "$CHANGED" != unknown ] &&
-        echo '{"done": true, "warnings": [], "tables": [{"database": "app", "table": "users", "rows": 100, "changed": '"${CHANGED:-98}}]}" >&2 ;;
+        echo '{"done": true, "warnings": [], "tables": [{"database": "app", "table": "users", "rows": 100, "changed": 98}]}' >&2 ;;
     *) exit 1 ;;
 esac
 )sh";
@@ -159,7 +159,10 @@ TEST_F(CopyVerb, PrintsAManifestAndChangesNothing) {
     EXPECT_THAT(result.out, HasSubstr("copy shop -n ns --name pr --to-namespace review --load\n"));
     EXPECT_THAT(result.out, HasSubstr("streamed: true"));
     EXPECT_THAT(result.out, HasSubstr("b,c"));
-    EXPECT_THAT(result.err, HasSubstr("addresses in the data"));
+    EXPECT_THAT(result.out, HasSubstr("isolated: true"));
+    EXPECT_THAT(copy({"--isolate"}).out, HasSubstr("isolated: true"));
+    EXPECT_THAT(copy({"--allow-egress"}).err, HasSubstr("addresses in the data"));
+    EXPECT_NE(copy({"--allow-egress", "--isolate"}).exitCode, 0);
     EXPECT_THAT(copy({"--mask", ""}).err, HasSubstr("--mask is empty"));
     EXPECT_THAT(writes(), IsEmpty());
 }
@@ -186,12 +189,28 @@ TEST_F(CopyVerb, StreamsTheDataAndReportsTheMigration) {
     EXPECT_THAT(base::dumpJson(bodyOf(5)), HasSubstr(R"("scalableapp.dev/copy-hold":null)"));
 }
 
-TEST_F(CopyVerb, WarnsOfAMaskThatChangedNothing) {
+TEST_F(CopyVerb, FailsForAMaskThatSucceededAndChangedNothing) {
     cluster_.answer(kApps + "/pr",
-                    {{404}, copyAt("WaitingForData"), copyAt("Releasing"), readyCopy()});
+                    {{404}, copyAt("WaitingForData"), copyAt("MaskFailed", R"([{"type": "CopyReady",
+                        "status": "False", "message": "the mask changed no row"}])")});
+    Json pod = servingPod("pr-pg-0");
+    pod["status"]["containerStatuses"][0]["state"]["terminated"]["exitCode"] = 0;
+    cluster_.answer(kReview + "pods", {listOf({pod})});
     hasClaimFor(3);
-    EXPECT_THAT(copy({"--mask", "bin/mask", "--apply"}, "CHANGED=0").err,
-                HasSubstr("warning: the mask changed no row"));
+    const auto result = copy({"--mask", "bin/mask", "--apply"});
+    EXPECT_EQ(result.exitCode, 1);
+    EXPECT_THAT(result.err, HasSubstr("the mask has failed: the mask changed no row"));
+    EXPECT_THAT(result.out, Not(HasSubstr("MiB, masked")));
+    EXPECT_THAT(writes(), Contains("DELETE " + kApps + "/pr"));
+}
+
+TEST_F(CopyVerb, TellsATimeoutAndADeletedPodFromABackupThatCannotBeRestored) {
+    Json pod = servingPod("restorer");
+    pod["metadata"]["deletionTimestamp"] = "2027-01-15T08:04:00Z";
+    pod["status"] = {{"phase", "Succeeded"}};
+    cluster_.answer("/api/v1/namespaces/ns/pods", {listOf({pod})});
+    EXPECT_THAT(copy({"--apply", "--timeout", "1"}).err, HasSubstr("within --timeout"));
+    EXPECT_THAT(copy({"--apply"}).err, HasSubstr("its pod restorer was deleted"));
 }
 
 TEST_F(CopyVerb, WarnsIfTheMaskedRowsWereNotCounted) {

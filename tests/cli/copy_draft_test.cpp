@@ -114,11 +114,31 @@ TEST(CopyDraft, HasTheImageThatTheSourceKeepsForItsData) {
     EXPECT_EQ(textAt(copy->manifest, "/spec/database/image"), "postgres:16.9");
 }
 
-TEST(CopyDraft, SaysWhereAddressesInTheDataLeadAndIsolatesOnRequest) {
+TEST(CopyDraft, IsIsolatedUnlessEgressIsAllowedAndThenSaysWhereAddressesLead) {
     const std::string spec = "  web: {image: 'shop:1'}\n  database: {backup: {}}\n";
-    EXPECT_THAT(draft(spec, {}).notes,
-                testing::Contains(testing::HasSubstr("to block them: --isolate")));
-    EXPECT_EQ(draft(spec, {.isolate = true}).manifest["spec"]["copy"]["isolated"], true);
+    const auto isolated = draft(spec, {});
+    EXPECT_EQ(base::boolAt(isolated.manifest, "/spec/copy/isolated"), true);
+    EXPECT_EQ(isolated.riskToSource, "");
+    const auto open = draft(spec, {.allowEgress = true});
+    EXPECT_EQ(base::boolAt(open.manifest, "/spec/copy/isolated"), false);
+    EXPECT_THAT(open.notes, Contains(HasSubstr("addresses in the data")));
+}
+
+TEST(CopyDraft, DoesNotTakeAReferenceToAVariableForAValueOfTheSource) {
+    const auto copy = draft(R"yaml(  web: {image: 'shop:1'}
+  bucket: {}
+  env:
+    - {name: RENAMED, value: "$(BUCKET_SECRET_ACCESS_KEY)"}
+    - {name: BUILT, value: "http://$(BUCKET_HOST):$(BUCKET_PORT)/files"}
+    - {name: MIXED, value: "live-$(BUCKET_NAME)"}
+    - {name: OUTSIDE, value: "https://pay.example/$(BUCKET_NAME)"}
+)yaml",
+                            {});
+    EXPECT_THAT(copy.notes, Not(Contains(HasSubstr("RENAMED"))));
+    EXPECT_THAT(copy.notes, Not(Contains(HasSubstr("BUILT"))));
+    EXPECT_THAT(copy.notes, Contains(HasSubstr("MIXED")));
+    EXPECT_THAT(copy.notes, Contains(HasSubstr("OUTSIDE has the same address")));
+    EXPECT_EQ(base::arrayAt(copy.manifest, "/spec/env").size(), 4U);
 }
 
 TEST(CopyDraft, HasOneMemberOfEachTier) {
@@ -138,9 +158,10 @@ TEST(CopyDraft, HasOneMemberOfEachTier) {
     EXPECT_TRUE(app.bucket->isOwn());
     EXPECT_TRUE(app.migration);
     EXPECT_EQ(app.deletionPolicy, api::DeletionPolicy::Delete);
-    EXPECT_EQ(
-        app.copy,
-        (api::Copy{.expiresAt = "2027-01-18T08:00:00Z", .mask = {"bin/mask"}, .streamed = true}));
+    EXPECT_EQ(app.copy, (api::Copy{.expiresAt = "2027-01-18T08:00:00Z",
+                                   .mask = {"bin/mask"},
+                                   .streamed = true,
+                                   .isolated = true}));
 }
 
 TEST(CopyDraft, HasNothingOfTheSourceThatIsNotAskedForAndSaysSo) {

@@ -80,7 +80,10 @@ void shrinkDatabase(const Source& source, const Flags& flags, Json& database, Dr
 void shrinkBucket(const Flags& flags, Json& bucket, Draft& out) {
     if (bucket.contains("external") && flags.asksFor("bucket")) {
         out.secrets.insert(textAt(bucket, "/external/secretName"));
-        out.note("it has the source's external bucket, and can change and delete its files");
+        out.note(flags.allowEgress
+                     ? "it has the source's external bucket, and can change and delete its files"
+                     : "it has the keys of the source's external bucket, but reaches that only "
+                       "with --allow-egress, and can then change and delete its files");
         return;
     }
     // --secret means a restore from a bucket, which brings the files too (plan::restoresFiles).
@@ -200,12 +203,10 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
     if (!flags.mask) {
         out.note("its data is not masked: --mask");
     }
-    out.riskToSource =
-        std::string(kAddressesInData) +
-        (flags.isolate ? "; a NetworkPolicy blocks them if the cluster enforces it, which the "
-                         "copy's status tells"
-                       : "; to block them: --isolate");
-    out.note(out.riskToSource);
+    if (flags.allowEgress) {
+        out.riskToSource = std::string(kAddressesInData) + "; to block them, omit --allow-egress";
+        out.note(out.riskToSource);
+    }
     if (inBucket) {
         return restoreFromBucket(source, flags, restored->at("restore"), spec, out);
     }
@@ -216,9 +217,8 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
 base::Status addLife(const Flags& flags, base::WallTime now, Json& spec) {
     spec["deletionPolicy"] = "Delete";
     spec["copy"] = Json::object();
-    if (flags.isolate) {
-        spec["copy"]["isolated"] = true;
-    }
+    // Also the default is written, because an operator before 0.9 isolates only on request.
+    spec["copy"]["isolated"] = !flags.allowEgress;
     if (flags.mask) {
         const auto command = maskCommand(*flags.mask);
         if (!command) {

@@ -19,7 +19,7 @@ struct Flags {
     bool apply = false;
     bool load = false;
     bool empty = false;
-    bool isolate = false;
+    bool allowEgress = false;
     std::string time = {};
     std::string image = {};
     std::string host = {};

@@ -214,12 +214,6 @@ void Follower::reportMask() {
     if (!counted) {
         mask["warnings"].push_back("the rows that the mask changed were not counted: " +
                                    counted.error().message);
-    } else if (std::ranges::none_of(base::arrayAt(mask, "/tables"), [](const Json& table) {
-                   return base::intAt(table, "/changed") > 0;
-               })) {
-        mask["warnings"].push_back(
-            "the mask changed no row: check that it uses DATABASE_URL, commits, and fails on an "
-            "error (psql -v ON_ERROR_STOP=1)");
     }
     for (const auto& warning : base::arrayAt(mask, "/warnings")) {
         std::cerr << "warning: " << base::oneLine(textAt(warning, "")) << "\n";
@@ -283,8 +277,10 @@ base::Status Follower::finish() {
         const auto job = textAt(seen_, "/status/copy/job");
         const auto end = api::mainContainerStatus(podOfJob(job).value_or(Json::object())).exit;
         showLog(job);
-        return base::fail("the mask has failed" +
-                          (end ? " with exit code " + std::to_string(end->code) : "") +
+        if (!end || end->code == 0) {
+            return base::fail("the mask has failed: " + textAt(condition("CopyReady"), "/message"));
+        }
+        return base::fail("the mask has failed with exit code " + std::to_string(end->code) +
                           ", and no other pod got the data: correct the command, which runs in " +
                           copy_.app.web.image + " before the migration");
     }

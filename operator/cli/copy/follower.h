@@ -26,7 +26,7 @@ class Follower {
 
     base::Status load(const Target& source, SourceJob& job);
     base::Status finish();
-    // Warns if `copy.isolated` is not known to be enforced.
+    // Adds the verdict to the report, and prints the warnings of a copy that runs without isolation.
     void reportIsolation();
     // Lets the operator release the data, which it would otherwise do only when the hold expires.
     base::Status liftHold();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <regex>
 
 #include "cli/common/addresses.h"
 #include "cli/common/generated_names.h"
@@ -153,9 +154,14 @@ class Separation {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
+        // Such a value, or the host in it, is that of other variables, which are judged themselves.
+        static const std::regex kDerived(
+            R"((\$\([-.\w]+\))+|[-+.:\w]+://([^/@]*@)?\$\([-.\w]+\)(:[^/@]*)?([/?].*)?)");
         if (const auto own = ofCopy(value, name); own != value) {
             variable["value"] = own;
             out_.note("the variable " + name + " names the copy in place of the source");
+        } else if (value.size() < 1024 && std::regex_match(value, kDerived)) {
+            return true;
         } else if (value.contains("://")) {
             out_.note("the variable " + name + " has the same address as in the source: --env");
         } else if (!value.empty()) {

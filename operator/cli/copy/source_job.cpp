@@ -29,6 +29,9 @@ std::string whySourceEnded(const Json& pod) {
     const auto end = api::mainContainerStatus(pod).exit;
     const std::string message = end ? end->message : "";
     constexpr size_t kLongest = 400;
+    if (base::at(pod, "/metadata/deletionTimestamp") != nullptr) {
+        return "its pod " + textAt(pod, "/metadata/name") + " was deleted: try again";
+    }
     return message.empty()
                ? podState(pod)
                : base::oneLine(message.substr(message.size() - std::min(message.size(), kLongest)));
@@ -92,6 +95,8 @@ base::Status SourceJob::start(const Json& database, int64_t timeoutSeconds) {
     if (!job) {
         return base::fail(job.error().message);
     }
+    // Kubernetes counts from a time that it has rounded down.
+    deadline_ = std::chrono::steady_clock::now() + std::chrono::seconds(timeoutSeconds - 1);
     const auto created = source_.client.create(jobType(), *job, {});
     if (!created) {
         return base::fail("the Job that restores the backup cannot be created: " +
@@ -112,6 +117,9 @@ base::Result<std::string> SourceJob::awaitPod() const {
             podsOf(source_.client, {app.namespace_, app.name}, "job-name=" + key_.name);
         if (!pods && !pods.error().transient()) {
             return base::fail(pods.error().str());
+        }
+        if (std::chrono::steady_clock::now() >= deadline_) {
+            return base::fail("the backup was not restored within --timeout: raise it");
         }
         for (const auto& pod : pods.valueOr({})) {
             if (api::isReadyPod(pod)) {

@@ -10,6 +10,7 @@
 
 #include <string>
 
+#include "base/clock.h"
 #include "base/json.h"
 #include "cli/common/target.h"
 
@@ -36,7 +37,8 @@ class SourceJob {
   private:
     const Target& source_;
     kube::ObjectKey key_;
-    std::string uid_;  // empty: there is no Job
+    std::string uid_;            // empty: there is no Job
+    base::SteadyTime deadline_;  // of the Job, which then deletes its pod
 };
 
 }  // namespace cli::copying

@@ -25,11 +25,15 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
             ->type_name(type);
     };
     auto* host = add("--host", flags.host, "NAME", "its public name; default: it is not exposed");
+    auto* egress = command.add_flag(
+        "--allow-egress", flags.allowEgress,
+        "its programs may reach every address; default: only its own pods and DNS");
     return {
         command.add_flag("--empty", flags.empty, "an empty database, without the source's data")
             ->excludes("--time"),
-        command.add_flag("--isolate", flags.isolate,
-                         "its programs reach only its own pods and DNS"),
+        egress,
+        command.add_flag("--isolate", "has no effect, because that is the default")
+            ->excludes(egress),
         add("--image", flags.image, "IMAGE", "of the application; default: the source's"),
         host,
         add("--tls-secret", flags.tlsSecret, "SECRET", "the certificate for --host")->needs(host),

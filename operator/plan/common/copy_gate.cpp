@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "plan/common/annotations.h"
+#include "plan/common/children.h"
 #include "plan/common/lost_status.h"
 #include "plan/stateful/volumes.h"
 
@@ -15,6 +16,22 @@ using base::Json;
 bool isGated(const api::ScalableApp& app) {
     return app.copy && app.database &&
            (app.copy->streamed || !app.copy->mask.empty() || !(app.database->sharding || app.geo));
+}
+
+std::string isolationName(const api::ScalableApp& app) {
+    return app.name + "-isolation";
+}
+
+// The status of a copy from before 0.9 has a step and no `isolation`. If the status was lost, such a
+// copy has web pods and no policy.
+bool isIsolated(const api::ScalableApp& app, const Observed& observed) {
+    if (app.copy->isolated) {
+        return *app.copy->isolated;
+    }
+    const auto& status = app.remembered.copy;
+    return status.contains("isolation") ||
+           findChild(observed, "NetworkPolicy", isolationName(app)) != nullptr ||
+           (!status.contains("step") && childrenOf(observed, "web").empty());
 }
 
 std::optional<base::WallTime> expiryOf(const api::ScalableApp& app) {
@@ -56,7 +73,17 @@ CopyGate gateOf(const api::ScalableApp& app, const Observed& observed) {
             const auto mark = annotationOf(*claim, kCopyAnnotation);
             return mark == kCopyMasked || (mark == kCopyReleased && app.copy->mask.empty());
         });
-    return released || !isGated(app) ? CopyGate::Open : CopyGate::Closed;
+    if (isGated(app) && !released) {
+        return CopyGate::Closed;
+    }
+    const bool hasStarted = std::ranges::any_of(observed.children, [](const Json& child) {
+        const auto kind = base::viewAt(child, "/kind");
+        return kind == "Deployment" || kind == "StatefulSet";
+    });
+    return hasStarted || !isIsolated(app, observed) ||
+                   base::viewAt(app.remembered.copy, "/isolation") == kIsolationEnforced
+               ? CopyGate::Open
+               : CopyGate::Unisolated;
 }
 
 bool gateAdmits(CopyGate gate, const Tier& tier) {

@@ -27,6 +27,7 @@ using base::textAt;
 constexpr const char* kExpired = "Expired";
 constexpr const char* kVolumesExist = "VolumesExist";
 constexpr const char* kWaitingForServers = "WaitingForServers";
+constexpr const char* kWaitingForIsolation = "WaitingForIsolation";
 constexpr const char* kMasking = "Masking";
 
 // While the gate is closed.
@@ -35,6 +36,7 @@ struct CopyProgress {
     std::string job = {};  // of the mask
     const Json* present = nullptr;
     bool awaitsPrimary = false;  // before or after the mask
+    std::string problem = {};    // why the primary refuses a mask whose command has succeeded
 };
 
 // With the PVC's UID, so that a Job never vouches for other data than it has seen.
@@ -70,12 +72,7 @@ void addMaskSettings(const SettingsInput& given, DynamicSettings& out) {
     }
 }
 
-bool primaryHasMasking(const ScalableApp& app, const Observed& observed, const char* state) {
-    const auto tags = primaryTags(clusterOf(app), observed);
-    return tags && tags->masking == state;
-}
-
-CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
+CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
     const auto claims = volumesOf(observed, kDatabaseTier);
     if (claims.empty()) {
         return {.step = kWaitingForServers};
@@ -86,16 +83,32 @@ CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
         out.present = findChild(observed, "Job", out.job);
     }
     const bool lacksData = awaitsStream(app, claims);
+    const auto tags = primaryTags(clusterOf(app), observed);
+    const auto masking = tags ? tags->masking : std::string();
     if (out.present != nullptr && !lacksData) {
-        if (endedAs(*out.present, "Complete") != nullptr) {
-            out.awaitsPrimary = !primaryHasMasking(app, observed, "Off");
-            out.step = out.awaitsPrimary ? kMasking : kReleasing;
-        } else {
+        if (endedAs(*out.present, "Complete") == nullptr) {
             out.step = isFinished(*out.present) ? kMaskFailed : kMasking;
+        } else if (tags && masking == "Failed") {
+            out.step = kMaskFailed;
+            out.problem = tags->maskProblem;
+        } else {
+            out.awaitsPrimary = masking != "Off";
+            out.step = out.awaitsPrimary ? kMasking : kReleasing;
         }
-    } else if (serversAreReady(app, observed) && !awaitsIsolation(app, observed)) {
+    } else if (serversAreReady(app, observed)) {
         out.step = lacksData ? kWaitingForData : out.job.empty() ? kReleasing : kMasking;
-        out.awaitsPrimary = out.step == kMasking && !primaryHasMasking(app, observed, "On");
+        out.awaitsPrimary = out.step == kMasking && masking != "On";
+    }
+    return out;
+}
+
+// A lack of isolation stops every step, except a mask that has begun.
+CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
+    auto out = progressOfData(app, observed);
+    if ((out.present == nullptr || out.step == kReleasing) &&
+        isolationOf(app, observed).holdsCopy) {
+        out.step = kWaitingForIsolation;
+        out.awaitsPrimary = false;
     }
     return out;
 }
@@ -168,6 +181,9 @@ TierIntents copyIntents(const ScalableApp& app, const Observed& observed) {
             addIsolation(app, observed, out);
             prepareData(app, observed, out);
             break;
+        case CopyGate::Unisolated:
+            addIsolation(app, observed, out);
+            break;
         case CopyGate::Expired:
             // Also those that no StatefulSet takes along, such as that of the backups.
             if (!hasForeignClaims(app, observed)) {
@@ -184,27 +200,33 @@ Cause finalCause(const char* reason, const std::string& detail, const std::strin
     return {.reason = reason, .subject = subject, .detail = detail, .since = "", .needsHelp = true};
 }
 
-void tellOfPreparation(const ScalableApp& app, const Observed& observed, TierState& out) {
-    const auto progress = progressOf(app, observed);
+void tellOfPreparation(const ScalableApp& app, const Observed& observed,
+                       const CopyProgress& progress, TierState& out) {
     out.doing = progress.step;
     if (progress.present != nullptr) {
         out.summary["job"] = progress.job;
     }
     if (progress.step == kWaitingForServers) {
         out.progress = "waits for its servers";
+    } else if (progress.step == kWaitingForIsolation) {
+        out.progress = "waits for proof that its programs reach only its own pods and DNS";
+        out.cause = isolationOf(app, observed).cause;
     } else if (progress.step == kWaitingForData) {
         out.progress = "waits for its data: kubectl scalableapp copy SOURCE --name " + app.name +
                        " --to-namespace " + app.namespace_ + " --load";
     } else if (progress.step == kReleasing) {
         out.progress = "its data is about to be released";
     } else if (progress.awaitsPrimary) {
-        out.progress = "the database counts its rows for `copy.mask`";
+        out.progress = progress.present == nullptr
+                           ? "the database counts its rows for `copy.mask`"
+                           : "the database checks `copy.mask`, and removes the old values";
     } else if (progress.step == kMasking) {
         out.progress = "`copy.mask` runs";
         out.cause =
             progress.present == nullptr ? std::nullopt : whyNotStarted(*progress.present, observed);
     } else if (progress.present != nullptr) {
-        const auto exit = exitOf(podsOfJob(*progress.present, observed));
+        const auto exit = progress.problem.empty() ? exitOf(podsOfJob(*progress.present, observed))
+                                                   : progress.problem;
         out.progress = "`copy.mask` has failed";
         out.cause = finalCause(kMaskFailed,
                                (exit.empty() ? "its pod is gone" : exit) +
@@ -212,6 +234,26 @@ void tellOfPreparation(const ScalableApp& app, const Observed& observed, TierSta
                                    app.namespace_ + " job/" + progress.job + " --all-containers",
                                progress.job);
     }
+}
+
+void tellOfIsolation(const ScalableApp& app, const Observed& observed, CopyGate gate,
+                     TierState& out) {
+    const auto isolation = isolationOf(app, observed);
+    if (!isolation.verdict.empty()) {
+        out.summary["isolation"] = isolation.verdict;
+    }
+    if (gate == CopyGate::Expired || !isIsolated(app, observed)) {
+        return;
+    }
+    if (gate == CopyGate::Open && isolation.cause && !isolation.cause->starting) {
+        out.warnings.push_back(
+            {.reason = isolation.cause->reason, .message = isolation.cause->detail});
+    }
+    // No watch sees foreign policies, and the gate opens by the status that this plan writes.
+    const bool isAboutToOpen = gate == CopyGate::Unisolated && !isolation.holdsCopy;
+    sooner(out.requeueAfter, std::chrono::seconds(isAboutToOpen            ? 1
+                                                  : gate == CopyGate::Open ? 60
+                                                                           : 10));
 }
 
 TierState copyState(const ScalableApp& app, const Observed& observed) {
@@ -233,7 +275,9 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
         out.progress = std::string(masked ? "masked" : "not masked") +
                        (app.copy->expiresAt.empty() ? "" : ", expires at " + app.copy->expiresAt);
     } else if (gate == CopyGate::Closed) {
-        tellOfPreparation(app, observed, out);
+        tellOfPreparation(app, observed, progressOf(app, observed), out);
+    } else if (gate == CopyGate::Unisolated) {
+        tellOfPreparation(app, observed, {.step = kWaitingForIsolation}, out);
     } else if (gate == CopyGate::Expired) {
         out.doing = kExpired;
         out.progress =
@@ -247,9 +291,7 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
         out.cause = finalCause(kVolumesExist, out.progress);
     }
     out.summary["step"] = out.doing.empty() ? kReleased : out.doing;
-    if (gate == CopyGate::Open || gate == CopyGate::Closed) {
-        reportIsolation(app, observed, out);
-    }
+    tellOfIsolation(app, observed, gate, out);
     return out;
 }
 
@@ -264,21 +306,28 @@ DatabaseFeature maskFeature() {
 }
 
 Tier copyTier() {
-    return {.name = kCopyTier,
-            .condition = "CopyReady",
-            .alsoSets = {kExpired},
-            .plansCandidate = true,
-            .wanted = isCopy,
-            .intents = copyIntents,
-            .state = copyState,
-            .remedies = {
-                {kMaskFailed,
-                 "correct `copy.mask`; to run it again unchanged: kubectl -n $NS delete jobs -l "
-                 "$PODS"},
-                {kVolumesExist,
-                 "give the copy another name, or delete these PVCs if nobody needs them: kubectl "
-                 "-n $NS get pvc -l scalableapp.dev/app=$APP"},
-                {kExpired, "delete the resource: kubectl -n $NS delete scalableapp $APP"}}};
+    return {
+        .name = kCopyTier,
+        .condition = "CopyReady",
+        .alsoSets = {kExpired},
+        .plansCandidate = true,
+        .wanted = isCopy,
+        .intents = copyIntents,
+        .state = copyState,
+        .remedies = {
+            {kMaskFailed,
+             "correct `copy.mask`; to run it again unchanged: kubectl -n $NS delete jobs -l "
+             "$PODS"},
+            {kIsolationNotEnforced,
+             "use a network plugin that enforces NetworkPolicies, or set `copy.isolated` to "
+             "false"},
+            {kIsolationOpened,
+             "exclude the copy's pods from that NetworkPolicy, or set `copy.isolated` to false"},
+            {kIsolationUnknown, "do what the message says, or set `copy.isolated` to false"},
+            {kVolumesExist,
+             "give the copy another name, or delete these PVCs if nobody needs them: kubectl "
+             "-n $NS get pvc -l scalableapp.dev/app=$APP"},
+            {kExpired, "delete the resource: kubectl -n $NS delete scalableapp $APP"}}};
 }
 
 }  // namespace plan

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "api/labels.h"
 #include "api/pod.h"
 #include "plan/common/children.h"
 #include "plan/common/copy_gate.h"
-#include "plan/common/filled.h"
+#include "plan/common/exporter.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/network_policy.h"
-#include "plan/common/servers_ready.h"
 #include "plan/copy/embedded.h"
 #include "plan/database/bundle.h"
 #include "plan/pod/pod_template.h"
@@ -23,12 +23,15 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The check has the tier of the mask, or the database's own policy could be what blocks it.
 constexpr const char* kCheckLabel = "scalableapp.dev/isolation-check";
+constexpr int64_t kAllowedCheckPort = 8471;  // the next port is the denied one
+
+constexpr const char* kCheckingIsolation = "Checking";
+constexpr const char* kNotEnforced = "NotEnforced";
 constexpr const char* kUnknownIsolation = "Unknown";
 
-std::string isolationName(const ScalableApp& app) {
-    return app.name + "-isolation";
+std::string isolationTargetName(const ScalableApp& app) {
+    return isolationName(app) + "-peer";
 }
 
 std::string isolationCheckName(const ScalableApp& app) {
@@ -58,10 +61,7 @@ Json egressPolicy(const ScalableApp& app, const std::string& name, Json pods, Js
 // Servers and proxies stay free, because they need the API server and the store of the backups.
 Json policyOfPrograms(const ScalableApp& app) {
     const Json own{{api::kAppLabel, app.name}};
-    const Json programs{
-        {"key", api::kTierLabel},
-        {"operator", "In"},
-        {"values", {"web", "canary", "workers", "jobs", "migration", kCopyTier, api::kRunTier}}};
+    const Json programs{{"key", api::kTierLabel}, {"operator", "In"}, {"values", kIsolatedTiers}};
     const Json notTheCheck{{"key", kCheckLabel}, {"operator", "DoesNotExist"}};
     auto rules = rulesForDns();
     rules.push_back({{"to", podsWith(own)}});
@@ -71,15 +71,39 @@ Json policyOfPrograms(const ScalableApp& app) {
         std::move(rules));
 }
 
-Json isolationCheckJob(const ScalableApp& app) {
+Json policyOfCheck(const ScalableApp& app) {
+    const Json pods{{api::kAppLabel, app.name}, {kCheckLabel, "true"}};
+    const Json allowed{{"protocol", "TCP"}, {"port", kAllowedCheckPort}};
+    const Json egress{{"to", podsWith(pods)}, {"ports", Json::array({allowed})}};
+    const Json ingress{{"from", podsWith(pods)}};
+    Json out =
+        egressPolicy(app, isolationCheckName(app), {{"matchLabels", pods}}, Json::array({egress}));
+    // The namespace may deny ingress by default.
+    out["spec"]["policyTypes"].push_back("Ingress");
+    out["spec"]["ingress"] = Json::array({ingress});
+    return out;
+}
+
+// Returns the probe's Job, or that of its target if `address` is empty.
+Json isolationJob(const ScalableApp& app, const Observed& observed, const std::string& address) {
     constexpr int64_t kNobody = 65534;
+    constexpr const char* kSecondsForPlugins = "15";
+    std::vector<std::string> command{kBundlePython,
+                                     "-I",
+                                     "-c",
+                                     std::string(kCopyIsolationCheckPy),
+                                     address.empty() ? "target" : "probe",
+                                     std::to_string(kAllowedCheckPort),
+                                     std::to_string(kAllowedCheckPort + 1)};
+    if (!address.empty()) {
+        command.insert(command.end(), {address, kSecondsForPlugins, "/dev/termination-log"});
+    }
     Json container{{"name", "probe"},
-                   {"image", app.database->image},
-                   {"command", Json::array({"/bin/sh", "-c", withoutComments(kCopyIsolationCheckSh),
-                                            "sh", hostOf(app, databaseWriteName(app))})},
+                   {"image", newestBundleImage(observed)},
+                   {"command", command},
                    {"resources",
                     {{"requests", {{"cpu", "10m"}, {"memory", "32Mi"}}},
-                     {"limits", {{"cpu", "100m"}, {"memory", "64Mi"}}}}},
+                     {"limits", {{"cpu", "200m"}, {"memory", "64Mi"}}}}},
                    {"securityContext", lockedContainer()}};
     if (!app.platform.openShift) {
         container["securityContext"]["runAsUser"] = kNobody;
@@ -94,97 +118,146 @@ Json isolationCheckJob(const ScalableApp& app) {
                {"securityContext",
                 {{"runAsNonRoot", true}, {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
                {"containers", Json::array({std::move(container)})}}}};
-    // With the labels of the web pods, for which other policies may make exceptions.
+    // With the labels of the web pods, for which a network plugin's own policies may make exceptions.
     auto overrides = app.web.overrides;
     overrides.podTemplatePatch.clear();
-    overrides.imagePullSecrets = app.database->overrides.imagePullSecrets;
-    Json out = childOf(app, "batch/v1", "Job", isolationCheckName(app), kCopyTier);
+    if (app.database && !app.database->overrides.imagePullSecrets.empty()) {
+        overrides.imagePullSecrets = app.database->overrides.imagePullSecrets;
+    }
+    Json out =
+        childOf(app, "batch/v1", "Job",
+                address.empty() ? isolationTargetName(app) : isolationCheckName(app), kCopyTier);
     out["spec"] = {{"backoffLimit", 2},
-                   {"activeDeadlineSeconds", 120},
                    {"template", withOverrides(std::move(pod), overrides, labels).value()}};
     return out;
 }
 
-// Empty: it has not ended.
-std::string isolationVerdict(const ScalableApp& app, const Observed& observed) {
-    if (!app.database) {
-        return kUnknownIsolation;
-    }
+std::string verdictOfCheck(const ScalableApp& app, const Observed& observed) {
+    const auto isResult = [](const std::string& text) {
+        return text == kIsolationEnforced || text == kNotEnforced;
+    };
     const auto* job = findChild(observed, "Job", isolationCheckName(app));
     if (job == nullptr) {
-        return "";
+        return kCheckingIsolation;
     }
     for (const auto* pod : podsOfJob(*job, observed)) {
         if (const auto end = api::mainContainerStatus(*pod).exit;
-            end && (end->message == "Enforced" || end->message == "NotEnforced")) {
+            end && (isResult(end->message) || end->message == kUnknownIsolation)) {
             return end->message;
         }
     }
     if (!isFinished(*job)) {
-        return "";
+        return kCheckingIsolation;
     }
     // The pod of a finished Job may have been removed since.
-    return base::textAt(app.remembered.copy, "/isolation", kUnknownIsolation);
+    const auto earlier = base::textAt(app.remembered.copy, "/isolation");
+    return isResult(earlier) ? earlier : kUnknownIsolation;
+}
+
+Isolation lackOfIsolation(const char* verdict, const char* reason, const std::string& detail) {
+    Cause cause;
+    cause.reason = reason;
+    cause.detail = detail +
+                   "; to let the copy reach every address, set `copy.isolated` to false, as "
+                   "--allow-egress does";
+    cause.needsHelp = true;
+    return {.verdict = verdict, .holdsCopy = true, .cause = std::move(cause)};
+}
+
+Isolation openedBy(const ScalableApp& app, const std::vector<std::string>& policies) {
+    constexpr size_t kMostNames = 3;
+    std::string names = policies.front();
+    for (size_t i = 1; i < std::min(policies.size(), kMostNames); ++i) {
+        names += ", " + policies[i];
+    }
+    return lackOfIsolation(
+        "Opened", kIsolationOpened,
+        (policies.size() == 1 ? "the NetworkPolicy " + names + " lets"
+                              : "the NetworkPolicies " + names +
+                                    (policies.size() > kMostNames ? " and others let" : " let")) +
+            " the copy's programs reach other addresses: exclude the label " + api::kAppLabel +
+            "=" + app.name + " there, or use another namespace; if that is intended: kubectl -n " +
+            app.namespace_ + " annotate networkpolicy " + policies.front() + " " +
+            kOpensCopiesAnnotation + "=true");
 }
 
 }  // namespace
 
+Isolation isolationOf(const ScalableApp& app, const Observed& observed) {
+    if (!isIsolated(app, observed)) {
+        return {.verdict = app.copy->isolated.has_value() ? "Off" : ""};
+    }
+    const auto& environment = observed.environment;
+    if (!environment.policiesProblem.empty()) {
+        auto out = lackOfIsolation(kUnknownIsolation, kIsolationUnknown,
+                                   "the operator cannot list the namespace's NetworkPolicies (" +
+                                       environment.policiesProblem + "), and tries again");
+        out.cause->needsHelp = false;
+        return out;
+    }
+    if (!environment.openingPolicies.empty()) {
+        return openedBy(app, environment.openingPolicies);
+    }
+    const auto verdict = verdictOfCheck(app, observed);
+    const auto again =
+        "check again: kubectl -n " + app.namespace_ + " delete job " + isolationCheckName(app);
+    if (verdict == kNotEnforced) {
+        return lackOfIsolation(kNotEnforced, kIsolationNotEnforced,
+                               "the cluster does not enforce the copy's NetworkPolicy, so its "
+                               "programs could reach production: use a network plugin that does, "
+                               "and " +
+                                   again);
+    }
+    if (verdict == kUnknownIsolation) {
+        return lackOfIsolation(
+            kUnknownIsolation, kIsolationUnknown,
+            "the check of the copy's NetworkPolicy had no result, or its pods did not reach each "
+            "other; to " +
+                again);
+    }
+    Isolation out{.verdict = verdict,
+                  .holdsCopy = verdict != kIsolationEnforced ||
+                               findChild(observed, "NetworkPolicy", isolationName(app)) == nullptr};
+    for (const auto& name : {isolationTargetName(app), isolationCheckName(app)}) {
+        const auto* job = findChild(observed, "Job", name);
+        if (verdict == kCheckingIsolation && job != nullptr && !out.cause) {
+            out.cause = whyNotStarted(*job, observed);
+        }
+    }
+    return out;
+}
+
 void addIsolation(const ScalableApp& app, const Observed& observed, TierIntents& out) {
-    if (!app.copy->isolated) {
+    const auto* check = findChild(observed, "Job", isolationCheckName(app));
+    const auto* target = findChild(observed, "Job", isolationTargetName(app));
+    std::erase_if(out.staying, [&](const Json* one) { return one == check || one == target; });
+    if (!isIsolated(app, observed)) {
         return;
     }
     out.objects.push_back(policyOfPrograms(app));
-    if (!app.database) {
+    out.objects.push_back(policyOfCheck(app));
+    if (check != nullptr) {
+        out.staying.push_back(check);
+    }
+    if (observed.assumeServing || isolationOf(app, observed).verdict != kCheckingIsolation ||
+        findChild(observed, "NetworkPolicy", isolationCheckName(app)) == nullptr) {
         return;
     }
-    const auto name = isolationCheckName(app);
-    out.objects.push_back(egressPolicy(
-        app, name, {{"matchLabels", {{api::kAppLabel, app.name}, {kCheckLabel, "true"}}}},
-        rulesForDns()));
-    if (const auto* job = findChild(observed, "Job", name)) {
-        out.staying.push_back(job);
-    } else if (!observed.assumeServing && findChild(observed, "NetworkPolicy", name) != nullptr &&
-               serversAreReady(app, observed)) {
-        out.objects.push_back(isolationCheckJob(app));
-    }
-}
-
-bool awaitsIsolation(const ScalableApp& app, const Observed& observed) {
-    return app.copy->isolated &&
-           findChild(observed, "NetworkPolicy", isolationName(app)) == nullptr;
-}
-
-void reportIsolation(const ScalableApp& app, const Observed& observed, TierState& out) {
-    if (!app.copy->isolated) {
+    if (target == nullptr) {
+        out.objects.push_back(isolationJob(app, observed, ""));
         return;
     }
-    const auto verdict = isolationVerdict(app, observed);
-    if (verdict.empty()) {
-        if (out.settled) {
-            out.settled = false;
-            out.doing = "CheckingIsolation";
-            out.progress = "a Job checks whether the cluster enforces `copy.isolated`";
+    // A target that has ended is removed, and the next plan makes a new one.
+    if (!isFinished(*target)) {
+        out.staying.push_back(target);
+    }
+    for (const auto* pod : podsOfJob(*target, observed)) {
+        const auto address = base::textAt(*pod, "/status/podIP");
+        if (check == nullptr && !address.empty() &&
+            base::viewAt(*pod, "/status/phase") == "Running") {
+            out.objects.push_back(isolationJob(app, observed, address));
+            return;
         }
-        return;
-    }
-    out.summary["isolation"] = verdict;
-    const auto again =
-        "; to check again: kubectl delete job -n " + app.namespace_ + " " + isolationCheckName(app);
-    if (verdict == "NotEnforced") {
-        out.warnings.push_back(
-            {.reason = "IsolationNotEnforced",
-             .message = "the copy's programs can still reach other addresses, because the cluster "
-                        "does not enforce NetworkPolicies or another one allows it: use a network "
-                        "plugin that does, or a namespace without such a policy" +
-                        again});
-    } else if (verdict == kUnknownIsolation) {
-        out.warnings.push_back(
-            {.reason = "IsolationUnknown",
-             .message = "the operator cannot tell whether the cluster enforces `copy.isolated`, "
-                        "because " +
-                        (app.database ? "its check had no result" + again
-                                      : "its check needs a `database`: try a connection with "
-                                        "`kubectl scalableapp run`")});
     }
 }
 

@@ -1,20 +1,31 @@
-// `copy.isolated`: the copy's programs reach only its own pods and DNS.
+// The isolation of a copy: its programs reach only its own pods and DNS.
 //
-// A cluster accepts NetworkPolicies whether or not it enforces them, and another policy can allow what
-// ours does not. So a Job, to which ours allows only DNS, tries to reach the copy's database.
+// A cluster accepts NetworkPolicies whether or not it enforces them. So the pod of one Job tries two
+// ports of another's, of which its policy allows one (isolation_check.py).
 // Thread safety: pure functions.
 #pragma once
+
+#include <optional>
+#include <string>
 
 #include "api/scalable_app.h"
 #include "plan/tier.h"
 
 namespace plan {
 
+inline constexpr const char* kIsolationNotEnforced = "IsolationNotEnforced";
+inline constexpr const char* kIsolationOpened = "IsolationOpened";
+inline constexpr const char* kIsolationUnknown = "IsolationUnknown";
+
+struct Isolation {
+    std::string verdict = {};  // `status.copy.isolation`; empty: the copy is older than the default
+    bool holdsCopy = false;    // no further program may start
+    std::optional<Cause> cause = {};
+};
+
+Isolation isolationOf(const api::ScalableApp& app, const Observed& observed);
+
+// Adds the policies and the check, and takes the check's Jobs out of `staying` when they may go.
 void addIsolation(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
-
-// No program may get the data before the policy exists.
-bool awaitsIsolation(const api::ScalableApp& app, const Observed& observed);
-
-void reportIsolation(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -88,7 +88,9 @@ spec:
         args.insert(args.begin(), {"copy", "shop", "--name", name, "--to-namespace", review_,
                                    "--timeout", std::to_string(timeout.count() - 100)});
         if (std::ranges::find(args, "--load") == args.end()) {
-            args.insert(args.end(), {"--env", "SECRET_KEY=review", "--with", "resources"});
+            // The cluster enforces NetworkPolicies only for tests that run alone (CopyIsolation).
+            args.insert(args.end(),
+                        {"--env", "SECRET_KEY=review", "--with", "resources", "--allow-egress"});
         }
         return plugin(args, timeout);
     }
@@ -187,8 +189,8 @@ TEST_F(Copy, AFailedMaskLeavesNothingOrAClosedCopyThatCanBeCorrected) {
     EXPECT_EQ(inReview({"get", "scalableapps", "-o", "name"}).out, "");
     EXPECT_TRUE(sourceIsClean());
 
-    ASSERT_TRUE(inReview({"apply", "-f", "-"}, copy("pr-12", {"--mask", failing}).out).ok());
-    EXPECT_THAT(copy("pr-12", {"--load"}).err, HasSubstr("the mask has failed"));
+    ASSERT_TRUE(inReview({"apply", "-f", "-"}, copy("pr-12", {"--mask", "echo done"}).out).ok());
+    EXPECT_THAT(copy("pr-12", {"--load"}).err, HasSubstr("the mask changed no row"));
     EXPECT_EQ(objectsOf("pr-12", "deployments"), "");
     EXPECT_THAT(objectsOf("pr-12", "jobs"), Not(HasSubstr("migration")));
     const base::Json corrected{

@@ -9,6 +9,7 @@
 #include "plan/database/members.h"
 #include "plan/database/observed.h"
 #include "plan/database/settings.h"
+#include "plan/opening_policies.h"
 #include "plan/plan.h"
 
 namespace {
@@ -30,6 +31,11 @@ class Copy : public testing::Test {
   protected:
     // An application with every tier that could pass the data on, and a database that serves.
     void start(const std::string& copy) {
+        startIsolated(copy);
+        app_.copy->isolated = false;
+    }
+
+    void startIsolated(const std::string& copy) {
         app_ = database_test::app(R"({"replicas": 0, "pooler": {}, "backup": {}})",
                                   R"({"migration": {"command": ["bin/migrate"]},
             "workers": [{"name": "mail", "command": ["bin/mail"]}],
@@ -49,8 +55,8 @@ class Copy : public testing::Test {
                       [](const Json& one) { return plan::tierOf(one) == plan::kCopyTier; });
     }
 
-    void primarySays(const std::string& masking) {
-        const auto tags = base::dumpJson({{"masking", masking}});
+    void primarySays(const std::string& masking, const std::string& problem = "") {
+        const auto tags = base::dumpJson({{"masking", masking}, {"maskProblem", problem}});
         seen_.answers =
             database_test::running(app_, {{.role = "leader", .condition = {.tags = tags}}}).answers;
     }
@@ -79,7 +85,7 @@ class Copy : public testing::Test {
 
     Json maskJob() const {
         for (const auto& intent : plan().intents) {
-            if (plan::tierOf(intent.object) == plan::kCopyTier) {
+            if (textAt(intent.object, "/metadata/name").starts_with("shop-mask-")) {
                 return intent.object;
             }
         }
@@ -126,38 +132,177 @@ class Copy : public testing::Test {
                                         "/spec/ingress/1/from/0/podSelector/matchLabels"));
     }
 
+    Json& addPodOf(const std::string& jobName) {
+        const Json job = *database_test::find(seen_, "Job", jobName);
+        Json pod = job["spec"]["template"];
+        pod["kind"] = "Pod";
+        pod["metadata"]["name"] = jobName + "-a";
+        pod["metadata"]["ownerReferences"] =
+            Json::array({{{"kind", "Job"}, {"uid", job["metadata"]["uid"]}, {"controller", true}}});
+        return seen_.children.emplace_back(std::move(pod));
+    }
+
+    // Runs both Jobs of the check. The probe's pod is the last child afterwards.
+    void startCheck() {
+        applyIntents();
+        applyIntents();
+        addPodOf("shop-isolation-peer")["status"] = {{"phase", "Running"}, {"podIP", "10.0.0.9"}};
+        applyIntents();
+        addPodOf("shop-isolation-check");
+    }
+
+    void probeSays(const std::string& verdict) {
+        (*database_test::find(seen_, "Pod",
+                              "shop-isolation-check-a"))["status"]["containerStatuses"] =
+            Json::array({{{"name", "probe"}, {"state", {{"terminated", {{"message", verdict}}}}}}});
+    }
+
+    std::string warnings() const {
+        std::string out;
+        const auto status = plan().status;
+        for (const auto& one : base::arrayAt(status, "/warnings")) {
+            out += textAt(one, "/tier") == "copy" ? textAt(one, "/reason") : "";
+        }
+        return out;
+    }
+
     api::ScalableApp app_;
     plan::Observed seen_;
 };
 
-TEST_F(Copy, ThatIsIsolatedGetsNoDataBeforeItsPolicyAndWarnsUnlessThatIsEnforced) {
-    start(R"({"streamed": true, "isolated": true})");
-    EXPECT_EQ(step(), "WaitingForServers");
-    applyIntents();
-    EXPECT_EQ(step(), "WaitingForData");
+TEST_F(Copy, IsIsolatedByDefaultAndGetsNoDataUntilThatIsEnforced) {
+    startIsolated(R"({"streamed": true})");
+    EXPECT_EQ(step(), "WaitingForIsolation");
+    startCheck();
     const auto& policy = *database_test::find(seen_, "NetworkPolicy", "shop-isolation");
     EXPECT_EQ(textAt(policy, "/spec/egress/2/to/0/podSelector/matchLabels/scalableapp.dev~1app"),
               "shop");
-    applyIntents();
-    auto& job = *database_test::find(seen_, "Job", "shop-isolation-check");
-    job["status"]["conditions"] = Json::array({{{"type", "Complete"}, {"status", "True"}}});
-    Json pod = job["spec"]["template"];
-    pod["kind"] = "Pod";
-    pod["metadata"]["ownerReferences"] =
-        Json::array({{{"kind", "Job"}, {"uid", job["metadata"]["uid"]}, {"controller", true}}});
-    seen_.children.push_back(pod);
-    for (const auto& [message, warning] : {std::pair{"NotEnforced", "IsolationNotEnforced"},
-                                           {"", "IsolationUnknown"},
-                                           {"Enforced", ""}}) {
-        seen_.children.back()["status"]["containerStatuses"] =
-            Json::array({{{"name", "probe"}, {"state", {{"terminated", {{"message", message}}}}}}});
-        std::string reason;
-        const auto status = plan().status;
-        for (const auto& one : base::arrayAt(status, "/warnings")) {
-            reason += textAt(one, "/tier") == "copy" ? textAt(one, "/reason") : "";
-        }
-        EXPECT_EQ(reason, warning);
+    EXPECT_EQ(textAt(seen_.children.back(), "/spec/containers/0/command/7"), "10.0.0.9");
+    EXPECT_EQ(step(), "WaitingForIsolation");
+    EXPECT_THAT(removed(), IsEmpty());
+    for (const std::string verdict : {"NotEnforced", "Unknown"}) {
+        probeSays(verdict);
+        EXPECT_EQ(step(), "WaitingForIsolation");
+        EXPECT_EQ(conditionOf(plan(), "Stalled"), "Isolation" + verdict);
+        EXPECT_THAT(conditionOf(plan(), "Stalled", "message"), HasSubstr("--allow-egress"));
     }
+    app_.copy->isolated = false;
+    EXPECT_EQ(step(), "WaitingForData");
+    EXPECT_THAT(removed(), Contains("NetworkPolicy/shop-isolation"));
+
+    app_.remember(plan().status);
+    app_.copy->isolated.reset();
+    probeSays("Enforced");
+    EXPECT_EQ(step(), "WaitingForData");
+    EXPECT_THAT(removed(), ElementsAre("Job/shop-isolation-peer"));
+}
+
+TEST_F(Copy, WaitsWhileAnotherPolicyOpensItAndIsWarnedOfALaterOne) {
+    startIsolated("{}");
+    startCheck();
+    probeSays("Enforced");
+    seen_.environment.openingPolicies = {"mail"};
+    EXPECT_EQ(conditionOf(plan(), "Stalled"), "IsolationOpened");
+    EXPECT_THAT(conditionOf(plan(), "Stalled", "message"), HasSubstr("NetworkPolicy mail"));
+    EXPECT_THAT(plan().annotations, IsEmpty());
+    EXPECT_LE(plan().requeueAfter.value_or(1h), 10s);
+
+    seen_.environment.openingPolicies.clear();
+    seen_.environment.policiesProblem = "Forbidden";
+    EXPECT_EQ(conditionOf(plan(), "CopyReady"), "IsolationUnknown");
+    EXPECT_THAT(plan().annotations, IsEmpty());
+
+    seen_.environment.policiesProblem.clear();
+    applyAnnotations();
+    EXPECT_EQ(step(), "Released");
+    EXPECT_EQ(warnings(), "");
+    seen_.environment.openingPolicies = {"mail"};
+    EXPECT_EQ(step(), "Released");
+    EXPECT_EQ(warnings(), "IsolationOpened");
+}
+
+TEST_F(Copy, WithoutADatabaseStartsNothingUntilItsIsolationIsEnforced) {
+    startIsolated("{}");
+    app_.database.reset();
+    app_.migration.reset();
+    seen_.children.clear();
+    startCheck();
+    probeSays("NotEnforced");
+    app_.remember(plan().status);
+    EXPECT_THAT(tiers(), ElementsAre("copy"));
+    EXPECT_EQ(conditionOf(plan(), "Stalled"), "IsolationNotEnforced");
+    probeSays("Enforced");
+    EXPECT_LE(plan().requeueAfter.value_or(1h), 1s);
+    app_.remember(plan().status);
+    EXPECT_THAT(tiers(), Contains("web"));
+    EXPECT_EQ(step(), "Released");
+}
+
+TEST_F(Copy, FromBeforeTheDefaultStaysWithoutIsolation) {
+    start("{}");
+    applyAnnotations();
+    applyIntents();
+    app_.copy->isolated.reset();
+    app_.remembered.copy = {{"step", "Released"}};
+    for (int plans = 0; plans < 2; ++plans) {
+        EXPECT_EQ(step(), "Released");
+        EXPECT_THAT(tiers(), testing::Not(Contains("copy")));
+        app_.remember(plan().status);
+    }
+}
+
+TEST_F(Copy, IsOpenedOnlyByAPolicyThatLetsOneOfItsProgramsOut) {
+    startIsolated("{}");
+    app_.workers[0].overrides.labels.push_back({.name = "sends", .value = "mail"});
+    const auto opens = [&](const std::string& pods, const std::string& rules,
+                           const std::string& accepted = "") {
+        Json policy{{"metadata", {{"name", "other"}}}};
+        policy["metadata"]["annotations"][plan::kOpensCopiesAnnotation] = accepted;
+        policy["spec"] =
+            base::parseJson(R"({"policyTypes": ["Egress"], "podSelector": {"matchLabels": {)" +
+                            pods + R"(}}, "egress": [)" + rules + "]}")
+                .value();
+        return !plan::policiesThatOpen(app_, {policy}).empty();
+    };
+    for (const char* rule :
+         {"{}", R"({"ports": [{"port": 53}, {"port": 443}]})",
+          R"({"ports": [{"port": 53, "endPort": 443}]})", R"({"ports": [{"protocol": "TCP"}]})",
+          R"({"to": [{"ipBlock": {"cidr": "192.0.2.0/24"}}]})", R"({"to": [{"podSelector": {}}]})",
+          R"({"to": [{"namespaceSelector": {},
+                      "podSelector": {"matchLabels": {"scalableapp.dev/app": "shop"}}}]})"}) {
+        EXPECT_TRUE(opens("", rule)) << rule;
+    }
+    for (const char* rule :
+         {"", R"({"ports": [{"port": 53}]})",
+          R"({"to": [{"podSelector": {"matchLabels": {"scalableapp.dev/app": "shop"}}}]})"}) {
+        EXPECT_FALSE(opens("", rule)) << rule;
+    }
+    for (const std::string tier : {"web", "workers", "jobs", "migration", "copy", "run"}) {
+        EXPECT_TRUE(opens(R"("scalableapp.dev/tier": ")" + tier + "\"", "{}")) << tier;
+    }
+    EXPECT_TRUE(opens(R"("sends": "mail")", "{}"));
+    EXPECT_FALSE(opens(R"("scalableapp.dev/tier": "database")", "{}"));
+    EXPECT_FALSE(opens(R"("scalableapp.dev/app": "other")", "{}"));
+    EXPECT_FALSE(opens("", "{}", "true"));
+
+    applyIntents();
+    EXPECT_THAT(plan::policiesThatOpen(
+                    app_, {*database_test::find(seen_, "NetworkPolicy", "shop-isolation"),
+                           *database_test::find(seen_, "NetworkPolicy", "shop-isolation-check")}),
+                IsEmpty());
+}
+
+TEST_F(Copy, StaysClosedIfThePrimaryRefusesAMaskThatHasSucceeded) {
+    start(R"({"mask": ["bin/mask"]})");
+    endMask("Complete");
+    primarySays("Failed", "the mask changed no row");
+    EXPECT_EQ(conditionOf(plan(), "Stalled"), "MaskFailed");
+    EXPECT_THAT(conditionOf(plan(), "CopyReady", "message"), HasSubstr("changed no row"));
+    EXPECT_EQ(base::boolAt(plan().status, "/copy/masked"), false);
+    EXPECT_THAT(plan().annotations, IsEmpty());
+
+    app_.copy->mask = {"bin/mask", "--all"};
+    EXPECT_EQ(step(), "Masking");
 }
 
 TEST_F(Copy, HasOnlyItsServersUntilTheDataIsLoadedAndMasked) {
