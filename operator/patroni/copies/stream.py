@@ -61,4 +61,5 @@ def send_contents(out: IO[bytes], contents: Contents) -> None:
 
 def receive_contents(stream: IO[bytes]) -> Contents:
     fields = json.loads(b"".join(receive(stream)))
-    return Contents(**{**fields, "databases": [Database(**one) for one in fields["databases"]]})
+    fields["databases"] = [Database(**one) for one in fields["databases"]]
+    return Contents(**fields)
