@@ -343,6 +343,45 @@ TEST(CdnEpoch, ARolloutThatIsTakenBackMidwayIsANewOneToo) {
     EXPECT_NE(plan::epochOf(cluster.app, cluster.seen).value, before);
 }
 
+api::ScalableApp withWorker(const std::string& image, const std::string& http) {
+    return app(
+        kWeb,
+        R"({"cdn":{"paths":[{"match":"/*","ttlSeconds":60}]},"workers":[{"name":"chat","replicas":2,"image":")" +
+            image + "\"" + http + "}]}");
+}
+
+TEST(CdnEpoch, ChangesOnceTheReleaseOfAnHttpWorkerHasEnded) {
+    const std::string http = R"(,"http":{"port":4000,"path":"/chat"})";
+    Simulation cluster(withWorker("chat:1", http));
+    cluster.settle();
+    const auto before = epochIn(cluster.last);
+    auto old = *cluster.pods("workers").at(0);
+    old["metadata"]["name"] = old["metadata"]["uid"] = "old";
+    old["metadata"]["deletionTimestamp"] = "2099-01-01T00:00:00Z";
+    cluster.spec(withWorker("chat:2", http));
+    for (int i = 0; i < 20; ++i) {
+        cluster.step();
+    }
+    EXPECT_NE(epochIn(cluster.last), before);
+    auto seen = cluster.seen;
+    for (auto& child : seen.children) {
+        if (child["metadata"]["name"] == "shop-edge") {
+            child["metadata"]["annotations"]["scalableapp.dev/epoch"] = before;
+        }
+    }
+    seen.children.push_back(old);
+    EXPECT_EQ(plan::epochOf(cluster.app, seen).value, before) << "an old pod may still answer";
+}
+
+TEST(CdnEpoch, StaysAfterTheReleaseOfAnotherWorker) {
+    Simulation cluster(withWorker("chat:1", ""));
+    cluster.settle();
+    const auto before = epochIn(cluster.last);
+    cluster.spec(withWorker("chat:2", ""));
+    cluster.settle();
+    EXPECT_EQ(epochIn(cluster.last), before);
+}
+
 // --- origins
 
 // The pod has the configuration of the Deployment's template.

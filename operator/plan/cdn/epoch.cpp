@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <optional>
+#include <set>
 
 #include "api/object.h"
 #include "api/pod.h"
@@ -12,6 +14,7 @@
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
 #include "plan/common/web_groups.h"
+#include "plan/common/worker_routes.h"
 #include "plan/diff.h"
 #include "plan/pod/pod_resources.h"
 #include "plan/pod/web_pods.h"
@@ -146,31 +149,79 @@ class Content {
     mutable std::map<const Json*, bool> asked_;
 };
 
-// The content's part of the epoch that the edges were given last; empty: none was.
-std::string contentBefore(const Observed& observed) {
+// Returns the epoch that the edges were given last, or "" if there was none.
+std::string epochBefore(const Observed& observed) {
     for (const auto* child : childrenOf(observed, kEdgeTier)) {
         auto epoch = annotationOf(*child, kEpochAnnotation);
         if (textAt(*child, "/kind") == "Deployment" && !epoch.empty()) {
-            return epoch.substr(0, kPartLength);
+            return epoch;
         }
     }
     return "";
+}
+
+// Returns the revision of each HTTP worker, or nothing while a pod of an earlier revision may answer.
+std::optional<Json> settledWorkerRevisions(const Observed& observed) {
+    Json revisions = Json::object();
+    std::map<std::string, int64_t> revisionByUid;
+    std::vector<const Json*> children;
+    for (const auto& child : observed.children) {
+        if (isOfHttpWorker(child)) {
+            children.push_back(&child);
+        }
+    }
+    for (const auto* child : children) {
+        if (textAt(*child, "/kind") == "Deployment") {
+            if (!hasOnlyCurrentPods(*child)) {
+                return std::nullopt;
+            }
+            revisions[textAt(*child, "/metadata/name")] = edgeRevisionOf(*child);
+            revisionByUid[textAt(*child, "/metadata/uid")] = edgeRevisionOf(*child);
+        }
+    }
+    std::set<std::string> earlierSets;
+    for (const auto* child : children) {
+        const auto current = revisionByUid.find(std::string(api::controllerOf(*child).uid));
+        if (current != revisionByUid.end() && current->second != edgeRevisionOf(*child)) {
+            earlierSets.insert(textAt(*child, "/metadata/uid"));
+        }
+    }
+    if (std::ranges::any_of(children, [&](const Json* child) {
+            return earlierSets.contains(std::string(api::controllerOf(*child).uid)) &&
+                   !isPastItsTime(*child, observed.now);
+        })) {
+        return std::nullopt;
+    }
+    return revisions;
+}
+
+// Returns the epoch's third part with its hyphen, or "" without HTTP workers. It is separate, so that
+// a worker's stuck rollout holds up no purge after a rollout of the web pods.
+std::string workersPart(const Observed& observed, const std::string& last) {
+    constexpr size_t kTwoParts = 2 * kPartLength + 1;
+    const auto revisions = settledWorkerRevisions(observed);
+    if (!revisions) {
+        return last.substr(std::min(last.size(), kTwoParts));
+    }
+    return revisions->empty() ? "" : "-" + digestOf(*revisions);
 }
 
 }  // namespace
 
 Epoch epochOf(const ScalableApp& app, const Observed& observed) {
     Content content(app, observed);
+    const std::string last = epochBefore(observed);
     // The web pods cannot be compared with the spec then, and they stay as they are.
     const bool held = app.hold.unrecorded;
     Epoch out{.value = "", .settled = observed.assumeServing || held || content.settled()};
-    std::string before = out.settled && !held ? "" : contentBefore(observed);
+    std::string before = out.settled && !held ? "" : last.substr(0, kPartLength);
     // Edges that are added during a rollout fill from old pods, so its end has to purge them too.
     if (before.empty() && !out.settled && content.hasPods()) {
         before = digestOf({{"before", content.digest()}});
     }
     out.value = (before.empty() ? content.digest() : before) + "-" +
-                digestOf({{"purge", (app.cdn ? app.cdn->purgeToken : "") + purgeOfRegions(app)}});
+                digestOf({{"purge", (app.cdn ? app.cdn->purgeToken : "") + purgeOfRegions(app)}}) +
+                workersPart(observed, last);
     return out;
 }
 

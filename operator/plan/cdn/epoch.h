@@ -10,6 +10,7 @@
 //   old web pod is gone an edge could keep what that one answers under the new epoch. So the old
 //   epoch stays while there is any such pod, pods on their way out included (load balancers and
 //   clients may still know them), and a Deployment's own word "rolled out" is not enough.
+// - With HTTP workers it has a third part, which likewise changes at the end of their rollouts.
 // - The content's part holds the Deployments' revision, too: a rollout that was taken back midway
 //   ends with the content it began with, but what was kept of the other must go.
 // - The epoch reaches an edge as an annotation of its pod, which the pod sees as a file within a
