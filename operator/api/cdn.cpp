@@ -35,9 +35,11 @@ void readKey(Fields& path, CacheKey& out) {
     path.object(
         "cacheKey", "Parts of a request that form the cache key, in addition to host and path.",
         [&](Fields& key) {
-            key.texts("headers", out.headers, 8, 64,
-                      "Request headers in the cache key. With `Authorization` or `Cookie`, each "
-                      "user has separate cache entries.");
+            key.texts(
+                "headers", out.headers, 8, 64,
+                "Request headers in the cache key. A response that is cached was fetched with "
+                "these and a browser's standard headers only. With `Authorization` or "
+                "`Cookie`, each user has separate cache entries.");
             key.rule(
                 allOf(out.headers, "-"),
                 "`headers` must be names of letters, digits and '-', for example `Accept-Language`",
@@ -45,8 +47,8 @@ void readKey(Fields& path, CacheKey& out) {
             key.different("headers", out.headers);
             std::vector<std::string> query;
             key.texts("query", query, 16, 64,
-                      "Query parameters in the cache key; the origin receives no others. Defaults "
-                      "to the whole query string.");
+                      "Query parameters in the cache key. A response that is cached was fetched "
+                      "without the others. Defaults to the whole query string.");
             key.rule(allOf(query, "_"),
                      "`query` must be names of letters, digits and '_'; leave it out to let the "
                      "whole query count",
@@ -214,12 +216,18 @@ void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
 
 }  // namespace
 
-// "/static/*" -> "^/static/.*$"
+// "/static/*" -> "^/static/.*$", "/*/*.jpg" -> "^/(?>.*?/).*\.jpg$". Each wildcard but the last ends at
+// the first place where its following text fits. A later place could match no further path, and
+// trying each would take a power of the path's length.
 std::string CdnPath::pattern() const {
     std::string out = "^";
-    for (char c : match) {
+    bool isInGroup = false;
+    for (size_t i = 0; i < match.size(); ++i) {
+        const char c = match[i];
         if (c == '*') {
-            out += ".*";
+            out += isInGroup ? ")" : "";
+            isInGroup = i != match.rfind('*');
+            out += isInGroup ? "(?>.*?" : ".*";
         } else {
             out += (c == '.' || c == '+' ? "\\" : "") + std::string(1, c);
         }
@@ -227,15 +235,18 @@ std::string CdnPath::pattern() const {
     return out + "$";
 }
 
+// A name with a wildcard needs only its beginning. A search for its "=" from each such beginning
+// would take the square of the header's length.
 std::string CdnPath::bypassPattern() const {
     std::string names;
     for (const auto& name : bypassCookies) {
         names += names.empty() ? "" : "|";
         for (const char c : name) {
-            names += c == '*' ? "[^=;]*" : c == '.' ? "[.]" : std::string(1, c);
+            names += c == '*' ? "" : c == '.' ? "[.]" : std::string(1, c);
         }
+        names += name.ends_with('*') ? "" : " *=";
     }
-    return "(^|[;, ])(" + names + ") *=";
+    return "(^|[;, ])(" + names + ")";
 }
 
 // The other's "*" may be anything: only a "*" matches it.
@@ -304,8 +315,8 @@ void readCdn(Fields& spec, std::optional<Cdn>& out) {
             readOrigins(from, cdn.origins);
             from.text("purgeToken", cdn.purgeToken, {0, 128},
                       "Changing this value purges the cache of every edge. A rollout of the web "
-                      "tier also purges it, once the last old pod is gone. `kubectl scalableapp "
-                      "purge` sets this field and waits for the purge.");
+                      "tier or of an HTTP worker also purges it, once the last old pod is gone. "
+                      "`kubectl scalableapp purge` sets this field and waits for the purge.");
             readProviders(from, cdn.providers);
         });
 }

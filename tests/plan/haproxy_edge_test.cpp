@@ -41,7 +41,7 @@ TEST_F(BehindAnEdge, AnAnswerInThePodsPlaceIsNotKept) {
     for (int i = 0; i < 14; ++i) {
         auto answer = edge.get("/a");
         EXPECT_EQ(answer.body, "later");
-        EXPECT_EQ(answer.header("X-Cache"), "MISS") << i;
+        EXPECT_NE(answer.header("X-Cache"), "HIT") << i;
         EXPECT_EQ(answer.header("Cache-Control"), "no-store") << "nor may the visitor keep it";
     }
 }

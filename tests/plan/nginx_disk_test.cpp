@@ -81,7 +81,7 @@ TEST_F(EdgeDisk, WhatIsTooLargeGoesThroughAndIsNotKept) {
     for (int i = 0; i < 2; ++i) {
         auto film = edge.get("/static/film");
         EXPECT_EQ(film.body.size(), size_t{60} << 20);
-        EXPECT_EQ(film.header("X-Cache"), "PASS") << i;
+        EXPECT_NE(film.header("X-Cache"), "HIT") << i;
     }
     parts = 2;
     edge.get("/static/song");

@@ -82,6 +82,17 @@ class Edge : public testing::Test {
     }
 
     static std::string cache(const Answer& answer) { return answer.header("X-Cache"); }
+
+    // Returns the body of the copy for all visitors, which a refill stores after the first response.
+    static std::string copyFor(const EdgeProcess& edge, const std::string& path,
+                               const std::string& headers = "") {
+        Answer answer;
+        EXPECT_TRUE(soon([&] {
+            answer = edge.get(path, headers);
+            return cache(answer) == "HIT";
+        })) << path;
+        return answer.body;
+    }
 };
 
 size_t occurrences(const std::string& text, const std::string& words) {
@@ -129,7 +140,7 @@ TEST_F(Edge, ReachesTheWebOriginWhileDnsDoesNotAnswer) {
     EXPECT_THAT(edge.get("/b").body, HasSubstr("2 /b "));
     EXPECT_THAT(edge.get("/static/c").body, HasSubstr("3 /static/c "));
     origin.headers = {{"Cache-Control", "private"}};
-    EXPECT_THAT(edge.get("/static/d", "Cookie: a=1\r\n").body, HasSubstr("5 /static/d cookie=a=1"));
+    EXPECT_THAT(edge.get("/static/d", "Cookie: a=1\r\n").body, HasSubstr("4 /static/d cookie=a=1"));
 }
 
 TEST_F(Edge, GetsItsFallbackAlsoIfDnsDidNotAnswerAtItsStart) {
@@ -144,8 +155,11 @@ TEST_F(Edge, ServesRangesThatTheOriginDoesNotAnnounce) {
     Origin origin;
     EdgeProcess edge(edgeModel(), origin.port());
     for (const char* expected : {"MISS", "HIT"}) {
-        auto answer = edge.get("/static/film", "Range: bytes=2-8\r\n");
-        EXPECT_EQ(cache(answer), expected);
+        Answer answer;
+        EXPECT_TRUE(soon([&] {
+            answer = edge.get("/static/film", "Range: bytes=2-8\r\n");
+            return cache(answer) == expected;
+        }));
         EXPECT_EQ(answer.status, 206);
         EXPECT_EQ(answer.body, "/static");
     }
@@ -162,14 +176,13 @@ TEST_F(Edge, BelievesOnlyAControllerAboutTheVisitor) {
     EXPECT_EQ(origin.lastHeader("X_Real_IP"), "");
     EXPECT_NE(origin.lastHeader("X-Forwarded-Host"), "shop.example");
 
-    model.behindController = true;
+    model.trustedProxies = 1;
     EdgeProcess edge(model, origin.port());
     for (const char* path : {"/", "/static/a"}) {
         edge.get(path, told + "X-Forwarded-For: 203.0.113.8\r\n");
         EXPECT_EQ(origin.lastHeader("X-Real-IP"), "203.0.113.8") << path;
-        EXPECT_EQ(origin.lastHeader("X-Forwarded-Host"), "shop.example") << path;
+        EXPECT_NE(origin.lastHeader("X-Forwarded-Host"), "shop.example") << path;
     }
-    EXPECT_EQ(cache(edge.get("/static/a", "X-Forwarded-Host: other.example\r\n")), "MISS");
     edge.get("/", "X-Forwarded-For: 198.51.100.1, 2001:db8::7\r\n");
     EXPECT_EQ(origin.lastHeader("X-Real-IP"), "2001:db8::7");
     edge.get("/");
@@ -182,7 +195,8 @@ TEST_F(Edge, AnUnderscoreGetsNothingPastTheCacheKey) {
         with([](api::Cdn& cdn) { cdn.paths[0].cacheKey.headers = {"Accept-Language"}; }),
         origin.port());
     edge.get("/static/a", "Accept_Language: de\r\nX_Original_URL: /admin\r\n");
-    EXPECT_EQ(origin.lastHeader("Accept-Language"), "de") << "the answer is stored under it";
+    ASSERT_TRUE(soon([&] { return origin.lastHeader("Accept-Language") == "de"; }))
+        << "the refill is stored under it";
     EXPECT_EQ(origin.lastHeader("X_Original_URL"), "");
 }
 
@@ -233,10 +247,10 @@ TEST_F(Edge, TheLongestConfigurationFitsIntoAnAnnotation) {
     EXPECT_LT(plan::nginxConfig(longest).size(), 248U << 10);
 }
 
-TEST_F(Edge, TwentyFourRulesWithACookieInTheKeyFitIntoAnAnnotation) {
+TEST_F(Edge, ThirtyTwoRulesWithACookieInTheKeyFitIntoAnAnnotation) {
     auto model = with([](api::Cdn& cdn) {
         cdn.paths.clear();
-        for (int i = 10; i < 34; ++i) {
+        for (int i = 10; i < 42; ++i) {
             cdn.paths.push_back(rule("/" + std::to_string(i) + "/*", 0));
             cdn.paths.back().ttlFromOrigin = true;
             cdn.paths.back().cacheKey.headers = {"Cookie"};
@@ -322,7 +336,8 @@ TEST_F(Edge, TheKeyIsWhatTheRuleSays) {
                          cdn.paths.push_back(rule("/all", 9));
                      }),
                      web.port());
-    EXPECT_THAT(edge.get("/static/a?v=1&tracking=2").body, HasSubstr(" /static/a?v=1 "));
+    EXPECT_THAT(edge.get("/static/a?v=1&tracking=2").body, HasSubstr(" /static/a?v=1&tracking=2 "));
+    EXPECT_THAT(copyFor(edge, "/static/a?v=1&tracking=2"), HasSubstr(" /static/a?v=1 "));
     EXPECT_EQ(cache(edge.get("/static/a?other=3&v=1")), "HIT");
     EXPECT_EQ(cache(edge.get("/static/a?v=2")), "MISS");
     EXPECT_EQ(cache(edge.get("/static/a?v=1", "Accept-Language: de\r\n")), "MISS");
@@ -346,14 +361,14 @@ TEST_F(Edge, WhatIsNotAskedButSentArrivesAsItIs) {
             EXPECT_THAT(answer.body, HasSubstr(std::string(" ") + path + " cookie=a=1 ")) << method;
         }
     }
-    EXPECT_THAT(edge.get("/static/a?v=1&w=2", "Cookie: a=1\r\n").body,
+    EXPECT_THAT(copyFor(edge, "/static/a?v=1&w=2", "Cookie: a=1\r\n"),
                 HasSubstr(" /static/a?v=1 cookie= "));
 }
 
 TEST_F(Edge, NothingOfOneUserIsKeptForAnother) {
     Origin web;
     EdgeProcess edge(edgeModel(), web.port());
-    EXPECT_THAT(edge.get("/static/a", "Cookie: a=1\r\n").body, HasSubstr("cookie= "))
+    EXPECT_THAT(copyFor(edge, "/static/a", "Cookie: a=1\r\n"), HasSubstr("cookie= "))
         << "an answer for all must not depend on one user's cookie";
     auto authorised = edge.get("/static/b", "Authorization: Basic x\r\n");
     EXPECT_EQ(cache(authorised), "PASS");
@@ -365,7 +380,7 @@ TEST_F(Edge, NothingOfOneUserIsKeptForAnother) {
         web.headers = {{header, value}};
         std::string path = std::string("/static/") + header + value[0];
         EXPECT_EQ(cache(edge.get(path)), "MISS");
-        EXPECT_EQ(cache(edge.get(path)), "MISS") << header << ": " << value;
+        EXPECT_NE(cache(edge.get(path)), "HIT") << header << ": " << value;
         EXPECT_EQ(edge.get(path).header(header), value);
     }
 }
@@ -375,8 +390,7 @@ TEST_F(Edge, WhatIsNotKeptIsTheAnswerToWhoAsks) {
     Origin web;
     EdgeProcess edge(with([](api::Cdn& cdn) { cdn.paths = {rule("/*", 600)}; }), web.port());
     const std::string alice = "Cookie: session=alice\r\n";
-    EXPECT_THAT(edge.get("/", alice).body, HasSubstr("cookie= ")) << "the same for everybody";
-    EXPECT_EQ(cache(edge.get("/", alice)), "HIT");
+    EXPECT_THAT(copyFor(edge, "/", alice), HasSubstr("cookie= ")) << "the same for everybody";
     for (const auto& [header, value] : {std::pair{"Cache-Control", "max-age=9, private"},
                                         std::pair{"Set-Cookie", "session=new"}}) {
         web.headers = {{header, value}};
@@ -456,7 +470,9 @@ TEST_F(Edge, WhatAVisitorSaysOfTheWayInShapesNoAnswerOfOthers) {
         EXPECT_EQ(cache(edge.get(path, std::string(header) + ": one\r\n")), "HIT");
     }
     for (const char* header : {"Forwarded", "X-Original-URL", "X-Rewrite-URL"}) {
+        const int before = web.asked;
         edge.get(std::string("/static/") + header, std::string(header) + ": one\r\n");
+        ASSERT_TRUE(soon([&] { return web.asked == before + 2; })) << "the request and its refill";
         EXPECT_EQ(web.lastHeader(header), "") << header;
         edge.get("/other", std::string(header) + ": one\r\n");
         EXPECT_EQ(web.lastHeader(header), "one") << "nothing is kept there";
@@ -477,7 +493,7 @@ TEST_F(Edge, WhatCountsOfAQueryCountsWhole) {
         EXPECT_THAT(answer.body, HasSubstr(" " + path + " ")) << query;
         EXPECT_EQ(cache(edge.get(path)), "HIT") << query;
     }
-    EXPECT_THAT(edge.get("/static/a?x=1&tag=red&y=tag=&TAG=2").body,
+    EXPECT_THAT(copyFor(edge, "/static/a?x=1&tag=red&y=tag=&TAG=2"),
                 HasSubstr(" /static/a?tag=red "));
 }
 
@@ -488,7 +504,7 @@ TEST_F(Edge, APrivateAnswerIsOneWhicheverLineSaysSo) {
     EdgeProcess edge(edgeModel(), web.port());
     for (int i = 0; i < 3; ++i) {
         auto answer = edge.get("/static/a");
-        EXPECT_EQ(cache(answer), "MISS") << i;
+        EXPECT_NE(cache(answer), "HIT") << i;
         EXPECT_EQ(answer.header("Cache-Control"), "max-age=600, private")
             << "nor does anybody behind the edge keep it";
     }
@@ -503,7 +519,7 @@ TEST_F(Edge, WhatIsNotThereIsRememberedForAMoment) {
     EXPECT_EQ(cache(edge.get("/static/a")), "MISS");
     EXPECT_EQ(cache(edge.get("/static/a")), "HIT");
     EXPECT_EQ(cache(edge.get("/never/a")), "MISS");
-    EXPECT_EQ(cache(edge.get("/never/a")), "MISS");
+    EXPECT_NE(cache(edge.get("/never/a")), "HIT");
     web.status = 500;
     EXPECT_EQ(cache(edge.get("/static/b")), "MISS");
     EXPECT_EQ(cache(edge.get("/static/b")), "MISS");

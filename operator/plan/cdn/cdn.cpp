@@ -55,7 +55,6 @@ NginxModel edgeModel(const ScalableApp& app) {
             .healthHeaders = check.headers,
             .originSeconds = originSeconds(app),
             .idleSeconds = idleSeconds(app),
-            .behindController = app.loadBalancer.behindController(),
             .requestLogs = app.monitoring.requestLogs,
             .ownHealthPath = app.loadBalancer.healthPath,
             .marksSharedRequests = app.web.canary.has_value(),
@@ -64,9 +63,9 @@ NginxModel edgeModel(const ScalableApp& app) {
             .publicPrefixes = app.bucket ? app.bucket->publicPrefixes : std::vector<std::string>{},
             .cdn = *app.cdn,
             .limits = edgeLimits(*app.cdn),
-            .trustedProxies = app.loadBalancer.trustedProxies,
+            .trustedProxies = app.loadBalancer.proxiesInFront(),
             .keepsConnections = app.hasLoadBalancerTier(),
-            .replacesForwardedFor = app.loadBalancer.replacesForwardedFor};
+            .tlsEndsInFront = app.loadBalancer.tlsEndsInFront()};
 }
 
 Json selectorIn(const ScalableApp& app, const std::string& zone) {
@@ -103,7 +102,7 @@ Json edgeContainer(const ScalableApp& app) {
             {"lifecycle",
              {{"preStop",
                {{"exec",
-                 {{"command", {"/bin/sh", "-c", nginxLeave(app.loadBalancer.drainSeconds)}}}}}}}},
+                 {{"command", {"/bin/sh", "-c", nginxLeave(app.loadBalancer.proxyDrainSeconds())}}}}}}}},
             {"volumeMounts",
              Json::array({mount("config", kEdgeConfigFolder, true),
                           mount("epoch", kEdgeEpochFolder, true),

@@ -51,15 +51,16 @@ std::string commonPart(const NginxModel& model) {
                    {"inactiveSeconds", number(longestStay(model.cdn))}});
 }
 
-// The visitor's address and the host that it asked for. Only X-Forwarded-For counts for the address:
+// The visitor's address, host and scheme. Only X-Forwarded-For counts for the address:
 // every proxy appends its client there, but many pass on the visitor's own X-Real-IP.
 std::string visitorMaps(const NginxModel& model) {
-    const int64_t proxies = model.trustedProxies.value_or(model.behindController ? 1 : 0);
+    const int64_t proxies = model.trustedProxies.value_or(0);
+    const char* ownScheme = model.tlsEndsInFront ? "https" : "http";
     return filled(withoutComments(kCdnVisitorConf),
                   {{"trustedHops", proxies == 0 ? "" : "$http_x_forwarded_for"},
-                   {"claimed", model.replacesForwardedFor ? "" : "$http_x_forwarded_for, "},
+                   {"claimed", model.trustedProxies ? "" : "$http_x_forwarded_for, "},
                    {"later", number(std::max<int64_t>(0, proxies - 1))},
-                   {"trustedHost", model.behindController ? "$http_x_forwarded_host" : ""}});
+                   {"schemes", proxies == 0 ? ownScheme : "$http_x_forwarded_proto"}});
 }
 
 // By IPv6 as well, where the node has it. `reuseport` gives both workers as many connections.
@@ -120,7 +121,7 @@ std::string bucketLocations(const NginxModel& model) {
 std::string publicServer(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out =
-        "    server {\n" + listenOn(kEdgePort) + nginx::keptCommon(model) + s3CallRule(model) +
+        "    server {\n" + listenOn(kEdgePort) + nginx::cacheLocations(model) + s3CallRule(model) +
         filled(withoutComments(kCdnKeepaliveConf), {{"idleSeconds", number(model.idleSeconds)}});
     if (!model.ownHealthPath.empty()) {
         out += "        location = " + model.ownHealthPath +
@@ -128,10 +129,10 @@ std::string publicServer(const NginxModel& model) {
     }
     out += bucketLocations(model);
     for (size_t i = 0; i < cdn.paths.size(); ++i) {
-        out += nginx::keptLocation(model, cdn.paths[i], number(static_cast<int64_t>(i)));
+        out += nginx::ruleLocation(cdn.paths[i], number(static_cast<int64_t>(i)));
     }
     return out + "        location / {\n" + nginx::kPassWhole + "        }\n" +
-           nginx::expiredLocations(model) + nginx::wholeLocations(model) + "    }\n";
+           nginx::wholeLocations(model) + "    }\n";
 }
 
 // A URI, whatever is in it, as a word of the configuration that nothing in it ends.
@@ -251,28 +252,19 @@ std::string nginxConfig(const NginxModel& model) {
     const auto& cdn = model.cdn;
     std::string out = headOf(model) + "http {\n" + commonPart(model) +
                       withoutComments(kCdnMapsConf) + nginx::requestLogFormat(model) +
-                      visitorMaps(model) + nginx::keptMaps(cdn) + nginx::expiredMaps(cdn) +
-                      nginx::priorityMaps(model) + nginx::admissionMaps(model.limits);
+                      visitorMaps(model) + nginx::admissionMaps(model.limits) +
+                      nginx::cacheServers(model);
     if (model.keepsConnections) {
         out += withoutComments(kCdnBalancersConf);
     }
     if (!model.healthHeaders.empty()) {
         out += "    geo $edge_dollar {\n        default $;\n    }\n";
     }
-    for (size_t i = 0; i < cdn.paths.size(); ++i) {
-        if (!cdn.paths[i].isCached()) {
-            continue;
-        }
-        std::string index = number(static_cast<int64_t>(i));
-        out += nginx::pathMaps(cdn, cdn.paths[i], index) +
-               nginx::pathServer(model, cdn.paths[i], index);
-    }
     for (size_t i = 0; i < cdn.origins.size(); ++i) {
         out += nginx::stepOf(cdn.origins, i) + nginx::originServer(model, cdn.origins[i]);
     }
-    return fittedIntoAnnotation(out + nginx::eraserServer() + publicFileMaps(model) +
-                                bucketUpstream(model) + publicServer(model) + adminServer(model) +
-                                "}\n");
+    return fittedIntoAnnotation(out + publicFileMaps(model) + bucketUpstream(model) +
+                                publicServer(model) + adminServer(model) + "}\n");
 }
 
 }  // namespace plan

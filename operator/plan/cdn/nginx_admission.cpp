@@ -28,9 +28,8 @@ std::string limitRule(const char* zone, int64_t most) {
     return std::string("            limit_conn ") + zone + " " + number(most) + ";\n";
 }
 
-std::string admitVisitors(const ProxyLimits& limits, int64_t requests) {
-    return limitRule("streams", limits.streams) + limitRule("requests", requests) +
-           tally("refused", "edge_refused");
+std::string visitorLimits(const ProxyLimits& limits, int64_t requests) {
+    return limitRule("streams", limits.streams) + limitRule("requests", requests);
 }
 
 }  // namespace
@@ -61,11 +60,15 @@ std::string usageLocations(const ProxyLimits& limits) {
 }
 
 std::string admitCached(const ProxyLimits& limits) {
-    return admitVisitors(limits, limits.requests);
+    return visitorLimits(limits, limits.requests) + tally("refused", "edge_refused");
+}
+
+std::string passedLimits(const ProxyLimits& limits) {
+    return visitorLimits(limits, mostPassed(limits));
 }
 
 std::string admitPassed(const ProxyLimits& limits) {
-    return admitVisitors(limits, mostPassed(limits));
+    return passedLimits(limits) + tally("refused", "edge_refused");
 }
 
 std::string admitRelayed(const ProxyLimits& limits) {

@@ -21,6 +21,8 @@ std::string usageLocations(const ProxyLimits& limits);
 std::string admitCached(const ProxyLimits& limits);
 std::string admitPassed(const ProxyLimits& limits);
 std::string admitRelayed(const ProxyLimits& limits);  // in the server for an origin
+// The limits of `admitPassed`, for a location that inherits its counters.
+std::string passedLimits(const ProxyLimits& limits);
 
 // A regular expression for the decimal numbers above `limit`.
 std::string numbersAbove(int64_t limit);

@@ -1,5 +1,6 @@
 #include "plan/cdn/embedded.h"
 #include "plan/cdn/nginx_admission.h"
+#include "plan/cdn/nginx_claims.h"
 #include "plan/cdn/nginx_parts.h"
 #include "plan/common/filled.h"
 
@@ -71,7 +72,7 @@ std::string wholeLocations(const NginxModel& model) {
     // The origin's own server would double the cost of a request.
     const bool hasNext = !hasOnlyWebOrigin(model.cdn);
     const std::string rules = passRules(model, hasNext) + withoutComments(kCdnOriginHeadersConf) +
-                              "            include /tmp/edge-key.conf;\n";
+                              withoutClaims(model) + "            include /tmp/edge-key.conf;\n";
     const std::string direct =
         rules + "            proxy_pass http://$edge_origin:80$request_uri;\n";
     return filled(kCdnDirectConf, {{"host", model.webHost},
@@ -111,7 +112,7 @@ std::string originServer(const NginxModel& model, const api::CdnOrigin& origin) 
         std::string(origin.isWeb() ? "            include /tmp/edge-key.conf;\n" : "") +
         "            proxy_set_header Host " +
         (origin.isWeb() ? "$edge_host" : host + (tls || port == "80" ? "" : ":" + port)) + ";\n" +
-        withoutComments(kCdnOriginHeadersConf) + admitRelayed(model.limits);
+        withoutComments(kCdnOriginHeadersConf) + withoutClaims(model) + admitRelayed(model.limits);
     if (tls) {
         out += filled(withoutComments(kCdnOriginTlsConf), {{"host", host}});
     }

@@ -76,18 +76,10 @@ std::string requestIdHeader(const NginxModel& model) {
                              : "";
 }
 
-std::string sharedRequestMark(const NginxModel& model, const std::string& value) {
-    return model.marksSharedRequests ? std::string("            proxy_set_header ") +
-                                           kSharedRequestHeader + " " + value + ";\n"
-                                     : "";
-}
-
-std::string priorityMaps(const NginxModel& model) {
-    if (!model.marksPriority) {
-        return "";
-    }
-    // If every miss went first, a crawler of cached paths would take all pods from the visitors.
-    return withoutComments(kCdnPriorityConf);
+std::string sharedRequestMark(const NginxModel& model) {
+    return model.marksSharedRequests
+               ? std::string("            proxy_set_header ") + kSharedRequestHeader + " yes;\n"
+               : "";
 }
 
 std::string priorityMark(const NginxModel& model, const std::string& value) {
@@ -103,8 +95,7 @@ int64_t passedSeconds(const NginxModel& model) {
 std::string forwarded(const NginxModel& model) {
     const std::string requestId =
         model.requestLogs ? "            proxy_set_header X-Request-Id $edge_request_id;\n" : "";
-    return requestId + withoutComments(kCdnForwardedConf) +
-           (model.replacesForwardedFor ? "            proxy_set_header Forwarded \"\";\n" : "");
+    return requestId + withoutComments(kCdnForwardedConf);
 }
 
 std::string passRules(const NginxModel& model, bool interceptsErrors) {
@@ -116,7 +107,7 @@ std::string passRules(const NginxModel& model, bool interceptsErrors) {
 
 std::string passed(const NginxModel& model, const std::string& upstream) {
     return passRules(model) +
-           "            proxy_set_header X-Edge-Step \"\";\n"
+           "            proxy_set_header XEdgeStep \"\";\n"
            "            proxy_set_header Upgrade $http_upgrade;\n"
            "            proxy_set_header Connection $edge_connection;\n"
            "            proxy_pass http://" +

@@ -48,36 +48,20 @@ std::string requestLogFormat(const NginxModel& model);
 std::string requestLog(const NginxModel& model);       // beside access_log and proxy_hide_header
 std::string requestIdHeader(const NginxModel& model);  // beside add_header
 
-// The URI that a rule's key holds, and that is fetched for all visitors.
-std::string uriOf(const api::CdnPath& path, const std::string& index);
-// The variable with the Cache-Control that visitors get.
-std::string clientCacheControl(const api::CdnPath& path, const std::string& index);
-// The rules of what is kept: what makes another answer, for how long, for whom.
-std::string keptMaps(const api::Cdn& cdn);
-std::string pathMaps(const api::Cdn& cdn, const api::CdnPath& path, const std::string& index);
-// What all rules share: it is inherited, so that a long list of them stays short.
-std::string keptCommon(const NginxModel& model);
-std::string keptLocation(const NginxModel& model, const api::CdnPath& path,
-                         const std::string& index);
-// The request headers by which the edge itself chooses a response, and which it names in Vary.
-std::vector<std::string> headersHandledByEdge(const api::CdnPath& path);
-// The server that fetches for a rule.
-std::string pathServer(const NginxModel& model, const api::CdnPath& path, const std::string& index);
-
-// An expired copy is erased if its origin has withdrawn it, and may be served if its origin fails.
-std::string expiredMaps(const api::Cdn& cdn);
-std::string eraserServer();
-std::string expiredLocations(const NginxModel& model);  // of the public server
+// The cache's maps and inner servers.
+std::string cacheServers(const NginxModel& model);
+// What all rules share in the public server.
+std::string cacheLocations(const NginxModel& model);
+std::string ruleLocation(const api::CdnPath& path, const std::string& index);
 
 // The way to the origins, from the one of this index on, and to one of them.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);
 std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
 // For requests on behalf of no single visitor, which the load balancer keeps from a canary.
-std::string sharedRequestMark(const NginxModel& model, const std::string& value = "yes");
+std::string sharedRequestMark(const NginxModel& model);
 
-// With `marksPriority`, else empty (common/edge_priority.h). The maps define `$edge_first`.
-std::string priorityMaps(const NginxModel& model);
+// With `marksPriority`, else empty (common/edge_priority.h).
 std::string priorityMark(const NginxModel& model, const std::string& value);
 
 }  // namespace plan::nginx

@@ -1,13 +1,18 @@
 """cache_test.py PLUGIN [CLASS...]: what the planned edge stores, for whom, and for how long."""
 import concurrent.futures
 import email.utils
+import fnmatch
 import gzip
 import itertools
+import random
+import re
+import statistics
 import threading
 import time
 import unittest
 
-from scene import Origin, Scene, wait_for
+from scene import PLUGIN, Origin, Proxy, Scene, wait_for
+from planned_proxies import ask, get, web_stub
 
 FRESH = {"Cache-Control": "max-age=600"}
 PATHS = (f"/{number}" for number in itertools.count())
@@ -57,6 +62,7 @@ class Sharing(Cached):
     def test_anonymous_visitors_share_a_page(self):
         self.start_rule(ttlSeconds=600, bypassCookies=["connect.sid", "wp_*"])
         self.origin.respond = lambda request: request.reply({"Vary": "Accept, cookie"}, request.headers.get("Cookie", "public").encode())
+        self.ask()
         for cookie in ("_ga=1", "_ga=2; xconnect.sid=1", "connect-sid=1", "a=wp_1"):
             response = self.ask("/", {"Cookie": cookie})
             self.assertEqual((response.body, response.getheader("Vary")), (b"public", "Accept, Cookie"))
@@ -133,7 +139,7 @@ class Passing(Cached):
         for size, wanted in ((70_000_000, "60000000-60000001"), (200_000_000, "0-1"), (200_000_000, "0-1")):
             response = self.ask(f"/{size}", {"Range": "bytes=" + wanted})
             self.assertEqual((response.status, response.body), (206, b"ab"))
-        self.assertEqual([one["Range"] for one in self.origin.requests].count(None), 1, "the size is remembered")
+        self.assertNotIn(None, [one["Range"] for one in self.origin.requests], "no file was fetched whole")
 
     def test_streams_are_not_held_back(self):
         self.start_rule(ttlSeconds=600)
@@ -172,6 +178,44 @@ class Passing(Cached):
         (self.proxy.folder / "tmp/leaving").touch()  # adds two of nginx's ten internal redirects
         time.sleep(1.1)  # the edge looks for it once a second
         self.assertEqual(self.ask().status, 200)
+
+
+class Costs(Cached):
+    """They compare CPU times within one run."""
+
+    def cost(self, edge, path, headers="", count=1):
+        clients = edge.connect(16)
+        before = edge.cpu_seconds()
+        for _ in range(count):
+            self.assertEqual(set(ask(clients, path, headers)), {200}, path[:40])
+        return edge.cpu_seconds() - before
+
+    def test_an_uncacheable_page_costs_at_most_three_unlisted_ones(self):
+        web, static = self.enterContext(web_stub()), {"match": "/static/*", "ttlSeconds": 600}
+        whole_site = {"match": "/*", "ttlFromOrigin": True, "bypassCookies": ["sessionid"], "compress": True}
+        edges = [self.enterContext(Proxy(PLUGIN, {"loadBalancer": {"algorithm": "RoundRobin"}, "cdn": {"paths": paths}}, [web]))
+                 for paths in ([static], [static, whole_site])]
+        for edge in edges:
+            get(edge.port, "/page")
+        rounds = [[self.cost(edge, "/page", "Cookie: _ga=1\r\n", 20) for edge in edges] for _ in range(9)]
+        self.assertLessEqual(statistics.median(ruled / unlisted for unlisted, ruled in rounds), 3)
+
+    def test_no_pattern_takes_more_than_linear_time(self):
+        self.start({"cdn": {"paths": [{"match": "/*/*/*/*/*.jpg", "ttlSeconds": 600},
+                                      {"match": "/*", "ttlSeconds": 600, "bypassCookies": ["wp_*"], "cacheKey": {"query": ["q"]}}]}})
+        harmless = self.cost(self.proxy, "/" + "a" * 16000)
+        for path, headers in (("/" + "a/" * 8000 + "x.jpg.html", ""), ("/?" + "&".join(map(str, range(3000))), ""),
+                              ("/", "Cookie:" + " wp_" * 4000 + "\r\n")):
+            self.assertLess(self.cost(self.proxy, path, headers), 10 * harmless + 0.05, (path + headers)[:40])
+
+    def test_wildcards_match_what_a_shell_would(self):
+        for match in ("/*a*ab*b", "/a*/**/b*", "/*.a+*a"):
+            self.start({"cdn": {"paths": [{"match": match, "ttlSeconds": 600}]}})
+            draw = random.Random(match)
+            for _ in range(60):
+                filled = re.sub(r"\*", lambda _: "".join(draw.choices(("a", "b", "/b", "ab"), k=draw.randrange(3))), match)
+                path = filled if draw.random() < 0.5 else filled[:(at := draw.randrange(1, len(filled)))] + filled[at + 1:]
+                self.assertEqual(self.ask(path).cache != "PASS", fnmatch.fnmatchcase(path, match), (match, path))
 
 
 if __name__ == "__main__":

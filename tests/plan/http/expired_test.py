@@ -189,7 +189,7 @@ class Withdrawals(Expired):
 
     def test_no_header_of_a_visitor_misleads_the_eraser(self) -> None:
         self.start_edge(edit=lambda text: re.sub(r"worker_connections \d+", "worker_connections 300", text))
-        names = [gap.join(("X", "Edge", name)) for name in ("Step", "Rule", "Cache", "Withheld") for gap in ("-", "_", "")]
+        names = [gap.join(("X", "Edge", name)) for name in ("Step", "Entry", "Ttl", "Vary", "Mark", "Withheld") for gap in ("-", "_", "")]
         # The last one is part of the key.
         cases = {f"{prefix}{name}": {name: "x"} for prefix in ("/fixed/", "/site/") for name in (*names, "X_Forwarded_Proto")}
         self.publish()
@@ -218,7 +218,7 @@ class Withdrawals(Expired):
         second.respond = self.origin.respond
         self.assertEqual({self.visit(path).body for path in cases}, {OLD})
 
-    def test_the_copy_leaves_the_disk_and_the_page_can_return_at_once(self) -> None:
+    def test_the_copy_leaves_the_disk_and_the_page_can_return(self) -> None:
         self.start_edge([{**rule, "ttlSeconds": 2} if "ttlSeconds" in rule else rule for rule in RULES])
         self.publish()
         for path in PREFIXES:
@@ -231,7 +231,7 @@ class Withdrawals(Expired):
         self.assertEqual({OLD in path.read_bytes() for path in files}, {False})
         self.sends({"Cache-Control": "max-age=600"}, b"new")
         for path in PREFIXES:
-            self.assertEqual((self.visit(path).cache, self.visit(path).body), ("MISS", b"new"), path)
+            self.assertEqual(self.ask_until_hit(path).body, b"new", path)
         self.fail_origin()
         self.assertEqual({self.visit(path).body for path in PREFIXES}, {b"new"})
 
@@ -242,7 +242,7 @@ class WithdrawalsInTheBackground(Expired):
     test_no_refusal_leaves_the_old_copy = Withdrawals.test_no_refusal_leaves_the_old_copy
     test_one_refusal_ends_every_variant = Withdrawals.test_one_refusal_ends_every_variant
     test_a_missing_page_ends_both_encodings = Withdrawals.test_a_missing_page_ends_both_encodings_and_is_then_cached
-    test_the_copy_leaves_the_disk = Withdrawals.test_the_copy_leaves_the_disk_and_the_page_can_return_at_once
+    test_the_copy_leaves_the_disk = Withdrawals.test_the_copy_leaves_the_disk_and_the_page_can_return
 
     def test_a_refresh_that_fails_is_not_repeated(self) -> None:
         self.start_edge()

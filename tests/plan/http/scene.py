@@ -94,3 +94,10 @@ class Scene(unittest.TestCase):
         response = self.open(*arguments, **options)
         response.body, response.cache = response.read(), response.getheader("X-Cache")
         return response
+
+    def ask_until_hit(self, *arguments, **options):
+        """A refill ends after the visitor's response, and only a few requests for a marked URL fill the cache."""
+        for _ in range(1000):
+            if (response := self.ask(*arguments, **options)).cache == "HIT":
+                return response
+        self.fail(f"never cached: {arguments}")

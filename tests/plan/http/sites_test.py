@@ -52,8 +52,9 @@ class Browser:
     def read(self, path: str, headers: dict[str, str] | None = None, form: dict[str, str] | None = None) -> str:
         return self.open(path, headers, form).read().decode()
 
-    def cache_results(self, path: str) -> list[str]:
-        return [(response := self.open(path)).read() and response.headers["X-Cache"] for _ in range(2)]
+    def await_hit(self, path: str) -> None:
+        """The copy for all visitors is fetched after the first response."""
+        wait_for(f"a copy of {path}", lambda: (response := self.open(path)).read() and response.headers["X-Cache"] == "HIT", 20)
 
 
 class Site(Scene):
@@ -80,7 +81,7 @@ class Site(Scene):
         self.assertIn("<form", stranger.read("/account"))
         self.assertEqual(stranger.read("/"), "Welcome ")
         if port != self.port:
-            self.assertEqual(Browser(port).cache_results("/"), ["HIT", "HIT"])
+            Browser(port).await_hit("/")
         return alice
 
 
@@ -142,7 +143,8 @@ class Next(Site):
                     self.assertEqual(stream.readline().decode(), f"_ga=1; cart={cart}\n")
             tag = browser.open("/robots.txt").headers["ETag"]
             self.assertEqual(browser.open("/robots.txt", {"If-None-Match": tag}).status, 304)
-        self.assertEqual(browser.cache_results("/") + browser.cache_results(script), ["HIT", "HIT", "MISS", "HIT"])
+        for path in ("/", script):
+            browser.await_hit(path)
 
 
 if __name__ == "__main__":

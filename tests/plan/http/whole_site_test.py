@@ -5,6 +5,7 @@ import os
 import random
 import time
 import unittest
+from email.message import Message
 
 from scene import Handler, Scene, wait_for
 
@@ -45,6 +46,13 @@ class WholeSite(Scene):
                                       {"match": "/search", "ttlFromOrigin": True, "cacheKey": {"query": ["q"]}}, WHOLE_SITE],
                             "staleWhileRevalidateSeconds": 0}})
 
+    def await_refill(self, requests: int) -> None:
+        """Waits until the origin has had that many requests, and the edge has stored a copy or marked a URL."""
+        def has_result() -> bool:
+            return any(self.proxy.folder.glob("tmp/unkept/url-*")) or any(self.proxy.folder.glob("var/cache/edge/kept/*/*/" + "?" * 32))
+
+        wait_for("the refill", lambda: len(self.origin.requests) >= requests and has_result())
+
     def cookies_at_origin(self) -> list[str | None]:
         seen, self.origin.requests = self.origin.requests, []
         return [headers["Cookie"] for headers in seen]
@@ -63,31 +71,39 @@ class AnyHeaders(WholeSite):
         headers = {name: value for part in parts for name, value in part.items()}
         status = draw.choice((200, 200, 200, 200, 302, 400, 401, 404, 418, 429, 503))
         is_reusable = lifetime in LIFETIMES and not refusal and status not in (401, 429, 503)
-        methods: list[str] = []
-        self.origin.respond = lambda request: (methods.append(request.command), respond(request, headers, status))
+        seen: list[tuple[str, Message]] = []
+
+        def record(request: Handler) -> None:
+            if request.path == path:  # and not a late refill of the previous URL
+                seen.append((request.command, request.headers))
+                respond(request, headers, status)
+            else:
+                request.reply(status=503)
+
+        self.origin.respond = record
         for cookie in draw.choices(("name=alice", "name=bob", None), k=4):
             sent, method = {**draw.choice(CONDITIONS), **({"Cookie": cookie} if cookie else {})}, draw.choice(("GET",) * 5 + ("HEAD",))
             with self.subTest(path=path, method=method, sent=sent, status=status, headers=headers):
-                self.origin.requests, methods[:] = [], []
+                seen.clear()
                 response = self.ask(path, sent, method)
                 received = response.body.decode() + str(response.headers)
-                for name in {"name=alice", "name=bob"} - {cookie if self.origin.requests else None}:
+                for name in {"name=alice", "name=bob"} - {cookie if seen else None}:
                     self.assertNotIn(name, received, "a response to a request with cookies was stored")
-                self.assertNotIn("X-Edge", received + "".join(map(str, self.origin.requests)).replace("X-Edge-Key", ""))
-                self.assertLessEqual(len(methods), 2)
+                self.assertNotRegex(received + "".join(str(one) for _, one in seen), "(?i)X-?Edge(?!-Key)")
+                self.assertLessEqual(sum("Cookie" in one for _, one in seen), 1)
                 if not is_reusable:
-                    self.assertEqual(methods, [method])
-                    self.assertEqual({name: self.origin.requests[0][name] for name in sent}, sent)
+                    self.assertEqual([(command, {name: one[name] for name in sent}) for command, one in seen], [(method, sent)])
                     self.assertIn(cookie or "nobody", received)
         if is_reusable:
-            self.ask(path)
-            self.assertEqual(self.ask(path).cache, "HIT", (path, status, headers))
+            self.ask_until_hit(path)
 
 
 class Steps(WholeSite):
     def test_the_shared_copy_is_fetched_without_cookies(self) -> None:
         self.origin.respond = lambda request: respond(request, {"Cache-Control": "max-age=600", "Vary": "Cookie"}, 200)
-        self.assertEqual([self.ask("/", ANALYTICS).body for _ in range(2)], [b"nobody"] * 2)
+        self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
+        self.await_refill(2)
+        self.assertEqual(self.ask("/", ANALYTICS).body, b"nobody")
         self.assertEqual(self.cookies_at_origin(), ["_ga=1", None])
         self.assertEqual([self.ask("/plain/", headers).body for headers in ({}, ANALYTICS)], [b"nobody", b"_ga=1"],
                          "only bypassCookies overrides Vary")
@@ -95,8 +111,30 @@ class Steps(WholeSite):
     def test_a_page_that_needs_a_cookie_keeps_it(self) -> None:
         self.origin.respond = lambda request: respond(request, *(({"Cache-Control": "max-age=600"}, 200) if request.headers["Cookie"]
                                                                  else ({}, 403)))
-        self.assertEqual([self.ask("/", ANALYTICS).body for _ in range(2)], [b"_ga=1"] * 2)
-        self.assertEqual(self.cookies_at_origin(), ["_ga=1", None, "_ga=1", "_ga=1"])
+        self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
+        self.await_refill(2)
+        self.assertEqual({self.ask("/", ANALYTICS).body for _ in range(100)}, {b"_ga=1"})
+        self.assertLess(self.cookies_at_origin().count(None), 20, "only a sample is followed by a refill")
+
+    def test_a_refill_stores_no_refusal_in_place_of_a_success(self) -> None:
+        self.origin.respond = lambda request: respond(request, {}, 200 if request.headers["X-Api-Key"] else 404)
+        self.ask("/fixed/", {"X-Api-Key": "alice"})
+        self.await_refill(2)
+        self.assertEqual(self.ask("/fixed/", {"X-Api-Key": "alice"}).status, 200)
+
+    def test_a_renewal_is_not_stored_under_a_variant_that_it_did_not_ask_for(self) -> None:
+        self.sends({"Cache-Control": "max-age=1"})
+        for path in ("/", "/fixed/"):
+            self.ask(path)
+        time.sleep(2.1)
+        self.origin.respond = lambda request: request.reply({"Cache-Control": "max-age=600", "Vary": "Accept, RSC"},
+                                                            request.headers.get("RSC", "html").encode())
+        for path in ("/", "/fixed/"):
+            self.assertEqual([self.ask(path, headers).body for headers in ({"RSC": "1"}, {}, {"RSC": "1"})], [b"1", b"html", b"1"])
+
+    def test_a_tab_in_a_header_fakes_no_part_of_the_key(self) -> None:
+        self.origin.respond = lambda request: respond(request, {}, 200)
+        self.assertEqual(self.ask("/fixed/", {"Origin": "a\tcookie=alice"}).cache, "PASS")
 
     def test_an_error_of_the_shared_copy_is_not_the_visitors(self) -> None:
         for status in (429, 500, 503):
@@ -105,7 +143,7 @@ class Steps(WholeSite):
             response = self.ask(f"/{status}", ANALYTICS)
             self.assertEqual((response.status, response.body), (200, b"_ga=1"))
             self.sends(page)
-            self.assertEqual([self.ask(f"/{status}").cache for _ in range(2)], ["MISS", "HIT"], status)
+            self.assertEqual(self.ask_until_hit(f"/{status}").status, 200)
 
     def test_a_response_that_expires_at_its_date_is_not_shared(self) -> None:
         def expired(request: Handler) -> None:
@@ -134,16 +172,16 @@ class Steps(WholeSite):
         time.sleep(2.1)
         self.origin.respond = lambda request: respond(request, {"Cache-Control": "private", "ETag": '"1"'}, 200)
         self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
-        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*-old")))
         self.origin.requests = []
         self.assertEqual(self.ask("/", ANALYTICS).body, b"_ga=1")
         self.assertEqual(self.ask("/", {**ANALYTICS, "If-None-Match": '"1"'}).status, 304, "this says nothing about the old copy")
         self.assertEqual(self.cookies_at_origin(), ["_ga=1"] * 2)
 
     def test_only_a_response_that_is_not_stored_gets_the_whole_query(self) -> None:
-        for directives, target in (("private", b"/search?q=a&page=2"), ("max-age=1", b"/search?q=a")):
+        for directives in ("private", "max-age=1"):
             self.origin.respond = lambda request: request.reply({"Cache-Control": directives}, request.path.encode())
-            self.assertEqual(self.ask("/search?q=a&page=2", ANALYTICS).body, target)
+            self.assertEqual(self.ask("/search?q=a&page=2").body, b"/search?q=a&page=2")
+        self.assertEqual(self.ask_until_hit("/search?q=a&page=2").body, b"/search?q=a")
         for mark in self.proxy.folder.glob("tmp/unkept/url-*"):
             mark.unlink()
         time.sleep(2.1)
@@ -236,7 +274,7 @@ class Rushes(WholeSite):
         wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*")))
         headers = {"Cache-Control": "s-maxage=2, must-revalidate", "ETag": '"1"'}
         self.origin.respond = lambda request: time.sleep(0.3) or respond(request, headers, 200)
-        self.ask()
+        self.ask_until_hit()
         for has_cookie in (False, True):
             time.sleep(3.1)
             self.rush("/", has_cookie, b"nobody")

@@ -1,0 +1,38 @@
+// The request headers that may reach an origin in a fetch whose response is stored for all visitors.
+// Any other header may be a credential.
+#pragma once
+
+namespace plan {
+
+// What browsers and proxies add by themselves, and what names no account. The names are in lower
+// case.
+inline constexpr const char* kPlainHeaders[] = {"accept",
+                                                "accept-encoding",
+                                                "accept-language",
+                                                "cache-control",
+                                                "dnt",
+                                                "pragma",
+                                                "priority",
+                                                "referer",
+                                                "sec-ch-ua",
+                                                "sec-ch-ua-mobile",
+                                                "sec-ch-ua-platform",
+                                                "sec-fetch-dest",
+                                                "sec-fetch-mode",
+                                                "sec-fetch-site",
+                                                "sec-fetch-user",
+                                                "sec-gpc",
+                                                "upgrade-insecure-requests",
+                                                "user-agent",
+                                                "x-forwarded-for",
+                                                "x-real-ip",
+                                                "x-request-id"};
+
+// These headers are part of every cache key. Responses have the way in as part of their links, and
+// stores send CORS headers only if there is an Origin.
+inline constexpr const char* kWayInHeaders[] = {
+    "x-forwarded-host", "x-forwarded-proto",  "x-forwarded-scheme",
+    "x-forwarded-port", "x-forwarded-prefix", "x-forwarded-ssl",
+    "x-scheme",         "front-end-https",    "origin"};
+
+}  // namespace plan
