@@ -32,7 +32,8 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
         command.add_flag("--empty", flags.empty, "an empty database, without the source's data")
             ->excludes("--time"),
         egress,
-        command.add_flag("--isolate", "has no effect, because that is the default")
+        command.add_flag("--isolate")
+            ->description("has no effect, because that is the default")
             ->excludes(egress),
         add("--image", flags.image, "IMAGE", "of the application; default: the source's"),
         host,
