@@ -12,10 +12,20 @@ CUSTOM_SETTINGS = "scalableapp.custom"  # of a server connection: the applicatio
 SECONDS_PER_LOOK, SAVED_SECONDS = 0.1, 30  # a look takes about a millisecond, so a busy connection looks only ten times a second
 REPORTS_SEARCH_PATH = "current_setting('server_version_num')::int >= 180000"
 
-
-def _array(names: tuple[str, ...]) -> str:
-    return "'{" + ",".join(names) + "}'::text[]"
-
+# Starting PL/pgSQL for an expression costs more than running a plain statement, so one query writes the statements.
+_PREPARED = "FROM pg_catalog.pg_prepared_statements WHERE from_sql"
+_DEALLOCATIONS = "string_agg('DEALLOCATE '||quote_ident(name),';')"
+_RESET_ALL = "RESET ALL;SET LOCAL exit_on_error=on"
+# Tracked parameters that many clients set get their values back, or PgBouncer would need a further round trip before each transaction.
+_KEPT = ("application_name", "IntervalStyle", "TimeZone", CUSTOM_SETTINGS, "scalableapp.logged", "scalableapp.look_after")
+# Before 18, PostgreSQL does not report `search_path`, and PgBouncer would go on believing that a connection has the one of a client's
+# startup message. There, each reset closes a connection whose path it has changed.
+_SEARCH_PATH = f"""CASE WHEN {REPORTS_SEARCH_PATH}
+    THEN format('SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))
+    ELSE format('DO %L', format('BEGIN ASSERT current_setting(''search_path'') = %L, ''{LOG_PREFIX}SET search_path''; END',
+                                current_setting('search_path'))) END"""
+_STATEMENTS = f"""format('%s;{_RESET_ALL};{"".join(f"SET {name}=%L;" for name in _KEPT)}%s', {_DEALLOCATIONS},
+    {", ".join(f"coalesce(current_setting('{name}', true), '')" for name in _KEPT)}, {_SEARCH_PATH})"""
 
 # Logs each kind of state once for each server connection. PostgreSQL lists neither the role nor custom settings in pg_settings.
 _LOOK = f"""DO $$DECLARE
@@ -26,14 +36,14 @@ BEGIN
         date_part('epoch', clock_timestamp()) - {SAVED_SECONDS}) + {SECONDS_PER_LOOK})::text, false);
     FOR state IN
         SELECT 'SET ' || name FROM pg_settings
-            WHERE source = 'session' AND setting <> reset_val AND name <> ALL ({_array(TRACKED + UNREPORTED)})
+            WHERE source = 'session' AND setting <> reset_val AND name <> ALL ('{{{",".join(TRACKED + UNREPORTED)}}}')
         UNION SELECT 'SET role' WHERE current_setting('role') <> set_config('role', NULL, false)
         UNION SELECT 'SET ' || key FROM json_each_text(nullif(current_setting('{CUSTOM_SETTINGS}', true), '')::json)
             WHERE hashtext(coalesce(current_setting(key, true), ''))::text <> value
         UNION SELECT 'LISTEN' FROM pg_listening_channels()
         UNION SELECT 'advisory locks' FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()
         UNION SELECT 'cursors WITH HOLD' FROM pg_cursors WHERE is_holdable
-        UNION SELECT 'PREPARE' FROM pg_prepared_statements WHERE from_sql
+        UNION SELECT 'PREPARE' {_PREPARED}
         UNION SELECT 'temporary tables' FROM pg_class WHERE pg_my_temp_schema() <> 0 AND relnamespace = pg_my_temp_schema()
         EXCEPT SELECT unnest(known)
     LOOP
@@ -41,37 +51,22 @@ BEGIN
         known := known || state;
         PERFORM set_config('scalableapp.logged', array_to_string(known, ','), false);
     END LOOP;
+    EXECUTE (SELECT {_STATEMENTS} {_PREPARED});
 END$$"""
+_WRITER = f"""SELECT CASE WHEN nullif(current_setting('scalableapp.look_after', true), '')::float8 > date_part('epoch', now())
+    THEN {_STATEMENTS} ELSE current_setting('scalableapp.look') END {_PREPARED}"""
+ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _LOOK))]
 
-# Tracked parameters get their values back, or PgBouncer would need a further round trip before most transactions.
-_KEPT = (*TRACKED, CUSTOM_SETTINGS, "scalableapp.logged", "scalableapp.look_after")
-_RESET_SETTINGS = f"""DO $$DECLARE kept text[]; BEGIN
-    IF (nullif(current_setting('scalableapp.look_after', true), '')::float8 > date_part('epoch', clock_timestamp())) IS NOT TRUE THEN
-        EXECUTE current_setting('scalableapp.look');
-    END IF;
-    kept := ARRAY[{",".join(f"current_setting('{name}', true)" for name in _KEPT)}];
-    RESET ALL;
-    SET LOCAL exit_on_error = on;
-    PERFORM set_config(name, value, false) FROM unnest({_array(_KEPT)}, kept) AS pairs (name, value)
-        WHERE value <> current_setting(name, true) AND (name <> 'search_path' OR {REPORTS_SEARCH_PATH});
-END$$"""
-
-ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _RESET_SETTINGS), ("look", _LOOK))]
-
-
-def _query(settings: str, statements: str, assertion: str) -> str:
-    """Before 18, PostgreSQL does not report `search_path`. PgBouncer would then go on believing that the connection has the one of a
-    client's startup message, so a connection whose path the reset has changed is closed."""
-    return ("SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');n text;BEGIN "
-            f"{settings};SET LOCAL exit_on_error=on;RESET ROLE;EXECUTE'CLOSE ALL';UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;"
-            f"PERFORM pg_advisory_unlock_all();{statements};ASSERT p=current_setting('search_path'){assertion};END$$")
-
+# For a primary that has not stored those settings, as in another region that still runs 0.8. It reports nothing.
+_PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L)::int',{_DEALLOCATIONS},"
+                 "current_setting('search_path'))FROM pg_prepared_statements WHERE from_sql")
+_REST = "RESET ROLE;CLOSE ALL;UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;SELECT pg_advisory_unlock_all()"
 
 # By mode. Any simple query also drops the unnamed statement, which PgBouncer does not track. In `Transaction` mode, the named statements
 # of the protocol stay, because PgBouncer shares them between its clients.
 QUERIES = {
-    "Session": _query("RESET ALL", "DEALLOCATE ALL", f" OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path'"),
-    "Transaction": _query(
-        "EXECUTE coalesce(current_setting('scalableapp.reset',true),'RESET ALL')",
-        "FOR n IN SELECT name FROM pg_prepared_statements WHERE from_sql LOOP EXECUTE'DEALLOCATE '||quote_ident(n);END LOOP",
-        f",'{LOG_PREFIX}SET search_path'")}
+    "Session": f"SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');BEGIN {_RESET_ALL};"
+               f"ASSERT p=current_setting('search_path') OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path';"
+               f"END$$;DEALLOCATE ALL;{_REST}",
+    "Transaction": "SET LOCAL exit_on_error=on;DO $$DECLARE q text;BEGIN "
+                   f"EXECUTE coalesce(current_setting('scalableapp.reset',true),$q${_PLAIN_WRITER}$q$)INTO q;EXECUTE q;END$$;{_REST}"}
