@@ -26,8 +26,10 @@ std::string memoryOf(const api::Resources& given) {
     return kDefaultMemory;
 }
 
+// Small messages take several times their size in the WAL in memory. With a larger share, a backlog
+// of them sets off the memory alarm long before QueueAlmostFull warns.
 int64_t walBytes(const api::Resources& given) {
-    return brokerMemoryMiB(given) * 1024 * 1024 / 8;
+    return brokerMemoryMiB(given) * 1024 * 1024 / 32;
 }
 
 // Half of the memory, but a small broker needs more than that when it is idle.
