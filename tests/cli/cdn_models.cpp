@@ -7,15 +7,28 @@
 #include <regex>
 #include <sstream>
 
+#include "base/lower_case.h"
+
 namespace cdn_test {
 namespace {
 
 using base::Json;
 
+// std::regex has no atomic groups. They change only the time that a match takes.
+bool matchesPattern(const std::string& path, const std::string& pattern) {
+    return std::regex_search(path,
+                             std::regex(std::regex_replace(pattern, std::regex("\\(\\?>"), "(?:")));
+}
+
+// Whether a header's name is among the quoted names of an exported list.
+bool isListed(const std::string& header, const std::string& list) {
+    return list.contains("\"" + base::lowerCase(header) + "\"");
+}
+
 bool hasPath(const Request& request, const std::string& glob) {
     api::CdnPath path;
     path.match = glob;
-    return std::regex_match(request.path, std::regex(path.pattern()));
+    return matchesPattern(request.path, path.pattern());
 }
 
 std::string sent(const Request& request, const std::string& header) {
@@ -85,6 +98,11 @@ bool holds(std::string condition, const Request& request, const Answer& answer) 
     if (condition == "any(http.response.headers[\"set-cookie\"][*] ne \"\")") {
         return answer.setsCookie;
     }
+    if (condition.starts_with("(http.request.headers.truncated or not "
+                              "all(lower(http.request.headers.names[*])[*] in {")) {
+        return !std::ranges::all_of(
+            request.headers, [&](const auto& header) { return isListed(header.first, condition); });
+    }
     if (condition == "http.cookie eq \"\"") {
         return sent(request, "Cookie").empty();
     }
@@ -142,12 +160,13 @@ class Vcl {
     }
 
     const std::string& hash() const { return hash_; }
+    const Request& request() const { return request_; }
 
   private:
     bool test(const std::string& condition) const {
         std::smatch found;
         if (std::regex_match(condition, found, std::regex("req.url.path ~ \"(.*)\""))) {
-            return std::regex_search(request_.path, std::regex(found[1].str()));
+            return matchesPattern(request_.path, found[1].str());
         }
         if (std::regex_match(condition, found, std::regex("req.http.([A-Za-z-]+)"))) {
             return !sent(request_, found[1]).empty();
@@ -174,8 +193,9 @@ class Vcl {
                 names.push_back(at->str(1));
             }
             request_.query = picked(request_.query, names);
-        } else if (line == "unset req.http.Cookie;") {
-            request_.headers.erase("Cookie");
+        } else if (line.starts_with("header.filter_except(req, ")) {
+            std::erase_if(request_.headers,
+                          [&](const auto& header) { return !isListed(header.first, line); });
         } else {
             EXPECT_TRUE(line.starts_with("#FASTLY ") || line.starts_with("set req.backend = "))
                 << "not known: " << line;
@@ -241,7 +261,7 @@ int64_t cloudflareSeconds(const Json& ruleset, const Json& answerRules, const Re
             if (change["operation"] == "remove") {
                 directives.erase(directive);
             } else {
-                directives[directive] = change["value"].get<int64_t>();
+                directives[directive] = change.value("value", int64_t{0});
             }
         }
     }
@@ -286,6 +306,12 @@ Key fastlyKey(const std::string& vcl, const Request& request) {
     }
     EXPECT_EQ(program.run("vcl_hash"), "hash");
     return program.hash();
+}
+
+Request fastlyFetch(const std::string& vcl, const Request& request) {
+    Vcl program(vcl, request);
+    program.run("vcl_recv");
+    return program.request();
 }
 
 // Routes are in the order of their priorities; the URL map is the last document.

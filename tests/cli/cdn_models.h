@@ -42,6 +42,9 @@ Key cloudFrontKey(const base::Json& config, const Request& request);
 Key fastlyKey(const std::string& vcl, const Request& request);
 Key googleCloudKey(const std::vector<base::Json>& documents, const Request& request);
 
+// The request that Fastly sends to the origin.
+Request fastlyFetch(const std::string& vcl, const Request& request);
+
 // For how long Cloudflare keeps an answer. `answerRules`: null where they are not applied.
 int64_t cloudflareSeconds(const base::Json& ruleset, const base::Json& answerRules,
                           const Request& request, const Answer& answer);

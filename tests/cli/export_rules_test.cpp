@@ -183,6 +183,37 @@ TEST(ExportedRules, CloudflareKeepsWhatIsForAllAndNothingElse) {
         << "the origin's word, until the second ruleset is there";
 }
 
+TEST(ExportedRules, StoreNoResponseThatWasFetchedWithCredentials) {
+    const auto app = appWithPaths(R"(
+      - {match: "/*/*/*.jpg", ttlSeconds: 60, cacheKey: {headers: [X-Tenant]}}
+      - {match: "/fixed/*", ttlSeconds: 60, cacheKey: {headers: [X-Tenant]}}
+      - {match: "/*", ttlFromOrigin: true, cacheKey: {headers: [X-Tenant]}}
+)");
+    const auto rules = cli::cloudflareRules(app, kEdgeNames);
+    const auto answerRules = cli::cloudflareAnswerRules(app, kEdgeNames);
+    const Answer shared{.cacheControl = "max-age=60"};
+    for (const char* path : {"/a/b/c.jpg", "/fixed/me", "/me"}) {
+        const Request plain{path, "", {{"X-Tenant", "t1"}, {"User-Agent", "Mozilla/5.0"}}};
+        EXPECT_EQ(cdn_test::cloudflareSeconds(rules, answerRules, plain, shared), 60) << path;
+        for (const char* credential : {"Cookie", "X-Api-Key"}) {
+            auto personal = plain;
+            personal.headers[credential] = "alice";
+            EXPECT_EQ(cdn_test::cloudflareSeconds(rules, answerRules, personal, shared), 0) << path;
+            EXPECT_EQ(cdn_test::fastlyFetch(cli::fastlyVcl(app, kEdgeNames), personal).headers,
+                      plain.headers)
+                << path;
+        }
+    }
+    const auto cloudFront = cli::cloudFrontConfig(app, kEdgeNames);
+    for (const auto& behaviour : base::arrayAt(cloudFront, "/CacheBehaviors/Items")) {
+        EXPECT_EQ(behaviour["ForwardedValues"]["Headers"]["Items"],
+                  base::Json::array({"Host", "Authorization", "X-Tenant"}));
+    }
+    EXPECT_THAT(base::Json(cli::googleCloudConfig(app, kEdgeNames)).dump(),
+                testing::AllOf(testing::HasSubstr("USE_ORIGIN_HEADERS"),
+                               testing::Not(testing::HasSubstr("CACHE_ALL"))));
+}
+
 TEST(ExportedRules, CloudFrontLetsThroughWhatTheOriginNeeds) {
     auto app = appWithPaths(R"(
       - {match: "/account*", ttlSeconds: 0}

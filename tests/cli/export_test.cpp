@@ -136,7 +136,7 @@ TEST(ExportFeatures, AreExpressedOrNamed) {
     const std::vector<std::vector<std::string>> expected{
         {"\"MaxTTL\": 31536000", "\"Compress\": true", "bypassCookies: "},
         {"bypass_by_default", "compress: ", R"(not http.cookie contains \"session=\")"},
-        {"beresp.http.Expires", "compress: ", "req.http.Cookie ~ \"(^|[;, ])(session) *=\""},
+        {"beresp.http.Expires", "compress: ", "req.http.Cookie ~ \"(^|[;, ])(session *=)\""},
         {"USE_ORIGIN_HEADERS", "compressionMode", "bypassCookies: "}};
     for (size_t i = 0; i < expected.size(); ++i) {
         const auto exported = cli::exportCdn(shop, shop.cdn->providers[i], kNames);
@@ -208,7 +208,7 @@ TEST(Export, SaysWhatAProviderCannotExpress) {
                 Contains(HasSubstr("staleIfErrorSeconds")));
     auto google = cli::exportCdn(shop, shop.cdn->providers[3], kNames).notes;
     EXPECT_THAT(google, Contains(HasSubstr("no rule for /a.*/b: a later path that matches")));
-    EXPECT_THAT(google, Contains(HasSubstr("ttlSeconds: for static types")));
+    EXPECT_THAT(google, Contains(HasSubstr("cached only for as long as the origin")));
     auto authorization = Contains(HasSubstr("cacheKey Authorization"));
     EXPECT_THAT(cli::exportCdn(shop, shop.cdn->providers[2], kNames).notes, Not(authorization));
     shop.cdn->paths[0].cacheKey.headers = {"authorization"};

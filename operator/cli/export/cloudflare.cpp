@@ -86,6 +86,21 @@ std::string answerExpressionOf(const api::Cdn& cdn, const api::CdnPath& path,
            codes + "}";
 }
 
+// Matches a request with a header that may be a credential.
+std::string personalExpressionOf(const api::Cdn& cdn, const api::CdnPath& path,
+                                 const std::string& host) {
+    std::string names;
+    for (const auto& name : sharedRequestHeaders(
+             path.cacheKey, {"cdn-loop", "cf-connecting-ip", "cf-ipcountry", "cf-ray", "cf-visitor",
+                             "connection", "te", "x-forwarded-proto"})) {
+        names += (names.empty() ? "\"" : " \"") + name + "\"";
+    }
+    return expressionOf(cdn, path, host) +
+           " and (http.request.headers.truncated or not "
+           "all(lower(http.request.headers.names[*])[*] in {" +
+           names + "}))";
+}
+
 // Visitors get the directives that the origin sent.
 Json forCloudflare(int64_t seconds) {
     return {{"operation", "set"}, {"value", seconds}, {"cloudflare_only", true}};
@@ -124,7 +139,13 @@ Json cloudflareAnswerRules(const api::ScalableApp& app, const ExportNames& names
     const auto& cdn = *app.cdn;
     auto rules = Json::array();
     for (const auto& path : cdn.paths) {
-        if (!keptForAll(path) || path.ttlFromOrigin) {
+        if (!keptForAll(path)) {
+            continue;
+        }
+        rules.push_back(ruleOf(path.match + ", with credentials",
+                               personalExpressionOf(cdn, path, names.host), "set_cache_control",
+                               {{"no-store", {{"operation", "set"}, {"cloudflare_only", true}}}}));
+        if (path.ttlFromOrigin) {
             continue;
         }
         Json found = lifetime(path.ttlSeconds);
@@ -147,8 +168,8 @@ std::vector<std::string> cloudflareNotes(const api::Cdn& cdn) {
          "second ruleset, which --answers prints; without it a response is cached as long as the "
          "origin's Cache-Control says, and not at all where it says nothing"},
         {kept > 0,
-         "Cookie: the origin sees it on every path; its response is then cached only where its "
-         "Cache-Control allows it"},
+         "credentials: the origin sees cookies and other headers on every path; the second ruleset "
+         "keeps the responses to such requests out of the cache"},
         {anyKept(cdn, [](const api::CdnPath& path) { return path.cacheKey.query.has_value(); }),
          kOriginSeesWholeQuery},
         {anyKept(cdn,
@@ -164,13 +185,12 @@ std::vector<std::string> cloudflareNotes(const api::Cdn& cdn) {
          "clientTTLSeconds 0: the origin's own Cache-Control counts"},
         {cdn.origins.size() > 1,
          "origins: need a load balancer with pools, which is not part of it"},
-        {2 * kept > kRulesOfFreePlan, "paths: more rules than the 10 that a Free plan takes"},
+        {3 * kept > kRulesOfFreePlan, "paths: more rules than the 10 that a Free plan takes"},
     });
     for (const auto& path : cdn.paths) {
         // Of a host name as long as names may be.
         if (keptForAll(path) &&
-            answerExpressionOf(cdn, path, std::string(253, 'x'), kFoundCodes).size() >
-                kLongestExpression) {
+            personalExpressionOf(cdn, path, std::string(253, 'x')).size() > kLongestExpression) {
             out.push_back("paths: Cloudflare refuses the rule for " + path.match +
                           ", which leaves out too many paths before it: name fewer");
         }

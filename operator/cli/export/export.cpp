@@ -4,7 +4,9 @@
 
 #include <algorithm>
 
+#include "base/lower_case.h"
 #include "cli/common/yaml.h"
+#include "plan/common/plain_headers.h"
 #include "plan/common/served_bucket.h"
 
 namespace cli {
@@ -70,6 +72,18 @@ Json headersBut(const api::CacheKey& key, std::initializer_list<const char*> oth
             })) {
             out.push_back(header);
         }
+    }
+    return out;
+}
+
+std::set<std::string> sharedRequestHeaders(const api::CacheKey& key,
+                                           std::initializer_list<const char*> ofProvider) {
+    std::set<std::string> out{"host", "if-modified-since", "if-none-match", "if-range", "origin",
+                              "range"};
+    out.insert(std::begin(plan::kPlainHeaders), std::end(plan::kPlainHeaders));
+    out.insert(ofProvider.begin(), ofProvider.end());
+    for (const auto& header : key.headers) {
+        out.insert(base::lowerCase(header));
     }
     return out;
 }

@@ -7,9 +7,10 @@
 //
 // Decisions:
 // - The first path that matches counts, as on our own edges, whatever order the provider has.
-// - Where a provider cannot tell whose an answer is, the origin's headers decide whether it is kept
-//   (CloudFront MinTTL 0, Cloudflare bypass_by_default, Google CACHE_ALL_STATIC). A path whose key
-//   it cannot make goes through whole.
+// - A stored response was fetched without credentials. CloudFront and Fastly withhold other headers
+//   from the origin, and Cloudflare stores no response to a request that had any. Google Cloud can do
+//   neither, so it stores only what the origin declares shared. A path whose key a provider cannot
+//   make goes through whole.
 // - A clause without a counterpart is named, never dropped in silence.
 // Thread safety: pure functions.
 #pragma once
@@ -17,6 +18,7 @@
 #include <functional>
 #include <initializer_list>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -64,6 +66,10 @@ bool anyKept(const api::Cdn& cdn, const std::function<bool(const api::CdnPath&)>
 bool anyKeyHas(const api::Cdn& cdn, const std::string& header);
 // Those of the key, but for some that the provider treats in its own way; in any letter case.
 base::Json headersBut(const api::CacheKey& key, std::initializer_list<const char*> others);
+// Returns the headers that a request may have if its response is stored: those of our edges, of the
+// key and of the provider, in lower case.
+std::set<std::string> sharedRequestHeaders(const api::CacheKey& key,
+                                           std::initializer_list<const char*> ofProvider);
 // Kept by a provider that cannot keep answers apart by cookie, which is all but Fastly: Cloudflare
 // and Google Cloud know cookies by name, and CloudFront gives those that an answer sets to others.
 bool keptForAll(const api::CdnPath& path);
@@ -79,8 +85,8 @@ inline constexpr const char* kNoKeyOfCookies =
 inline constexpr const char* kNoKeyOfAuthorization =
     "cacheKey Authorization: requests that have it still bypass the cache";
 inline constexpr const char* kOriginSeesNoCookie =
-    "Cookie: does not reach the origin on cached paths, so even private responses are those for an "
-    "anonymous client; name such a path with ttlSeconds 0";
+    "Cookie: does not reach the origin on cached paths, nor does an API key in another header, so "
+    "even private responses are those for an anonymous client; name such a path with ttlSeconds 0";
 inline constexpr const char* kOriginSeesWholeQuery =
     "cacheKey.query: the origin sees the other parameters too; a response that depends on one of "
     "them is cached for all clients";

@@ -70,10 +70,12 @@ std::string recvOf(const api::Cdn& cdn) {
             }
             out += ");\n";
         }
-        if (!path.cacheKey.hasHeader("Cookie")) {
-            out += "    unset req.http.Cookie;\n";
+        out += "    header.filter_except(req";
+        for (const auto& header :
+             sharedRequestHeaders(path.cacheKey, {"fastly-client-ip", "fastly-ssl"})) {
+            out += ", \"" + header + "\"";
         }
-        out += "    return(lookup);\n  }\n";
+        out += ");\n    return(lookup);\n  }\n";
     }
     return out + "  return(pass);\n}\n";
 }
@@ -82,7 +84,7 @@ std::string recvOf(const api::Cdn& cdn) {
 std::string hashOf(const api::Cdn& cdn) {
     std::string out =
         "sub vcl_hash {\n#FASTLY hash\n  set req.hash += req.url;\n"
-        "  set req.hash += req.http.host;\n";
+        "  set req.hash += req.http.host;\n  set req.hash += req.http.Origin;\n";
     if (anyKept(cdn, [](const api::CdnPath& path) { return !path.cacheKey.headers.empty(); })) {
         for (const auto& path : cdn.paths) {
             out += "  if (req.url.path ~ \"" + path.pattern() + "\") {\n";

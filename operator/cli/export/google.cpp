@@ -9,7 +9,6 @@ using base::Json;
 
 // What the API allows.
 constexpr int64_t kLongestStale = 604800;
-constexpr int64_t kLongestNegative = 1800;
 
 bool isWhole(const std::string& match) {
     return match.find('*') == std::string::npos;
@@ -61,26 +60,13 @@ Json backend(const std::string& name) {
 Json keptBackend(const std::string& name, const api::Cdn& cdn, size_t index) {
     Json out = backend(name);
     const auto& path = cdn.paths[index];
-    int64_t negative = path.ttlFromOrigin ? 0 : std::min(path.negativeTTLSeconds, kLongestNegative);
-    Json policy{{"cacheMode", "CACHE_ALL_STATIC"},
-                {"defaultTtl", path.ttlSeconds},
-                {"maxTtl", path.ttlSeconds},
-                {"clientTtl", std::min(path.clientTTLSeconds, path.ttlSeconds)},
-                {"negativeCaching", negative > 0},
+    // Any other mode would store a response that the origin made for one visitor's credentials.
+    Json policy{{"cacheMode", "USE_ORIGIN_HEADERS"},
+                {"negativeCaching", false},
                 {"serveWhileStale", std::min(cdn.staleIfErrorSeconds, kLongestStale)},
                 {"requestCoalescing", true},
                 {"bypassCacheOnRequestHeaders", Json::array({{{"headerName", "Authorization"}}})},
                 {"cacheKeyPolicy", keyPolicy(keyOfRule(cdn.paths, index))}};
-    if (negative > 0) {
-        policy["negativeCachingPolicy"] =
-            Json::array({{{"code", 404}, {"ttl", negative}}, {{"code", 410}, {"ttl", negative}}});
-    }
-    if (path.ttlFromOrigin) {
-        policy["cacheMode"] = "USE_ORIGIN_HEADERS";
-        for (const char* refusedInThatMode : {"defaultTtl", "maxTtl", "clientTtl"}) {
-            policy.erase(refusedInThatMode);
-        }
-    }
     if (path.compress) {
         out["compressionMode"] = "AUTOMATIC";
     }
@@ -140,18 +126,13 @@ std::vector<std::string> googleCloudNotes(const api::Cdn& cdn) {
     }
     for (auto& note : applying({
              {true,
-              "ttlSeconds: for static types (images, media, CSS, JavaScript); HTML, JSON and the "
-              "like are cached where the origin's Cache-Control says so"},
+              "ttlSeconds, clientTTLSeconds, negativeTTLSeconds: a response is cached only for as "
+              "long as the origin's Cache-Control says"},
              {true,
               "staleWhileRevalidateSeconds: the same as staleIfErrorSeconds (7 days at most)"},
-             {anyKept(cdn,
-                      [](const api::CdnPath& path) {
-                          return path.negativeTTLSeconds > kLongestNegative;
-                      }),
-              "negativeTTLSeconds: 1800 at most"},
              {anyKept(cdn, keptWithoutCookieRules),
-              "Cookie: the origin sees it on every path; an answer that depends on it has to say "
-              "private"},
+              "credentials: the origin sees cookies and other headers on every path; a response "
+              "that depends on them must not say public or max-age without private"},
              {anyKept(cdn,
                       [](const api::CdnPath& path) { return path.cacheKey.query.has_value(); }),
               kOriginSeesWholeQuery},
