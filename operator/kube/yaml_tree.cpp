@@ -104,7 +104,7 @@ int lineOfOffset(std::string_view text, size_t offset) {
 // npos. yaml-cpp stores all tokens between two brackets before it reports the first, so the limit on
 // values would come too late.
 size_t excessPunctuation(std::string_view text) {
-    constexpr size_t kMost = 250'000;
+    constexpr size_t kMost = 100'000;
     std::array<bool, 256> counts{};
     for (const char c : std::string_view("[]{},:-?&*!#|>%'\"\n")) {
         counts[static_cast<unsigned char>(c)] = true;
@@ -171,6 +171,9 @@ class YamlEvents : public YAML::EventHandler {
         if (mark.pos == documentStart_) {
             throw TreeRefusal(mark.line + 1, "not valid YAML: a comma outside of brackets");
         }
+        if (++documents_ > 5000) {
+            throw TreeRefusal(mark.line + 1, "the file has more than 5000 documents: split it");
+        }
         documentStart_ = mark.pos;
         anchors_.clear();
     }
@@ -222,6 +225,7 @@ class YamlEvents : public YAML::EventHandler {
     TreeBuilder& builder_;
     std::map<YAML::anchor_t, size_t> anchors_;
     std::optional<int> documentStart_;
+    int documents_ = 0;
 };
 
 // yaml-cpp refuses some JSON, such as escaped surrogate pairs.
@@ -287,10 +291,15 @@ YamlTree treeOfText(const std::string& text) {
             return std::move(*tree);
         }
     }
+    // yaml-cpp reads only a few megabytes a second.
+    if (constexpr size_t kMostBytes = size_t{2} << 20U; text.size() > kMostBytes) {
+        throw TreeRefusal(lineOfOffset(text, kMostBytes),
+                          "the YAML is larger than 2 MiB: split it");
+    }
     if (const size_t at = excessPunctuation(text); at != std::string::npos) {
         throw TreeRefusal(
             lineOfOffset(text, at),
-            "the file has more than 250000 line breaks and punctuation marks: split it");
+            "the file has more than 100000 line breaks and punctuation marks: split it");
     }
     TreeBuilder builder;
     YamlEvents events(builder);

@@ -67,6 +67,9 @@ TEST(YamlReader, RefusesEveryTextWithoutABoundWithItsLineAndCause) {
              {"depth by aliases", chain("x", "[[[[[[[[[[@]]]]]]]]]]", 12), deep},
              {"open brackets", repeated("[", 1'000'000), marks},
              {"values in JSON", "{\"a\": [" + repeated("0,", 300'000) + "0]}", values},
+             {"documents", repeated("--- a\n", 6000), "line 5001: the file has more than 5000"},
+             {"size of YAML", repeated(megabyte + "\n", 2),
+              "line 2: the YAML is larger than 2 MiB"},
              {"size", repeated(megabyte + "\n", 4), "line 4: the file is larger than 4 MiB"}}) {
         const auto documents = kube::parseYaml(text);
         ASSERT_FALSE(documents) << name;
