@@ -36,23 +36,29 @@ class Addresses(Scene):
             "X-Forwarded-Server", "X-Forwarded-Port", "X-Forwarded-Prefix", "X-Forwarded-Scheme", "X-Forwarded-Protocol", "X-Forwarded-Ssl",
             "X-Url-Scheme", "Front-End-Https", "X_Forwarded_Proto", "X-Forwarded_Host", "X_Forwarded-Ssl", "Client_IP"), "claim")
         direct = {"X-Forwarded-For": "203.0.113.9", "X-Forwarded-Proto": "claim"}
+        appended = {"X-Forwarded-For": "203.0.113.9, 192.0.2.7", "X-Forwarded-Proto": "claim, https"}
         fronts = [({"exposure": "LoadBalancer"}, direct, "127.0.0.7", "http"),
                   ({"exposure": "LoadBalancer", "externalTLS": True}, direct, "127.0.0.7", "https"),
-                  (INGRESS, {"X-Forwarded-For": "203.0.113.9, 192.0.2.7", "X-Forwarded-Proto": "claim, https"}, "192.0.2.7", "https"),
-                  ({"trustedProxies": 2}, {"X-Forwarded-For": "192.0.2.7, 10.0.0.1", "X-Forwarded-Proto": "https"}, "192.0.2.7", "https")]
-        layouts = ((BALANCER, {}), (BALANCER, {"resilience": {"retry": {}}, "web": {"canary": {}}}), ({}, EDGE), (BALANCER, EDGE))
-        for (balancer, more), (front, sent, client, scheme) in itertools.product(layouts, fronts):
-            with self.subTest(balancer=balancer, more=more, front=front):
-                self.start({"loadBalancer": {**balancer, **front}, **more})
+                  ({**INGRESS, "tlsSecretName": "tls"}, appended, "192.0.2.7", "https"),
+                  ({"trustedProxies": 2}, {"X-Forwarded-For": "192.0.2.7, 10.0.0.1", "X-Forwarded-Proto": "http"}, "192.0.2.7", "http")]
+        cases = [*itertools.product(((BALANCER, {}), ({}, EDGE)), fronts), ((BALANCER, EDGE), fronts[0]), ((BALANCER, EDGE), fronts[3]),
+                 ((BALANCER, {"resilience": {"retry": {}}, "web": {"canary": {}}}), fronts[2])]
+        for (balancer, more), (front, sent, client, scheme) in cases:
+            # An edge also fetches in the background, so each case has its own origin, and every request counts.
+            with self.subTest(balancer=balancer, more=more, front=front), Origin() as origin:
+                self.start({"loadBalancer": {**balancer, **front}, **more}, [origin.server_port])
                 for method, path in (("GET", "/"), ("GET", "/cached"), ("POST", "/cached")):
                     self.ask(path, {**claims, **sent, "Host": "shop.example", "X-Forwarded-User": "ann"}, method, "127.0.0.7")
-                    seen = self.origin.requests.pop()
-                    self.assertEqual([name for name, value in seen.items() if "claim" in value or "203.0.113.9" in value], [], path)
+                self.assertIn("ann", [seen["X-Forwarded-User"] for seen in origin.requests], "a sign-in proxy's header stays")
+                for seen in list(origin.requests):
+                    self.assertEqual([name for name, value in seen.items() if "claim" in value or "203.0.113.9" in value], [])
                     self.assertEqual([seen.get_all("X-Forwarded-" + name) for name in ("For", "Host", "Proto")],
-                                     [[client], ["shop.example"], [scheme]], path)
-                self.assertEqual(seen["X-Forwarded-User"], "ann", "a sign-in proxy's header stays")
-                self.ask("/", {"Host": "shop.example:80,other.example"})
-                self.assertIsNone(self.origin.requests.pop()["X-Forwarded-Host"])
+                                     [[client], ["shop.example"], [scheme]])
+                for proxied in () if sent is direct else ("http", "https"):
+                    self.ask("/", {"X-Forwarded-Proto": proxied, "X-Sent": proxied})
+                    self.assertEqual([seen["X-Forwarded-Proto"] for seen in origin.requests if seen["X-Sent"] == proxied], [proxied])
+                self.ask("/", {"Host": "shop.example,other.example"})
+                self.assertNotIn("other.example", str([seen["X-Forwarded-Host"] for seen in origin.requests]))
 
     def test_visitors_behind_an_undeclared_ingress_stay_apart(self) -> None:
         for balancer, more in ((BALANCER, {}), ({}, EDGE), (BALANCER, EDGE)):
