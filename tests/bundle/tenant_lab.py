@@ -6,6 +6,7 @@ import itertools
 import json
 import os
 import shutil
+import subprocess
 from collections.abc import Iterator
 from typing import Any
 
@@ -49,6 +50,7 @@ class Destination:
     server: Pod
     address: dict[str, str]
     left_out: list[str] = dataclasses.field(default_factory=list)  # what the path says that it does not carry
+    console: dict[str, str] | None = None  # the address of PgBouncer's
 
 
 def directly(server: Pod, database: str = "app", user: str = "app") -> Destination:
@@ -62,6 +64,14 @@ def planned_pooler(pooler: dict[str, Any]) -> Any:
                 "spec": {"web": {"image": "shop:1"}, "database": {"pooler": pooler}}}
     template = json.loads(sh(os.environ["PLANNED"], input=json.dumps(manifest)))["Deployment/shop-pooler"]["spec"]["template"]
     return json.loads(template["metadata"]["annotations"]["scalableapp.dev/settings.json"])
+
+
+def start_pooler(pod: Pod, pooler: dict[str, Any]) -> "subprocess.Popen[bytes]":
+    on_loopback = {"writeHost": "pg", "readHost": "pg", "secondHost": None, "peersHost": None, "hasSigner": False}
+    pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
+    process = pod.start(*pod.module("pooler.main", planned_pooler(pooler) | on_loopback))
+    eventually("the pooler is ready", lambda: get(pod.address, "/ready") == {})
+    return process
 
 
 class TenantLab(VolumeBackups):
@@ -82,7 +92,7 @@ class TenantLab(VolumeBackups):
 
     def play(self, steps: list[Step], at: Destination, keeps: list[str] | None = None) -> list[str]:
         wish = {"steps": [dataclasses.asdict(one) for one in steps], "address": at.address, "keeps": keeps,
-                "observer": directly(at.server, "postgres", "postgres").address}
+                "observer": directly(at.server, "postgres", "postgres").address, "console": at.console}
         return list(json.loads(sh(self.python, "-I", self._player, input=json.dumps(wish), timeout=90, **self.plain.options())))
 
     def install(self, server: Pod, application: Application) -> Destination:
@@ -132,13 +142,11 @@ class TenantLab(VolumeBackups):
     def pooled(self, application: Application, **pooler: Any) -> Iterator[Destination]:
         self.install(self.primary, application)
         self.primary.evaluate(FOLLOW_LOGINS)
-        on_loopback = {"writeHost": "pg", "readHost": "pg", "secondHost": None, "peersHost": None, "hasSigner": False}
         with self.temporary_pod() as pod:
-            pod.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
-            process = pod.start(*pod.module("pooler.main", planned_pooler(pooler) | on_loopback))
+            process = start_pooler(pod, pooler)
             try:
-                eventually("the pooler is ready", lambda: get(pod.address, "/ready") == {})
-                yield Destination(self.primary, {"host": pod.address, "dbname": "app", "user": "app", "password": "of-clients"})
+                yield Destination(self.primary, {"host": pod.address, "dbname": "app", "user": "app", "password": "of-clients"},
+                                  console={"host": pod.path("work"), "dbname": "pgbouncer", "user": "pgbouncer"})
             finally:
                 self.end(process)
 

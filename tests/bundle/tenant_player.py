@@ -44,6 +44,12 @@ def leave(connection: Any, observer: Any) -> str:
     return "gone"
 
 
+def await_resets(console: Any) -> None:
+    """A notification during a reset may cost the next client its connection. tenant_listener_test.py has that case."""
+    while "'tested'" in answer_to(console, "SHOW SERVERS"):
+        time.sleep(0.005)
+
+
 def forget(cursor: Any, keeps: list[str]) -> None:
     cursor.execute("SELECT array_agg(current_setting(name)) FROM unnest(%s) AS name", (keeps,))
     values, = cursor.fetchone()
@@ -51,9 +57,10 @@ def forget(cursor: Any, keeps: list[str]) -> None:
     cursor.execute("SELECT set_config(name, value, false) FROM unnest(%s, %s) AS kept (name, value)", (keeps, values))
 
 
-def play(steps: list[dict[str, Any]], address: dict[str, str], observer: dict[str, str], keeps: list[str] | None) -> list[str]:
+def play(steps: list[dict[str, Any]], address: dict[str, str], observer: dict[str, str], console: dict[str, str] | None,
+         keeps: list[str] | None) -> list[str]:
     connections: dict[int, Any] = {}
-    answers, superuser = [], connect(observer)
+    answers, superuser, pooler = [], connect(observer), console and connect(console)
     for step in steps:
         if step["tenant"] not in connections:
             connections[step["tenant"]] = connect(address)
@@ -61,6 +68,8 @@ def play(steps: list[dict[str, Any]], address: dict[str, str], observer: dict[st
         if step["kind"] == "leave":
             answers.append(leave(connections.pop(step["tenant"]), superuser))
             continue
+        if step["kind"] == "notify" and pooler:
+            await_resets(pooler)
         answer = answer_to(connection, step["text"])
         if step["kind"] == "notifications":
             answer += str([one.channel for one in connection.notifies])

@@ -18,6 +18,7 @@ MARK = re.compile(r"(?:tenant|7700)(\d)")
 class Kind(enum.StrEnum):
     QUERY = "query"
     CONTENDED = "contended"  # the answer depends on the other clients' sessions
+    NOTIFY = "notify"
     NOTIFICATIONS = "notifications"  # answers with those that have arrived
     LEAVE = "leave"  # disconnects
 
@@ -102,7 +103,8 @@ class Client:
                 self._transaction(), [self._begin() + self._steps(dice.choice(self._writes), "ROLLBACK")],
                 [self._steps(dice.choice((state.end, state.end, "DISCARD ALL")))],
                 [self._steps(f"SELECT pg_{dice.choice(('try_advisory_lock', 'advisory_unlock'))}(1)", kind=Kind.CONTENDED)],
-                [self._steps(f"NOTIFY tenant{dice.choice(TENANTS)}")], [self._steps("SELECT", kind=Kind.NOTIFICATIONS)],
+                [self._steps(f"NOTIFY tenant{dice.choice(TENANTS)}", kind=Kind.NOTIFY)],
+                [self._steps("SELECT", kind=Kind.NOTIFICATIONS)],
                 [self._steps("", kind=Kind.LEAVE)]), weights=(25, 30, 12, 10, 5, 4, 4, 4, 4, 1))[0]
 
 
