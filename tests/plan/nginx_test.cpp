@@ -503,8 +503,9 @@ TEST_F(Edge, APrivateAnswerIsOneWhicheverLineSaysSo) {
     web.headers = {{"Cache-Control", "max-age=600"}, {"Cache-Control", "private"}};
     EdgeProcess edge(edgeModel(), web.port());
     for (int i = 0; i < 3; ++i) {
-        auto answer = edge.get("/static/a");
-        EXPECT_NE(cache(answer), "HIT") << i;
+        const auto path = "/static/" + std::to_string(i);
+        auto answer = edge.get(path);
+        EXPECT_NE(cache(edge.get(path)), "HIT") << i;
         EXPECT_EQ(answer.header("Cache-Control"), "max-age=600, private")
             << "nor does anybody behind the edge keep it";
     }

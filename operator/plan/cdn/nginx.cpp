@@ -60,6 +60,7 @@ std::string visitorMaps(const NginxModel& model) {
                   {{"trustedHops", proxies == 0 ? "" : "$http_x_forwarded_for"},
                    {"claimed", model.trustedProxies ? "" : "$http_x_forwarded_for, "},
                    {"later", number(std::max<int64_t>(0, proxies - 1))},
+                   {"ownScheme", ownScheme},
                    {"schemes", proxies == 0 ? ownScheme : "$http_x_forwarded_proto"}});
 }
 

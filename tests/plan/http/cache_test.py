@@ -158,7 +158,7 @@ class Passing(Cached):
         self.start_rule(ttlSeconds=600, edit=lambda text: text.replace(" 5s;", " 600s;").replace("$edge_host$edge_url", "$edge_url"))
         self.sends({"Vary": "*"})
         self.ask("/private")
-        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*")))
+        wait_for("the mark", lambda: list(self.proxy.folder.glob("tmp/unkept/url-*--*")))
         together = threading.Barrier(6, timeout=20)
         self.origin.respond = lambda request: (together.wait(), request.reply({"Vary": "*"}))
         self.assertEqual({one.status for one in self.ask_together("/private")}, {200})

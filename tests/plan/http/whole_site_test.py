@@ -49,7 +49,7 @@ class WholeSite(Scene):
     def await_refill(self, requests: int) -> None:
         """Waits until the origin has had that many requests, and the edge has stored a copy or marked a URL."""
         def has_result() -> bool:
-            return any(self.proxy.folder.glob("tmp/unkept/url-*")) or any(self.proxy.folder.glob("var/cache/edge/kept/*/*/" + "?" * 32))
+            return any(self.proxy.folder.glob("tmp/unkept/url-*--*")) or any(self.proxy.folder.glob("var/cache/edge/kept/*/*/" + "?" * 32))
 
         wait_for("the refill", lambda: len(self.origin.requests) >= requests and has_result())
 
