@@ -19,7 +19,8 @@ class SwapConfigMaps : public testing::Test {
         cluster_.answer(kShopPath, {{200, base::parseJson(R"({
             "apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
             "metadata": {"name": "shop", "namespace": "ns", "uid": "u", "resourceVersion": "1"},
-            "spec": {"database": {"backup": {}}, "cache": {}, "queue": {},
+            "spec": {"database": {"backup": {}}, "cache": {},
+                     "queue": {"queues": [{"name": "orders"}]},
                      "web": {"image": "shop:1", "envFrom": [{"configMapRef": {"name": "variables"}}],
                              "volumes": [{"name": "files", "mountPath": "/etc/shop",
                                           "configMap": {"name": "shop-files"}}]},

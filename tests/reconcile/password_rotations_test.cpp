@@ -107,11 +107,12 @@ TEST_F(RotatedPasswords, ComeBackOnlyInATierThatWasNeverRotated) {
 }
 
 TEST_F(RotatedPasswords, ThePodsShowARotationOfThePreviousRelease) {
-    const Json first = contentOf("shop-cache");
-    EXPECT_NE(generatedAgain("shop-cache", "shop-redis", {{plan::kSecretChangedAnnotation, "1"}}),
-              first);
-    world_.server->drop({"", "v1", "pods", "Pod", true}, {"ns", "shop-redis-0"});
-    EXPECT_NE(generatedAgain("shop-cache"), first) << "the record outlasts the pod";
+    const Json first = contentOf("shop-queue");
+    EXPECT_NE(
+        generatedAgain("shop-queue", "shop-rabbitmq", {{plan::kSecretChangedAnnotation, "1"}}),
+        first);
+    world_.server->drop({"", "v1", "pods", "Pod", true}, {"ns", "shop-rabbitmq-0"});
+    EXPECT_NE(generatedAgain("shop-queue"), first) << "the record outlasts the pod";
     EXPECT_FALSE(world_.server->find(kRecords, {"ns", "shop-database-rotated"}));
 }
 
