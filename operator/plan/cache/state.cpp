@@ -63,9 +63,6 @@ SetState stateOf(const ScalableApp& app, const CacheSet& set, const Observed& ob
     SetState out;
     out.ready = countAt(workload.deployment, "/status/readyReplicas");
     out.doing = unfinished(workload, set.replicas, out.ready, set.replicas);
-    if (out.doing.empty() && isGainingVolumes(set, observed)) {
-        out.doing = "RollingOut";
-    }
     out.cause = rootCause(workload);
     if (set.members == 1) {
         out.primary = out.ready > 0 ? memberName(set, 0) : "";
@@ -131,6 +128,11 @@ TierState cacheState(const ScalableApp& app, const Observed& observed) {
     for (const auto& asked : runningCacheSets(app, observed)) {
         auto set = scaleStep(asked, observed);
         auto now = stateOf(app, set, observed);
+        // A step may be complete while further ones are to come.
+        if (now.doing.empty() &&
+            (set.members != asked.members || isGainingVolumes(set, observed))) {
+            now.doing = "RollingOut";
+        }
         members += set.replicas;
         ready += now.ready;
         if (!now.primary.empty()) {

@@ -200,7 +200,10 @@ class Comparison {
             }
             return;
         }
-        bool current = hasAll(effective, limits) || !textAt(report, "/operator_policy").empty();
+        const bool keepsOldLimit =
+            effective->contains("max-length") && !limits.contains("max-length");
+        bool current = (hasAll(effective, limits) && !keepsOldLimit) ||
+                       !textAt(report, "/operator_policy").empty();
         if (policy != wanted.name || !current || !appliesItsDeliveryLimit(report)) {
             bool plain = hasAll(find(policies_, "/name", wanted.name), wanted.policy);
             out_.settings.push_back(put(pathOf("policies", wanted.name),

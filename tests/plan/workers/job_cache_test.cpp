@@ -6,6 +6,8 @@
 
 #include "plan/cache/sets.h"
 #include "plan/common/annotations.h"
+#include "plan/common/children.h"
+#include "plan/common/rollout.h"
 #include "plan/objects.h"
 #include "plan/safety_restart.h"
 #include "plan/simulation.h"
@@ -51,12 +53,11 @@ class JobCache : public testing::Test {
 
     // Also checks that a member goes only while another one has the data, or it has a volume.
     bool step() {
-        const auto members = cluster_.available("cache");
+        const auto members = plan::readyPodsOf(plan::childrenOf(cluster_.seen, "cache")).size();
         const bool hadVolume = cluster_.has("Pod", "shop-redis-0") && !firstHasEmptyDir();
         const auto before = safetyReason();
         cluster_.pass(std::chrono::seconds(1));
         const bool changed = cluster_.step();
-        plan_test::remember(cluster_.app, cluster_.last);
         for (const auto& removal : cluster_.last.removals) {
             if (removal.kind == "Pod" || removal.kind == "StatefulSet") {
                 EXPECT_TRUE(members > 1 || hadVolume) << removal.name;
@@ -215,7 +216,7 @@ TEST_F(JobCache, OtherCachesOf08DoNotRestart) {
 std::vector<std::string> flushedAfterForcedFailover(const std::string& spec) {
     plan_test::Simulation cluster(plan_test::app(R"({"image":"shop:1"})", spec));
     cluster.settle();
-    plan_test::remember(cluster.app, cluster.last);
+    cluster.app.remember(cluster.last.status);
     cluster.app.remembered.region.forcedTerm = 2;
     for (const auto& poll : plan::pollsOf(cluster.app, cluster.seen)) {
         if (poll.body.starts_with("GET ")) {
