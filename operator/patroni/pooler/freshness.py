@@ -37,6 +37,7 @@ class Freshness:
         self._settings: dict[str, Any] = {}  # the last answers, by database
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
+        self._uncompared: set[str] = set()  # since their last RECONNECT
         self._jdbc = jdbc.Clients(ask)
         self._defaults = defaults.Defaults(ask, keeps_sessions)
 
@@ -53,8 +54,12 @@ class Freshness:
         by_address = collections.defaultdict(set)
         for server in servers:
             by_address[server["addr"]].add(server["database"])
-        # The settings of all databases are in one catalog.
+        # Only pools that have a server connection again, because a query would take the last slot of a full database.
+        renewed = self._uncompared & {server["database"] for server in servers}
+        self._uncompared -= set(filter(self._defaults.compare, renewed))
+        self._defaults.disconnect_outdated()
         sessions = self._defaults.sessions()
+        # The settings of all databases are in one catalog.
         settings = {address: pool.submit(ask, min(names), SETTINGS) for address, names in by_address.items()}
         of_jdbc = self._jdbc.databases_in_use()
         prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
@@ -68,22 +73,22 @@ class Freshness:
             del self._repeat_at[name]
             self._reconnect(name, is_repetition=True)
         self._jdbc.disconnect_outdated()
-        self._defaults.disconnect_outdated()
 
     def _follow_settings(self, answers: dict[str, Any], sessions: set[int]) -> None:
         """answers: by database. One that had no server connection at the time of a change is renewed when it has one again."""
         changed = {name: answer for name, answer in answers.items() if answer and answer != self._settings.get(name)}
-        if not changed and not self._repeat_at and all(answers.values()):
+        if not changed and not self._repeat_at and not self._uncompared and all(answers.values()):
             self._defaults.note_unchanged(sessions)
         self._settings.update(changed)
         for name in changed:
             self._reconnect(name)
 
     def _reconnect(self, database: str, is_repetition: bool = False) -> None:
-        if not (self._defaults.note_first(database) and self._holds.reconnect(database, ANSWER_SECONDS)
-                and self._defaults.compare(database)):
+        if not (self._defaults.note_first(database) and self._holds.reconnect(database, ANSWER_SECONDS)):
             self._repeat_at[database] = time.monotonic()
-        elif database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
+            return
+        self._uncompared.add(database)
+        if database.endswith(pgbouncer.READ_SUFFIX) and not is_repetition:
             self._repeat_at[database] = time.monotonic() + REPEAT_AFTER_SECONDS
 
     def findings(self) -> dict[str, bool]:

@@ -24,8 +24,12 @@ _SEARCH_PATH = f"""CASE WHEN {REPORTS_SEARCH_PATH}
     THEN format('SELECT set_config(''search_path'', %L, false)', current_setting('search_path'))
     ELSE format('DO %L', format('BEGIN ASSERT current_setting(''search_path'') = %L, ''{LOG_PREFIX}SET search_path''; END',
                                 current_setting('search_path'))) END"""
-_STATEMENTS = f"""format('%s;{_RESET_ALL};{"".join(f"SET {name}=%L;" for name in _KEPT)}%s', {_DEALLOCATIONS},
-    {", ".join(f"coalesce(current_setting('{name}', true), '')" for name in _KEPT)}, {_SEARCH_PATH})"""
+# If a notification arrives just before the reset's answer, PgBouncer hands the connection on, and the next client gets that answer for
+# its own query. So the reset closes a connection that listens, and that client gets an error instead.
+_LISTENS = "EXISTS(SELECT pg_listening_channels())"
+_CLOSE_LISTENER = f"CASE WHEN {_LISTENS} THEN format('DO %L;', 'BEGIN ASSERT false, ''{LOG_PREFIX}LISTEN''; END') END"
+_STATEMENTS = f"""format('%s;{_RESET_ALL};{"".join(f"SET {name}=%L;" for name in _KEPT)}%s%s', {_DEALLOCATIONS},
+    {", ".join(f"coalesce(current_setting('{name}', true), '')" for name in _KEPT)}, {_CLOSE_LISTENER}, {_SEARCH_PATH})"""
 
 # Logs each kind of state once for each server connection. PostgreSQL lists neither the role nor custom settings in pg_settings.
 _LOOK = f"""DO $$DECLARE
@@ -67,6 +71,6 @@ _REST = "RESET ROLE;CLOSE ALL;UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;SELECT pg
 QUERIES = {
     "Session": f"SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');BEGIN {_RESET_ALL};"
                f"ASSERT p=current_setting('search_path') OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path';"
-               f"END$$;DEALLOCATE ALL;{_REST}",
+               f"ASSERT NOT {_LISTENS},'closing a pooled connection that listens';END$$;DEALLOCATE ALL;{_REST}",
     "Transaction": "SET LOCAL exit_on_error=on;DO $$DECLARE q text;BEGIN "
                    f"EXECUTE coalesce(current_setting('scalableapp.reset',true),$q${_PLAIN_WRITER}$q$)INTO q;EXECUTE q;END$$;{_REST}"}
