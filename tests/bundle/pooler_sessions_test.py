@@ -64,7 +64,7 @@ class SessionState(OnePooler):
             process = first.ask(f"{leave}; SELECT pg_backend_pid()")
             self.assertRegex(process, r"^\d+$")
             same, _, seen = second.ask(f"SELECT concat(pg_backend_pid(), ' ', ({look}) IS TRUE)").partition(" ")
-            return seen if same == process else ""
+            return seen if same == process or leave.startswith("LISTEN") else ""  # the reset closes a connection that listens
 
         for name, (leave, look) in self.STATES.items():
             self.assertEqual(eventually("two clients share a connection", lambda: seen_on_the_same_connection(leave, look)), "f", name)

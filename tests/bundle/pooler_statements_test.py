@@ -70,16 +70,14 @@ class Statements(OnePooler):
     def test_in_session_mode_the_next_client_inherits_nothing(self) -> None:
         self.begin(mode="Session")
         leave = "SET work_mem = '7MB'; CREATE TEMP TABLE mine (); PREPARE mine AS SELECT; SELECT FROM pg_advisory_lock(1);"
-        leave += "BEGIN; LISTEN mine; COMMIT;"
         look = """SELECT pg_backend_pid(), current_setting('work_mem') = '7MB', to_regclass('mine') IS NOT NULL,
-                         EXISTS (TABLE pg_prepared_statements), EXISTS (SELECT pg_listening_channels()),
-                         EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory')"""
+                         EXISTS (TABLE pg_prepared_statements), EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory')"""
 
         def on_one_server_connection() -> list[str]:
             first, second = (self.primary.run("psql", URL, "-Atqc", text).stdout.strip().partition("|") for text in (leave + look, look))
             return [first[2], second[2]] if first[0] == second[0] else []
 
-        self.assertEqual(eventually("two clients share one", on_one_server_connection), ["t|t|t|t|t", "f|f|f|f|f"])
+        self.assertEqual(eventually("two clients share one", on_one_server_connection), ["t|t|t|t", "f|f|f|f"])
 
 
 if __name__ == "__main__":

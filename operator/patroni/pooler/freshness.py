@@ -56,7 +56,7 @@ class Freshness:
             by_address[server["addr"]].add(server["database"])
         # Only pools that have a server connection again, because a query would take the last slot of a full database.
         renewed = self._uncompared & {server["database"] for server in servers}
-        self._uncompared -= set(filter(self._defaults.compare, renewed))
+        self._uncompared -= {name for name in renewed if self._defaults.compare(name)}
         self._defaults.disconnect_outdated()
         sessions = self._defaults.sessions()
         # The settings of all databases are in one catalog.

@@ -14,8 +14,8 @@ REPORTS_SEARCH_PATH = "current_setting('server_version_num')::int >= 180000"
 
 # Starting PL/pgSQL for an expression costs more than running a plain statement, so one query writes the statements.
 _PREPARED = "FROM pg_catalog.pg_prepared_statements WHERE from_sql"
-_DEALLOCATIONS = "string_agg('DEALLOCATE '||quote_ident(name),';')"
-_RESET_ALL = "RESET ALL;SET LOCAL exit_on_error=on"
+_DEALLOCATIONS = "string_agg(format('DEALLOCATE %I',name),';')"
+_RESET_ALL = "RESET ALL;SET LOCAL exit_on_error=1"
 # Tracked parameters that many clients set get their values back, or PgBouncer would need a further round trip before each transaction.
 _KEPT = ("application_name", "IntervalStyle", "TimeZone", CUSTOM_SETTINGS, "scalableapp.logged", "scalableapp.look_after")
 # Before 18, PostgreSQL does not report `search_path`, and PgBouncer would go on believing that a connection has the one of a client's
@@ -62,7 +62,7 @@ _WRITER = f"""SELECT CASE WHEN nullif(current_setting('scalableapp.look_after', 
 ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _LOOK))]
 
 # For a primary that has not stored those settings, as in another region that still runs 0.8. It reports nothing.
-_PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L)::int',{_DEALLOCATIONS},"
+_PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L AND NOT {_LISTENS})::int',{_DEALLOCATIONS},"
                  "current_setting('search_path'))FROM pg_prepared_statements WHERE from_sql")
 _REST = "RESET ROLE;CLOSE ALL;UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;SELECT pg_advisory_unlock_all()"
 
@@ -72,5 +72,5 @@ QUERIES = {
     "Session": f"SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');BEGIN {_RESET_ALL};"
                f"ASSERT p=current_setting('search_path') OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path';"
                f"ASSERT NOT {_LISTENS},'closing a pooled connection that listens';END$$;DEALLOCATE ALL;{_REST}",
-    "Transaction": "SET LOCAL exit_on_error=on;DO $$DECLARE q text;BEGIN "
+    "Transaction": "SET LOCAL exit_on_error=1;DO $$DECLARE q text;BEGIN "
                    f"EXECUTE coalesce(current_setting('scalableapp.reset',true),$q${_PLAIN_WRITER}$q$)INTO q;EXECUTE q;END$$;{_REST}"}
