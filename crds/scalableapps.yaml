@@ -76,6 +76,9 @@ spec:
             x-kubernetes-validations:
             - rule: "!has(self.resilience) || !has(self.resilience.bulkhead) || self.resilience.bulkhead.maxConcurrentRequests >= (has(self.loadBalancer) ? self.loadBalancer.replicas : 2)"
               message: "`resilience.bulkhead.maxConcurrentRequests` must not be less than `loadBalancer.replicas`: each load balancer needs a share of at least one"
+            - rule: "!has(self.cache) || self.cache.purpose != 'Cache' || !has(self.cache.evictionPolicy) || !self.cache.evictionPolicy.startsWith('AllKeys') || !has(self.workers) || self.workers.all(worker, !has(worker.redis))"
+              message: "`cache.evictionPolicy` would evict the jobs in `workers[].redis.lists`: remove it, or set `cache.purpose` to `CacheAndSession` and send the jobs to $(SESSION_URL)"
+              messageExpression: "'`cache.evictionPolicy: %s` would evict the jobs in `workers[].redis.lists`: remove it, or set `cache.purpose` to `CacheAndSession` and send the jobs to $(SESSION_URL)'.format([self.cache.evictionPolicy])"
             - rule: "has(self.cache) || !has(self.workers) || self.workers.all(worker, !has(worker.redis))"
               message: "`workers[].redis` needs `cache`: add `cache: {purpose: Session}`"
             - rule: "!has(self.workers) || self.workers.all(worker, !has(worker.queue) || (has(self.queue) && self.queue.queues.exists(queue, queue.name == worker.queue)))"
@@ -1616,7 +1619,7 @@ spec:
                     minLength: 1
                     maxLength: 253
                   externalTLS:
-                    description: "Whether the platform ends TLS for `host`."
+                    description: Whether the platform ends TLS.
                     type: boolean
                     default: false
                   annotations:
@@ -1689,17 +1692,10 @@ spec:
                     - rule: "self.matches('^(/[-_A-Za-z0-9][-._A-Za-z0-9]*)+$')"
                       message: "`healthPath` must be a path of letters, digits, '-', '_' and '.', such as /lb-health"
                   trustedProxies:
-                    description: "Number of addresses that proxies in front of the application append to `X-Forwarded-For`. Defaults to 1 behind an Ingress or Gateway, and otherwise to 0, which uses the connection's address."
+                    description: "Number of addresses that proxies in front of the application append to `X-Forwarded-For`. Defaults to 1 behind an Ingress or Gateway, and to 0 with `exposure: LoadBalancer`."
                     type: integer
                     minimum: 0
                     maximum: 8
-                  forwardedFor:
-                    description: "What HAProxy pods and edges do with `X-Forwarded-For`."
-                    type: string
-                    enum:
-                    - Append
-                    - Replace
-                    default: Append
                   drainSeconds:
                     description: How long an HAProxy pod or an edge keeps serving after it was told to stop, in seconds.
                     type: integer
@@ -2097,7 +2093,7 @@ spec:
                                 - rule: "self.matches('^[A-Za-z0-9-]+$')"
                                   message: "`headers` must be names of letters, digits and '-', for example `Accept-Language`"
                             query:
-                              description: "Query parameters in the cache key; the origin receives no others. Defaults to the whole query string."
+                              description: Query parameters in the cache key. Defaults to the whole query string.
                               type: array
                               maxItems: 16
                               x-kubernetes-list-type: set
@@ -2435,7 +2431,7 @@ spec:
                   message: "`upgradeTo` needs `backup`, because an upgrade takes one first: `backup: {}` is enough"
                 - rule: "!has(self.external) || !(has(self.pooler) || has(self.backup) || has(self.restore) || has(self.__import__) || has(self.tls) || has(self.extensions) || has(self.databases) || has(self.roles))"
                   message: "with `external`, remove `pooler`, `backup`, `restore`, `import`, `tls`, `extensions`, `databases` and `roles`: they need a database that the operator runs"
-                - rule: "!has(self.sharding) || !has(self.pooler) || self.pooler.mode == 'Transaction'"
+                - rule: "!has(self.sharding) || !has(self.pooler) || !has(self.pooler.mode) || self.pooler.mode == 'Transaction'"
                   message: "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused"
                 - rule: "!has(self.sharding) || !(has(self.__import__) || has(self.external))"
                   message: "`sharding` needs a database that the operator runs: finish the import and remove `import` or `external` first"
@@ -2778,12 +2774,11 @@ spec:
                     type: object
                     properties:
                       mode:
-                        description: How long a client keeps a server connection.
+                        description: "How long a client keeps a server connection. Defaults to `Session`, and to `Transaction` with `sharding`."
                         type: string
                         enum:
-                        - Transaction
                         - Session
-                        default: Transaction
+                        - Transaction
                       replicas:
                         description: Number of pooler pods.
                         type: integer
@@ -2797,17 +2792,10 @@ spec:
                         maximum: 50000
                         default: 1000
                       poolSize:
-                        description: Maximum number of connections from each pod to the primary, and the same number to the standbys.
+                        description: "Maximum number of connections from each pod to the primary, and the same number to the standbys. Defaults to 20 in `Transaction` mode."
                         type: integer
                         minimum: 1
                         maximum: 10000
-                        default: 20
-                      statementProtection:
-                        description: Whether a driver that prepares and executes an unnamed statement in two transactions gets an error.
-                        type: string
-                        enum:
-                        - Enabled
-                        - Disabled
                       resources:
                         description: "Resource requests and limits of each pod. Same fields as `spec.web.initContainers.resources`."
                         type: object
@@ -3763,7 +3751,7 @@ spec:
                     maximum: 262144
                     default: 256
                   evictionPolicy:
-                    description: "Redis eviction policy, applied when memory is full. Defaults to `AllKeysLRU` for a cache and `NoEviction` for sessions."
+                    description: "Redis eviction policy, applied when memory is full. Defaults to `AllKeysLRU` for a cache, and to `NoEviction` for sessions or a worker's `redis.lists`."
                     type: string
                     enum:
                     - NoEviction
@@ -3781,7 +3769,7 @@ spec:
                     maximum: 31536000
                     default: 300
                   persistence:
-                    description: "Whether data is written to a volume and survives the loss of all members. Defaults to `None` for a cache and `AppendOnly` for sessions."
+                    description: "Whether data is written to a volume and survives the loss of all members. Defaults to `None` for a cache, and to `AppendOnly` for sessions or a worker's `redis.lists`."
                     type: string
                     enum:
                     - None
@@ -4085,7 +4073,7 @@ spec:
                           minimum: 0
                           maximum: 31536000
                         maxLength:
-                          description: "Maximum number of waiting messages. Default: 100000."
+                          description: Maximum number of waiting messages. Further ones are dropped, so a publisher without confirms can lose messages. Defaults to no limit.
                           type: integer
                           minimum: 1
                           maximum: 100000000
@@ -5172,7 +5160,7 @@ spec:
                           - Backlog
                           - External
                         minReplicas:
-                          description: "Minimum number of pods. Default: 0."
+                          description: "Minimum number of pods. Defaults to 1 with `redis.lists`, and otherwise to 0."
                           type: integer
                           minimum: 0
                           maximum: 1000
@@ -5706,7 +5694,7 @@ spec:
                       minimum: 1
                       maximum: 604800
                     retries:
-                      description: "Number of times a failed run is retried. Default: 1."
+                      description: "Number of times a failed run is retried. Default: 0."
                       type: integer
                       minimum: 0
                       maximum: 10
@@ -6003,7 +5991,7 @@ spec:
                     type: boolean
                     default: false
                   isolated:
-                    description: "If true, a NetworkPolicy lets the copy's programs reach only its own pods and DNS."
+                    description: "If false, the copy's programs may connect to any address."
                     type: boolean
               imagePullSecrets:
                 description: "Secrets with registry credentials for every pod of the application: its own, those of its servers, and chaos probes."
@@ -6662,12 +6650,17 @@ spec:
                     maxLength: 32
                   bound:
                     type: boolean
-                  statementProtection:
+                  mode:
                     type: string
                     enum:
-                    - Enabled
-                    - Disabled
-                    - Unconfirmed
+                    - Session
+                    - Transaction
+                  poolSize:
+                    type: integer
+                    format: int32
+                    minimum: 1
+                  keepsMode:
+                    type: boolean
               backup:
                 type: object
                 properties:
@@ -7795,9 +7788,12 @@ spec:
                   isolation:
                     type: string
                     enum:
+                    - Checking
                     - Enforced
                     - NotEnforced
+                    - Opened
                     - Unknown
+                    - "Off"
                   job:
                     type: string
                     maxLength: 63

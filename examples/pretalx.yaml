@@ -26,13 +26,14 @@ spec:
     - name: celery
       command: [celery, --app=pretalx.celery_app, worker, --concurrency=1]
       redis: {lists: [celery]}
-      scaling: {minReplicas: 1, maxReplicas: 2}
+      scaling: {maxReplicas: 2}
       resources: *size
       volumes: *volumes
   migration: {command: [python, -m, pretalx, migrate], guard: {}}
   jobs: [{name: sessions, schedule: "0 4 1 * *", command: [python, -m, pretalx, clearsessions]}]
   loadBalancer: {algorithm: LeastConnections, exposure: Ingress, host: talks.example}
-  database: {pooler: {}, backup: {}}
+  # This mode erases session state after each transaction.
+  database: {pooler: {mode: Transaction}, backup: {}}
   cache: {purpose: Session}
   env:
     - {name: PRETALX_SITE_URL, value: "http://talks.example"}

@@ -12,7 +12,7 @@ sa_layer(NAME kube DIR operator/kube DEPENDS base
          LINK cpprestsdk::cpprest OpenSSL::SSL yaml-cpp ZLIB::ZLIB PkgConfig::LZ4 Boost::headers
          GROUPS "/(cpprest_)?transport.cpp" beast_transport)
 sa_optimise(base/json.cpp base/json_parse.cpp kube/json_scan.cpp kube/object.cpp kube/text_delta.cpp runtime/object_table.cpp
-            plan/diff.cpp plan/common/children.cpp)
+            kube/yaml_reader.cpp kube/yaml_tree.cpp plan/diff.cpp plan/common/children.cpp)
 # Howard Hinnant's library reads one zone of the system's database. libstdc++'s <chrono> would parse all of them.
 find_package(date REQUIRED)
 sa_layer(NAME runtime DIR operator/runtime DEPENDS kube LINK Boost::headers prometheus-cpp::core absl::btree CLI11::CLI11 date::date-tz
@@ -33,7 +33,7 @@ endif()
 sa_layer(NAME reconcile DIR operator/reconcile DEPENDS runtime plan LINK Boost::headers OpenSSL::Crypto PRECOMPILED sa_precompiled_reconcile)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 # The first group has the sources that include CLI11.
-sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK yaml-cpp PkgConfig::RABBITMQ
+sa_layer(NAME cli DIR operator/cli DEPENDS reconcile chaos LINK PkgConfig::RABBITMQ
          EXCLUDE main.cpp static/transport.cpp PRECOMPILED sa_precompiled_reconcile
          GROUPS "/(verbs|options|completion|examples|canary_command).cpp" "/(adopt|copy|export|plan|traffic)/"
                 "/(advice|chaos|load|page|status)/" "/everyday/" "/(database|pods|queue|regions|release|servers)/")
@@ -74,7 +74,7 @@ target_link_libraries(kubectl-scalableapp-static PRIVATE -Wl,--start-group ${arc
                       -lrabbitmq -lyaml-cpp -lssl -lcrypto -lz -llz4)
 
 # Writes crds/*.yaml and the generated pages of docs. A test runs it with --check.
-sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK yaml-cpp CLI11::CLI11 EXCLUDE main.cpp
+sa_layer(NAME definitions DIR operator/definitions DEPENDS cli LINK CLI11::CLI11 EXCLUDE main.cpp
          PRECOMPILED sa_precompiled_reconcile)
 add_executable(scalableapp-crds definitions/main.cpp)
 target_link_libraries(scalableapp-crds PRIVATE sa_definitions CLI11::CLI11)

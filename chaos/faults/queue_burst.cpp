@@ -26,7 +26,8 @@ std::optional<Refusal> unfitQueue(const topology::App& app, const api::ChaosBurs
                                         "there: choose a queue that spec.workers names"};
     }
     // A full queue refuses the application's own messages.
-    if (const auto most = found->second.maxLength / 2; burst.messages > most) {
+    const auto& limit = found->second.maxLength;
+    if (const auto most = limit.value_or(0) / 2; limit && burst.messages > most) {
         return Refusal{"TooManyMessages",
                        "spec.fault.burst.messages " + std::to_string(burst.messages) +
                            " is more than half of the queue's maxLength: use at most " +

@@ -112,7 +112,7 @@ struct MemberSet {
 // An item of the application's spec.queue.queues.
 struct AppQueue {
     std::string nameInBroker;
-    int64_t maxLength = 0;
+    std::optional<int64_t> maxLength = {};
     bool hasWorkers = false;
 };
 

@@ -195,7 +195,7 @@ rules:
     resources: [configmaps]  # a changed one reaches the pods that use it; only the metadata is asked for
     verbs: [list, watch]
   - apiGroups: [""]
-    resources: [configmaps]  # the random part of an application's passwords
+    resources: [configmaps]  # the random part of an application's passwords, and the records of rotations
     verbs: [get, create]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]  # for databases, which write down who leads them
@@ -764,6 +764,35 @@ spec:
         + (size(variables.domains) == 0 ? "it has none" : variables.domains.join(", "))
         + " (its annotation scalableapp.dev/hosts)"
 ---
+# The source of an import keeps its WAL for the import's slot until its disk is full. A namespace that is being deleted is exempt:
+# its pods are gone, so nothing could drop the slot, and a refusal would only keep the namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: scalableapp-imports
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [DELETE], resources: [scalableapps]}
+  variables:
+    - name: slot
+      expression: "string(dyn(oldObject).?status.?database[?'import'].?slot.orValue(''))"
+  validations:
+    - expression: >-
+        variables.slot == '' || namespaceObject.?status.?phase.orValue('') == 'Terminating'
+        || oldObject.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
+      messageExpression: >-
+        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel " + oldObject.metadata.name
+        + "` first, with --accept-loss if the source is gone. If that cannot run, drop the source's replication slot yourself, and "
+        + "annotate the application with scalableapp.dev/dropped-slot=" + variables.slot
+---
 # RBAC cannot limit a create to a name, so the account of a database could create the Endpoints of any Service in its namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -895,6 +924,20 @@ metadata:
     app.kubernetes.io/part-of: scalableapp
 spec:
   policyName: scalableapp-applications
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: scalableapp-imports
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  policyName: scalableapp-imports
   validationActions: [Deny]
 ---
 apiVersion: admissionregistration.k8s.io/v1

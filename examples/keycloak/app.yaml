@@ -18,12 +18,11 @@ spec:
     resources: {requests: {cpu: 200m, memory: 512Mi}, limits: {memory: 1Gi}}
   loadBalancer:
     algorithm: LeastConnections
-    forwardedFor: Replace               # Keycloak takes the first address of X-Forwarded-For
     exposure: Ingress
     host: login.example.com
     tlsSecretName: keycloak-tls
   maintenance: {retryAfterSeconds: 30}
   database:
     replicas: 1
-    pooler: {}
+    pooler: {mode: Transaction}   # erases session state after each transaction
     backup: {}

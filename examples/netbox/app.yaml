@@ -16,7 +16,7 @@ spec:
     exposure: Ingress
     host: netbox.example.com
     tlsSecretName: netbox-tls
-  database: {replicas: 1}               # no pooler: NetBox takes advisory locks for a session
+  database: {replicas: 1}               # no Transaction pooler: NetBox takes advisory locks for a session
   cache: {purpose: Session}
   bucket: {publicEndpoint: true}        # NetBox signs links with the client that stores its files
   migration:

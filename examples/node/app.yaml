@@ -17,5 +17,4 @@ spec:
     - name: count
       command: [node, worker.js]
       redis: {lists: ["bull:count:wait", "bull:count:active"]}   # the backlog that it scales by
-      # One worker always runs, because only a worker moves BullMQ's delayed retries back to the list.
-      scaling: {minReplicas: 1, maxReplicas: 4, messagesPerWorker: 600, drainTargetSeconds: 10}
+      scaling: {maxReplicas: 4, messagesPerWorker: 600, drainTargetSeconds: 10}

@@ -20,5 +20,4 @@ spec:
       maxProcessingSeconds: 60
       resources: {requests: {cpu: 250m, memory: 256Mi}}
       redis: {lists: ["queue:default"]}   # the backlog that it scales by
-      # One worker always runs, because only a worker moves Sidekiq's retries back to the list.
-      scaling: {minReplicas: 1, maxReplicas: 4, messagesPerWorker: 600, drainTargetSeconds: 10}
+      scaling: {maxReplicas: 4, messagesPerWorker: 600, drainTargetSeconds: 10}

@@ -29,7 +29,7 @@ spec:
     replicas: 1
     backup: {}
     tls: {required: true}
-    pooler: {}
+    pooler: {mode: Transaction}   # erases session state after each transaction
     sharding:
       logicalShards: 4
       clusters: 2

@@ -14,7 +14,7 @@ spec:
     replicas: 1
     backup: {}
     tls: {required: true}   # `geo.service` opens it outside the cluster
-    pooler: {}
+    pooler: {mode: Transaction}   # erases session state after each transaction
   migration:
     command: [shop, migrate]
   geo:

@@ -117,10 +117,13 @@ void readUpgrade(Fields& database, Database& out) {
 
 void checkWithSharding(Fields& database, Database& out) {
     const auto& sharding = out.sharding;
-    database.rule(
-        !sharding || !out.pooler || out.pooler->mode == kTransactionMode,
-        "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused",
-        {"!has(self.sharding) || !has(self.pooler) || self.pooler.mode == 'Transaction'"});
+    if (sharding) {
+        defaultToTransactionMode(out.pooler ? *out.pooler : out.pooler.emplace());
+    }
+    database.rule(!sharding || !out.pooler || out.pooler->mode == kTransactionMode,
+                  "`sharding` needs `pooler.mode: Transaction`, in which a shard can be paused",
+                  {"!has(self.sharding) || !has(self.pooler) || !has(self.pooler.mode) || "
+                   "self.pooler.mode == 'Transaction'"});
     database.rule(
         !sharding || (!out.import && database.find("external") == nullptr),
         "`sharding` needs a database that the operator runs: finish the import and remove "
@@ -134,9 +137,6 @@ void checkWithSharding(Fields& database, Database& out) {
                   "`databases[].cluster` needs `sharding`, and must be below `sharding.clusters`",
                   {"!has(self.databases) || self.databases.all(one, !has(one.cluster) || "
                    "(has(self.sharding) && one.cluster < self.sharding.clusters))"});
-    if (sharding && !out.pooler) {
-        out.pooler.emplace();
-    }
 }
 
 }  // namespace
@@ -195,7 +195,7 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
             readServiceAccount(from, database.serviceAccount);
             readDatabaseObjects(from, database.objects);
             readTls(from, database.tls);
-            readPooler(from, database.pooler);
+            readPooler(from, database.parameters, database.pooler);
             readBackup(from, database.backup);
             readRestore(from, database.restore);
             readImport(from, database.import);

@@ -43,7 +43,7 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
     database.list(
         "databases", {.most = 16, .key = "name"},
         "Further databases, each owned by a role of the same name. The application's pods "
-        "get DATABASE_<NAME>_URL. Removing one drops nothing.",
+        "get DATABASE_<NAME>_URL. Removing one locks that role, and drops nothing.",
         [&](Fields& item) {
             auto& one = out.databases.emplace_back();
             readName(item, one.name, "Name of the database and of its owner.");
@@ -59,7 +59,7 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
         });
     database.list("roles", {.most = 16, .key = "name"},
                   "Further logins to the application's database. The application's pods get "
-                  "DATABASE_<NAME>_URL. Removing one neither drops nor locks it.",
+                  "DATABASE_<NAME>_URL. Removing one locks it, and drops nothing.",
                   [&](Fields& item) {
                       auto& one = out.roles.emplace_back();
                       readName(item, one.name, "Name of the role.");

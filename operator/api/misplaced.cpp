@@ -46,6 +46,9 @@ const std::map<std::string, std::string>& others() {
         {"spec.workers[].host", "it is `http.host`"},
         {"spec.workers[].runAsUser",
          "it is `spec.runAsUser`, or for one worker part of its `overrides.podTemplatePatch`"},
+        {"spec.loadBalancer.forwardedFor",
+         "remove it: `exposure` and `trustedProxies` now decide the forwarded headers. Behind your "
+         "own Ingress, set `trustedProxies: 1`"},
         {"spec.bucket.public", "it is `publicPrefixes`"},
         {"spec.web.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
         {"spec.ingress", "it is `loadBalancer`: `{exposure: Ingress, host: shop.example}`"},
@@ -57,6 +60,7 @@ const std::map<std::string, std::string>& others() {
         {"spec.db", "it is `database`"},
         {"spec.pgbouncer", "it is `database.pooler`"},
         {"spec.pooler", "it is `database.pooler`"},
+        {"spec.database.pooler.statementProtection", "remove it: the protection is always on"},
         {"spec.backup", "it is `database.backup`"},
         {"spec.s3", "it is `bucket`"},
         {"spec.valkey", "it is `cache`"},

@@ -245,7 +245,7 @@ void readSpec(Fields& spec, ScalableApp& out) {
     readCache(spec, out.cache);
     readQueue(spec, out.queue);
     readUploads(spec, out.bucket);
-    readWorkers(spec, out.queue, out.cache.has_value(), out.workers);
+    readWorkers(spec, out.queue, out.cache, out.workers);
     readMigration(spec, out.migration);
     readJobs(spec, out.name, out.jobs);
     readMaintenance(spec, out.maintenance);
@@ -375,6 +375,9 @@ void ScalableApp::remember(const base::Json& status) {
     lastStatus = status.is_object() ? status : base::Json::object();
     lastStatus.erase("conditions");
     remembered = parseRemembered(lastStatus);
+    if (database && database->pooler && base::boolAt(lastStatus, "/pooler/keepsMode") == true) {
+        defaultToTransactionMode(*database->pooler);
+    }
 }
 
 base::Json describeScalableApp(Problem& problem) {

@@ -74,7 +74,8 @@ void readSharding(Fields& database, std::optional<Sharding>& out) {
     database.object(
         "sharding",
         "Spreads the data over several PostgreSQL clusters. The application connects to the "
-        "database `shard_N` of a key, at DATABASE_SHARD_URL. Implies `pooler`.",
+        "database `shard_N` of a key, at DATABASE_SHARD_URL. Implies `pooler` in `Transaction` "
+        "mode.",
         [&](Fields& from) {
             auto& sharding = out.emplace();
             from.require("logicalShards", "choose the number of shards, for example 24");

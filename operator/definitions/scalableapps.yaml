@@ -278,7 +278,7 @@ spec:
                     replicas: {<<: *pods, description: "Current number of pods."}
                     ready: {<<: *pods, description: "Number of ready pods."}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
-                    epoch: {description: "Current cache epoch. Edges serve only responses of this epoch, so a new one (after a rollout of the web tier or a change of `purgeToken`) invalidates the cache.", type: string, maxLength: 64}
+                    epoch: {description: "Current cache epoch. Edges serve only responses of this epoch, so a new one (after a rollout of the web tier or of an HTTP worker, or a change of `purgeToken`) invalidates the cache.", type: string, maxLength: 64}
                     edgesOnEpoch: {description: "Edges that report this epoch, out of all edges, for display.", type: string, maxLength: 32}
                     entry: {description: "Whether the public Service routes to the edges or bypasses them.", type: string, enum: [Edge, Past]}
                 database: &database
@@ -370,7 +370,9 @@ spec:
                     ready: {<<: *pods, description: "Number of ready pods."}
                     summary: {description: "Ready and desired pods, for display.", type: string, maxLength: 32}
                     bound: {description: "Whether new pods of the application connect through the pooler.", type: boolean}
-                    statementProtection: {description: "Whether the pods keep clients from running each other's unnamed statements. Absent in `Session` mode.", type: string, enum: [Enabled, Disabled, Unconfirmed]}
+                    mode: {description: "The pooling mode, also if the spec names none.", type: string, enum: [Session, Transaction]}
+                    poolSize: {description: "Maximum number of connections from each pod to the primary, also if the spec names none.", type: integer, format: int32, minimum: 1}
+                    keepsMode: {description: "True for a pooler that was created while `Transaction` was the default. It keeps that mode until the spec names `Session`.", type: boolean}
                 backup: &backup
                   description: "The backups of the database."
                   type: object
@@ -770,7 +772,7 @@ spec:
                   properties:
                     step: {description: "How far the copy is.", type: string, maxLength: 63}
                     masked: {description: "Whether `copy.mask` has succeeded on its data.", type: boolean}
-                    isolation: {description: "What the check of `copy.isolated` found.", type: string, enum: [Enforced, NotEnforced, Unknown]}
+                    isolation: {description: "The state of its isolation. `Opened`: another NetworkPolicy allows more. `Off`: `copy.isolated` is false.", type: string, enum: [Checking, Enforced, NotEnforced, Opened, Unknown, "Off"]}
                     job: {description: "The Job that runs `copy.mask`.", type: string, maxLength: 63}
                     expiresAt: {<<: *time, description: "When its pods and PVCs are removed."}
                 jobs:

@@ -178,7 +178,8 @@ class Keeper:
         self._progress = ""
 
     def tags(self) -> contract.Tags:
-        return contract.Tags(collation=contract.parse(contract.CollationTag, read(self._data)), reindex=self._progress or None)
+        return contract.Tags(collation=contract.parse(contract.CollationTag, read(self._data)), reindex=self._progress or None,
+                             architecture=of_image()[ARCHITECTURE])
 
     def follow_leader(self, record: contract.CollationTag | None) -> None:
         self._next_check, self._progress = 0.0, ""

@@ -200,6 +200,7 @@ class MemberSettings(Settings):
     guard: Guard | None = None
     masking: bool = False  # a copy has its data, and its mask has not succeeded yet
     archive_instance: str = ""  # only members with this tag `instance` may write to `archive`; empty: all
+    hold_jobs: bool = False  # the subscriptions and pg_cron jobs that a restore has switched off stay off
 
 
 @dataclass(frozen=True)
@@ -222,7 +223,7 @@ class PoolerSettings(Settings):
     second_host: str | None = None  # of cluster 1
     peers_host: str | None = None
     has_signer: bool = False
-    protects_statements: bool = False
+    protects_statements: bool = False  # only the bundle of 0.8 depends on it
     longest_pause_seconds: float | None = field(default=None, metadata={"only_in_tests": True})
 
 
@@ -473,6 +474,7 @@ class Tags:
     stepped_down: SteppedDownTag | None = None
     slow_standby: str | None = None
     lost_statements: bool | None = None  # a client missed its unnamed statement in the last hour
+    session_state: tuple[str, ...] | None = None  # that poolers erased in the last hour
     tls: str | None = None
     archive: ArchiveTag | None = None
     backup_server: bool | None = None
@@ -492,6 +494,7 @@ class Tags:
     disk_full: bool | None = None
     guard: GuardTag | None = None
     masking: str | None = None
+    mask_problem: str | None = None  # why `masking` is Failed
     age: tuple[Finding, ...] | None = None  # IDs and keys that run out, what holds VACUUM back, and outdated extensions
     restoring: str | None = None  # how far this member's restore has got
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
@@ -502,6 +505,9 @@ class Tags:
     instance: str | None = None  # changes when the namespace is restored from a snapshot
     certificate: CertificateTag | None = None
     volume: VolumeTag | None = None
+    held: tuple[str, ...] | None = None  # the subscriptions and pg_cron jobs that wait for a swap, in words
+    rotated: bool | None = None  # the application's password was rotated before this member became the primary
+    architecture: str | None = None  # of this member's CPU; `collation` has that of the data
 
 
 # From JSON and to it.

@@ -18,7 +18,7 @@ import psycopg2
 from psycopg2 import errors
 
 from . import age, certificates, checksums, collation, contract, declared_objects, login_check, logins
-from .backup import archiver, leftover, progress, restore, write_stop
+from .backup import archiver, held_jobs, leftover, progress, restore, write_stop
 from .copies.mask import Masking
 from .guard.member import Guard
 from .mover import importer
@@ -32,6 +32,7 @@ from .upgrade import kept
 CERTIFICATES_EVERY_SECONDS = 10
 OBJECTS_EVERY_SECONDS = 60
 OBJECTS_RETRY_SECONDS = 3
+REMOVED_ROLES_EVERY_SECONDS = 3
 USAGE_STEP = 1.02  # a tag is an annotation, so it must not change with every write
 
 logger = logging.getLogger(__name__)
@@ -100,6 +101,9 @@ class Duties:
         self._coordinator: coordinator.Coordinator | None = None
         self._next_certificates = 0.0
         self._next_objects = 0.0
+        self._next_removed_roles = 0.0
+        self._held_jobs = held_jobs.Hold()
+        self._was_rotated: bool | None = None
         self._tls = self._tls_state()
         self._archive: contract.ArchiveTag | None = None
         self._instance: str | None = None
@@ -122,7 +126,8 @@ class Duties:
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
                             shard_load=self._shard_load.tag, guard=self._guard.tag(), masking=self._masking.tag, age=self._age.tag(),
                             instance=self._instance, certificate=self._certificates.users_dates if self._certificates else None,
-                            checksum_failure=self._checksums.tag)
+                            held=self._held_jobs.tag or None, rotated=self._was_rotated or None,
+                            mask_problem=self._masking.problem, checksum_failure=self._checksums.tag)
         return [own, kept.tags(self._data), self._collation.tags(), self.leftover.tags()]
 
     def renew_certificates(self, ha: Any, _: contract.MemberSettings) -> None:
@@ -155,6 +160,21 @@ class Duties:
             self._objects = declared_objects.ensure(wanted)
             is_done = self._objects == contract.ObjectsTag(wanted.id)
             self._next_objects = time.monotonic() + (OBJECTS_EVERY_SECONDS if is_done else OBJECTS_RETRY_SECONDS)
+
+    # Settings without a protocol are not the operator's yet. They must neither lock every role nor start the held jobs.
+    def shut_out_removed_roles(self, ha: Any, settings: contract.MemberSettings) -> None:
+        server = ha.state_handler
+        if settings.protocol and server.state == "running" and not server.bootstrapping and time.monotonic() >= self._next_removed_roles:
+            self._next_removed_roles = time.monotonic() + REMOVED_ROLES_EVERY_SECONDS
+            declared_objects.shut_out_removed(settings.objects, is_primary(ha))
+
+    def follow_held_jobs(self, ha: Any, settings: contract.MemberSettings) -> None:
+        self._held_jobs.follow(settings.hold_jobs or not settings.protocol, is_primary(ha))
+
+    def find_rotation(self, ha: Any, _: contract.MemberSettings) -> None:
+        """Looks once: the operator sees a later rotation on the pods."""
+        if self._was_rotated is None and is_primary(ha):
+            self._was_rotated = logins.was_rotated(login_check.BINDING, restore.record_in(self._data) is not None)
 
     def keep_collation(self, ha: Any, _: contract.MemberSettings) -> None:
         if is_primary(ha):
@@ -247,7 +267,7 @@ class Duties:
         if not settings.objects or role not in declared_objects.logins_of(settings.objects):
             return False
         declared_objects.set_password(settings.objects, role, password)
-        self._next_objects = 0.0
+        self._next_objects = self._next_removed_roles = 0.0
         return True
 
     def set_password(self, request: Any) -> None:
@@ -277,7 +297,7 @@ class Duties:
         """ha_class, api_class: Patroni's. Duties that can take minutes have threads of their own."""
         def start(ha: Any) -> None:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
-                            self.check_parameters),
+                            self.check_parameters), (self.shut_out_removed_roles, self.follow_held_jobs, self.find_rotation),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
                            (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,),
                            (self.watch_checksums, self.watch_age), (self.leftover.follow,)):

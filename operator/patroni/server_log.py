@@ -1,7 +1,7 @@
 """python3 -m scalableapp.server_log: passes PostgreSQL's log on, and notes the last error of a logical replication worker. PostgreSQL
 only counts those errors, and the status has to name them. A process of its own, so that PostgreSQL can log while Patroni hangs.
 
-It also notes that a client has lost its unnamed statement in the pooler, whose own log does not have the errors of queries."""
+It also notes that a client has lost its unnamed statement or its session state in the pooler, whose own log has neither."""
 import collections
 import contextlib
 import json
@@ -14,6 +14,7 @@ import sys
 import time
 
 from . import paths
+from .pooler import reset
 
 ERROR_FILE = "scalableapp-replication-error"  # beside the server's socket, where the mover reads it by SQL
 LINE = re.compile(r"(.*?)([A-Z]{3,9}):  (.*)")  # the user can set the prefix
@@ -27,6 +28,9 @@ LONGEST_MESSAGE = 200
 LOST_STATEMENT_FILE = pathlib.Path(paths.SOCKETS, "scalableapp-lost-statement")
 # The statement is gone, or is another client's. A wrong number of parameters is left out: applications make that mistake themselves.
 LOST_STATEMENT = re.compile(r"unnamed prepared statement does not exist|bind message has \d+ result formats but query has")
+SESSION_STATE_FOLDER = pathlib.Path(paths.SOCKETS, "scalableapp-session-state")  # with an empty file for each kind
+SESSION_STATE = re.compile(reset.LOG_PREFIX + r"([A-Za-z][A-Za-z0-9_. ]{0,62})")
+MOST_KINDS_OF_STATE = 16
 REPORT_SECONDS = 3600
 
 
@@ -56,6 +60,25 @@ def lost_statements_lately() -> bool:
         return False
 
 
+def session_state_lately() -> tuple[str, ...]:
+    try:
+        return tuple(sorted(file.name for file in SESSION_STATE_FOLDER.iterdir() if time.time() - file.stat().st_mtime < REPORT_SECONDS))
+    except OSError:
+        return ()
+
+
+def note_session_state(kind: str) -> None:
+    """The application can log such a line too, so their number is limited."""
+    with contextlib.suppress(OSError):
+        SESSION_STATE_FOLDER.mkdir(exist_ok=True)
+        recent = session_state_lately()
+        for file in SESSION_STATE_FOLDER.iterdir():
+            if file.name not in recent:
+                file.unlink()
+        if kind in recent or len(recent) < MOST_KINDS_OF_STATE:
+            (SESSION_STATE_FOLDER / kind).touch()
+
+
 class Errors:
     def __init__(self) -> None:
         self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # its message and its context
@@ -71,6 +94,8 @@ class Errors:
             return
         prefix, level, text = found.groups()
         process = "".join(PROCESS.findall(prefix)[:1])
+        if state := SESSION_STATE.fullmatch(text):
+            note_session_state(state[1])
         if level == "ERROR":
             if LOST_STATEMENT.match(text):
                 with contextlib.suppress(OSError):

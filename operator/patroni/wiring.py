@@ -44,7 +44,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
         own = contract.Tags(protocol=contract.PROTOCOL, bundle=release.VERSION, unknown_time_zone=unknown_time_zone(),
                             region=region.tag if region else None, diverged_wal=diverged_wal.tag(os.path.join(volume, DIVERGED_WAL)),
                             disk_full=shutil.disk_usage(volume).free < LEAST_FREE_BYTES or None, volume=space.tag(),
-                            lost_statements=server_log.lost_statements_lately() or None)
+                            lost_statements=server_log.lost_statements_lately() or None,
+                            session_state=server_log.session_state_lately() or None)
         for part in (own, checks.tags(), watch.tags(), planned.tags(), *own_duties.tags()):
             tags.update(contract.encode(part))
         if checks.replay.stalled:  # its promotion would hang, so Patroni should make another standby synchronous

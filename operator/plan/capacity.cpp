@@ -80,12 +80,17 @@ PodLimit databaseLimit(const ScalableApp& app, const api::Database& database) {
     if (!pooler) {
         return connectionLimit(
             app, maxConnections(database) - kOwnDatabaseConnections, each, "database connections",
-            "add `database.pooler`, or raise `max_connections` in `database.parameters`");
+            "add `database.pooler` with `mode: Transaction`, or raise `max_connections` in "
+            "`database.parameters`");
     }
     // There a client keeps its server connection.
     if (pooler->mode != api::kTransactionMode && pooler->poolSize < pooler->maxClientConnections) {
-        return connectionLimit(app, pooler->replicas * pooler->poolSize, each,
-                               "the pooler's sessions", "raise `database.pooler.poolSize`");
+        return connectionLimit(
+            app, pooler->replicas * pooler->poolSize, each, "the pooler's sessions",
+            pooler->namesPoolSize
+                ? "raise `database.pooler.poolSize`, or set `database.pooler.mode: Transaction`"
+                : "set `database.pooler.mode: Transaction`, or raise `max_connections` in "
+                  "`database.parameters`");
     }
     return connectionLimit(app, pooler->replicas * pooler->maxClientConnections, each,
                            "the pooler's clients", "raise `database.pooler.maxClientConnections`");

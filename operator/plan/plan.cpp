@@ -277,7 +277,8 @@ class Planner {
                                        wanted.events.end());
             sooner(report.state.requeueAfter, wanted.requeueAfter);
             for (const auto* pod : wanted.replaced) {
-                plan_.removals.push_back(removalOf(*pod));
+                plan_.removals.emplace_back(removalOf(*pod)).leavesPods =
+                    base::viewAt(*pod, "/kind") == "StatefulSet";
             }
         }
         plan_.scales.insert(plan_.scales.end(), wanted.scales.begin(), wanted.scales.end());

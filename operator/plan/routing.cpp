@@ -66,6 +66,23 @@ bool goesByAddress(const ScalableApp& app, const std::string& entry) {
     return app.loadBalancer.algorithm == api::Algorithm::SourceIPHash && entry != kWebTier;
 }
 
+// Whether only nodes with a pod of `entry` accept external requests. Other nodes would pass them on
+// under their own address. Web pods are exempt, because they drain faster than a platform notices.
+bool keepsAddresses(const ScalableApp& app, const Observed& observed, const std::string& entry) {
+    const bool ranksByAddress = app.resilience.bulkhead && app.resilience.bulkhead->fair;
+    if (ranksByAddress || !app.resilience.rateLimits.empty() || goesByAddress(app, entry)) {
+        return true;
+    }
+    // A Service that already leads to proxies keeps its policy. A change drops connections until the
+    // platform's health checks follow, and some platforms have no such checks.
+    const auto* present = findChild(observed, "Service", app.name);
+    const bool staysClusterWide =
+        present != nullptr && base::textAt(*present, "/spec/type") == "LoadBalancer" &&
+        base::textAt(*present, "/spec/externalTrafficPolicy") != "Local" &&
+        entryAt(observed, app.name) != kWebTier;
+    return entry != kWebTier && !staysClusterWide;
+}
+
 Json serviceTo(const ScalableApp& app, const std::string& name, const char* tier,
                const char* entry) {
     Json out = childOf(app, "v1", "Service", name, tier);
@@ -123,9 +140,7 @@ Json publicService(const ScalableApp& app, const Observed& observed) {
     Json out = serviceTo(app, app.name, kWebTier, entry);
     if (app.loadBalancer.exposure == api::Exposure::LoadBalancer) {
         out["spec"]["type"] = "LoadBalancer";
-        // Else a node hands requests on to others in its own name, and all its clients are one.
-        const bool ranksByAddress = app.resilience.bulkhead && app.resilience.bulkhead->fair;
-        if (ranksByAddress || !app.resilience.rateLimits.empty() || goesByAddress(app, entry)) {
+        if (keepsAddresses(app, observed, entry)) {
             out["spec"]["externalTrafficPolicy"] = "Local";
         }
     }

@@ -1,4 +1,8 @@
+#include "plan/bucket/address.h"
+#include "plan/cache/job_safety.h"
+#include "plan/cache/sets.h"
 #include "plan/database/names.h"
+#include "plan/pooler/binding.h"
 #include "plan/safety_restart.h"
 
 namespace plan {
@@ -7,11 +11,23 @@ namespace plan {
 // members' bundle, so a fix in the bundle always needs the lines of the database and of the shards.
 // Remove a line once its release is the previous one, because older servers are no longer managed.
 const std::vector<SafetyFix>& safetyFixes() {
-    constexpr const char* kShortRestore =
-        "on PostgreSQL 19, a restore can succeed with less data than was asked for";
+    constexpr const char* kDatabaseHarm =
+        "a removed role can log in, an import or a mask can expose rows, and a restore on "
+        "PostgreSQL 19 can lack data";
     static const std::vector<SafetyFix> kFixes{
-        {.tier = kDatabaseTier, .release = "0.9", .harm = kShortRestore},
-        {.tier = kShardingTier, .release = "0.9", .harm = kShortRestore},
+        {.tier = kDatabaseTier, .release = "0.9", .harm = kDatabaseHarm},
+        {.tier = kShardingTier, .release = "0.9", .harm = kDatabaseHarm},
+        {.tier = kPoolerTier,
+         .release = "0.9",
+         .harm = "a client can get another client's session state, or stay read-only after a stop "
+                 "of writes"},
+        {.tier = kCacheTier,
+         .release = "0.9",
+         .harm = "the cache can evict a worker's jobs, or lose them in a restart",
+         .affects = endangersJobs},
+        {.tier = kBucketTier,
+         .release = "0.9",
+         .harm = "uploads can replace each other, and a resumed download can mix two versions"},
     };
     return kFixes;
 }

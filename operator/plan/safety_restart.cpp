@@ -79,7 +79,9 @@ class SafetyRestart {
 
     SafetyRestartStep step() {
         const auto requested = requestedWorkloads();
-        const bool isUnderWay = was(kSafetyRestartFailed) || !requested.empty();
+        // A StatefulSet that is replaced during the restart takes the request along.
+        const bool isUnderWay = was(kSafetyRestartFailed) || !requested.empty() ||
+                                (was(kSafetyRestartRunning) && unfixedTiers().empty());
         if (isUnderWay && !hasRecovered(requested)) {
             follow(requested);
         } else if (const auto unfixed = unfixedTiers(); !unfixed.empty()) {
@@ -127,7 +129,8 @@ class SafetyRestart {
             for (const auto* workload : workloadsOf(report)) {
                 for (const auto& fix : observed_.environment.safetyFixes) {
                     if (fix.tier == tier.name && restartPending(*workload) &&
-                        versionIn(templateRelease(*workload)) < versionIn(fix.release)) {
+                        versionIn(templateRelease(*workload)) < versionIn(fix.release) &&
+                        (fix.affects == nullptr || fix.affects(app_, *workload))) {
                         tier.harms.insert(fix.harm);
                         tier.workloads.insert(workload);
                     }

@@ -35,7 +35,8 @@ struct TierIntents {
     std::vector<AnnotationPatch> annotations = {};
     std::vector<Patch> patches = {};
     std::vector<EventIntent> events = {};
-    // Pods of a StatefulSet that are to be made anew, with its present template.
+    // Pods of a StatefulSet that are to be made anew, with its present template. A StatefulSet in
+    // this list leaves its pods running, for its successor to adopt.
     std::vector<const base::Json*> replaced = {};
     // Children that nothing asks for any more and that have to stay for now, as they are.
     std::vector<const base::Json*> staying;

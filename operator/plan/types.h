@@ -36,6 +36,8 @@ struct SafetyFix {
     std::string tier;
     std::string release;  // the first version that has the fix
     std::string harm;     // what can happen without the fix
+    // Whether a workload of the tier needs the fix. Null: all do.
+    bool (*affects)(const api::ScalableApp& app, const base::Json& workload) = nullptr;
 };
 
 // Whether an application may begin a restart for a safety fix.
@@ -65,6 +67,10 @@ struct Environment {
     std::set<std::string> missingConfig = {};
     // Other applications of the namespace that serve one of its addresses, by that address.
     std::map<std::string, std::set<std::string>> sharedAddresses = {};
+    // Of a copy: the names of the NetworkPolicies that undo its isolation (opening_policies.h).
+    std::vector<std::string> openingPolicies = {};
+    std::string policiesProblem = {};  // why the NetworkPolicies could not be listed
+
     bool resizeInPlace = false;     // pods may get other resources while they run
     std::string patroniImage = {};  // databases get Patroni from it; empty: the usual one
     std::string bucketImage = {};   // with versitygw and the tool that backs it up; likewise
@@ -272,6 +278,7 @@ struct Removal {
     std::string name;
     std::string uid;            // the delete's precondition
     bool afterItsPods = false;  // it stays until they have ended, and so they stay in `children`
+    bool leavesPods = false;    // its pods run on without an owner
 };
 
 struct EventIntent {

@@ -125,8 +125,9 @@ constexpr auto kSpecGauges = std::to_array<SpecGauge>(
       "", targetValue},
      {"scalableapp_exporters_enabled", "1 if the ScalableApp has monitoring.exporters, else absent",
       "", exportersValue},
-     {"scalableapp_queue_max_length", "The maxLength of each queue, by its name in the brokers",
-      "queue", queueLimitValues}});
+     {"scalableapp_queue_max_length",
+      "The maxLength of each queue, by its name in the brokers; +Inf without one", "queue",
+      queueLimitValues}});
 
 }  // namespace
 

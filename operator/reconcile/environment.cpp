@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.h"
+#include "plan/opening_policies.h"
 #include "plan/routing.h"
 #include "reconcile/resources.h"
 
@@ -42,6 +43,23 @@ bool isChanging(const api::ScalableApp& app, const base::Json& object) {
     auto told = base::intAt(object, "/status/observedGeneration");
     return told && (*told != app.generation ||
                     api::findCondition(app.conditions, "Reconciling") != nullptr);
+}
+
+// The caches have only the policies of applications.
+void findOpeningPolicies(kube::Client& client, const api::ScalableApp& app, plan::Environment& out,
+                         const std::stop_token& stop) {
+    const auto listed = client.list(*childType("networking.k8s.io/v1", "NetworkPolicy"),
+                                    {.namespace_ = app.namespace_}, stop);
+    if (!listed) {
+        out.policiesProblem = listed.error().str();
+        return;
+    }
+    std::vector<base::Json> policies;
+    policies.reserve(listed->items.size());
+    for (const auto& item : listed->items) {
+        policies.push_back(item->json());
+    }
+    out.openingPolicies = plan::policiesThatOpen(app, policies);
 }
 
 kube::ApiError asking(const std::string& what, kube::ApiError error) {
@@ -85,6 +103,9 @@ kube::ApiResult<plan::Environment> EnvironmentReader::look(const api::ScalableAp
         out.gatewayApi = facts->gatewayApi;
         out.gatewayClass = facts->gatewayClass;
         out.gatewayClassProblem = facts->gatewayClassProblem;
+    }
+    if (app.copy && app.copy->isolated.value_or(true)) {
+        findOpeningPolicies(client_, app, out, stop);
     }
     out.tlsSecret = tlsSecret(app, stop);
     out.resizeInPlace = isChanging(app, object) && resizeInPlace(stop);

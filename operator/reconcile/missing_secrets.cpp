@@ -44,8 +44,8 @@ base::Json warningOfMissing(const base::Json& secret) {
         {"reason", kGeneratedSecretMissing},
         {"message", "the Secret " + base::textAt(secret, "/metadata/name") +
                         " has been deleted: restore it from a backup. Otherwise it is generated "
-                        "again when a pod that needs it starts, without rotated passwords, and "
-                        "a CA with a new key"}};
+                        "again when a pod that needs it starts, and running pods lack its new "
+                        "password if it was rotated, or its new key if it is a CA"}};
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "plan/routing.h"
 #include "plan/safety_restart.h"
 #include "reconcile/heartbeats.h"
+#include "reconcile/password_rotations.h"
 #include "reconcile/password_salt.h"
 #include "reconcile/resources.h"
 #include "runtime/relations.h"
@@ -73,7 +74,7 @@ Operator::Operator(runtime::Manager& manager, const OperatorOptions& options)
               }),
       restartTurns_(options.concurrentSafetyRestarts),
       passwords_(keyInSecret(manager.client(), manager.homeNamespace()),
-                 saltInConfigMap(manager.client())),
+                 saltInConfigMap(manager.client()), rotationsInConfigMaps(manager.client())),
       poller_(passwords_, manager.clock(),
               {.changed =
                    [this](const kube::ObjectKey& app) {

@@ -105,7 +105,8 @@ Reconciler::Reconciler(kube::Client& client, const Observer& observer, EventSink
       counts_(metrics),
       podEvents_(client),
       nodeLeases_(clock),
-      missingSecrets_(client, observer, clock) {
+      missingSecrets_(client, observer, clock),
+      rotationRecords_(client) {
     defineAppGauges(metrics_);
     metrics_.define("scalableapp_ready", "gauge",
                     "1 when the ScalableApp's Ready condition is True, else 0");
@@ -183,6 +184,7 @@ runtime::Outcome Reconciler::look(const kube::ObjectPtr& object,
         return *outcome;
     }
     auto lookAgain = podEvents_.explain(key, seen.children, seen.now, context.stop);
+    rotationRecords_.complete(*app, seen, context.stop);
     measureSpec(metrics_, key, *app);
     plan::Plan plan = plan::planApp(*app, seen);
     if (pods_ != nullptr) {
@@ -435,6 +437,7 @@ void Reconciler::forget(const kube::ObjectKey& key) {
     podEvents_.forget(key);
     nodeLeases_.forget(key);
     missingSecrets_.forget(key);
+    rotationRecords_.forget(key);
     rewrites_.forget(key);
     changedBack_.forget(key);
     unchanged_.forget(key);

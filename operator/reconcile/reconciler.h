@@ -27,6 +27,7 @@
 #include "reconcile/missing_secrets.h"
 #include "reconcile/node_leases.h"
 #include "reconcile/observe.h"
+#include "reconcile/password_rotations.h"
 #include "reconcile/passwords.h"
 #include "reconcile/pod_events.h"
 #include "reconcile/pods.h"
@@ -115,6 +116,7 @@ class Reconciler {
     PodEvents podEvents_;
     NodeLeases nodeLeases_;
     MissingSecrets missingSecrets_;
+    RotationRecords rotationRecords_;
 };
 
 }  // namespace reconcile

@@ -54,7 +54,7 @@ class Collation(Lab):
         self.assertEqual(stuck["collation"]["libc"], "glibc 2.31")
 
         self.pod.sql("DROP INDEX names_picky", user="app")
-        self.assertEqual(self.lead(), {"collation": self.record})
+        self.assertEqual(self.lead(), {"collation": self.record, "architecture": self.record["architecture"]})
         self.assertEqual([name for name, file in self.index_files().items() if file != before[name]], ["names_plain_key"])
 
 

@@ -28,6 +28,7 @@ TAGS = {
         reindex="rebuilding the index public.orders_name_key", instance="0b6f6c1e-5d0a-4c53-9a52-7f3d1c2e8a90",
         certificate=contract.CertificateTag(not_before=1798761600, not_after=1806537600),
         volume=contract.VolumeTag(size_mib=9980, free_mib=8750),
+        held=("2 pg_cron jobs in app", "the subscription prices in app"), rotated=True, architecture="amd64",
         age=(contract.Finding(reason="SequenceRunningOut", message="public.orders.id in the database app has used 75 % of integer"),),
         archive=contract.ArchiveTag(id="5f0c3a1e", error="the bucket does not answer", keeps_serving=True, discarded_at=1801387000,
                                     stalled_since=1801387800, minutes_left=64, credentials="AccessKey", refuses_writes_since=1801388000),
@@ -43,6 +44,7 @@ TAGS = {
                                              kept_bytes=4096, commits=3)),
     "gray": dataclasses.replace(
         MEMBER, replay_stalled=True, replay_lag_seconds=60, unreachable=("shop-pg-0",), slow_standby="shop-pg-2", lost_statements=True,
+        session_state=("LISTEN", "SET role"),
         fault=contract.FaultTag("CommitsStalled", "RateLimit"),
         stepped_down=contract.SteppedDownTag("shop-pg-1", "PrimaryIsolated", 1801387000)),
     "import": dataclasses.replace(MEMBER, import_=contract.ImportTag(
@@ -58,7 +60,7 @@ TAGS = {
             id="c41e8a07", routed=4, held="shop-migrate-1a2b3c", problem="no pooler answers yet",
             move=contract.RunningMove(name="shard_2", to=1, step="Copying"),
             last=contract.FinishedMove(name="shard_1", cluster=1, seconds=14, pause_milliseconds=180))),
-    "guard": dataclasses.replace(MEMBER, masking="Off", guard=contract.GuardTag(
+    "guard": dataclasses.replace(MEMBER, masking="Failed", mask_problem="the mask changed no row", guard=contract.GuardTag(
         login_unused=True, bypassed=True, recorder="5c1e9a04",
         id="7d1f0b52c3", step="Waiting", waits_for="a transaction of app in app, open since 09:30:00Z", statements=212, unchecked=4,
         seconds=10800, unenforced="the statements that were sent to a standby are not checked, because it did not list them",

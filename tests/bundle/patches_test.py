@@ -138,7 +138,7 @@ class Patches(Lab):
 
     def test_the_tags_of_all_parts_are_published_beside_those_of_patroni(self) -> None:
         at_first = {"ofPatroni": True, "protocol": 1, "bundle": release.VERSION, "login": "Checking", "guard": {"step": "Starting"},
-                    "volume": {"sizeMiB": mock.ANY, "freeMiB": mock.ANY}}
+                    "volume": {"sizeMiB": mock.ANY, "freeMiB": mock.ANY}, "architecture": mock.ANY}
         self.assertEqual(self.install()["tags"], at_first)
         stored = {"restored": {"backup": "20270131-093000F", "for": "shop/shop", "targetTime": "", "seconds": 0},
                   "collation": {"libc": "glibc 2.36", "icu": "", "uses": []},

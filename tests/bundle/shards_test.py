@@ -104,6 +104,20 @@ class Refusals(ShardLab):
             id="1", owner="", extensions=(), preloaded=(), roles=(), databases=(contract.DeclaredDatabase("billing", ()),)))
         self.assertEqual(self.first.sql("SELECT count(*) FROM pg_database WHERE datname ~ 'billing'"), "0")
 
+        # The database leaves the spec, and returns.
+        billing = contract.Objects(id="1", owner="ScalableApp shop uid", extensions=(), preloaded=(), roles=(),
+                                   databases=(contract.DeclaredDatabase("billing", ()),))
+        declare = "declared_objects.set_password(values[0], 'billing', 'of-billing')\n"
+        client = self.first.session("postgresql://billing:of-billing@pooler/billing", "SELECT 1;")
+        for pod in self.clusters:
+            pod.evaluate(f"from scalableapp import declared_objects\n{declare}declared_objects.shut_out_removed(None, True)", billing)
+        self.assertEqual(client.communicate(b"SELECT n FROM invoices;", 200)[0], b"")
+        eventually("the poolers refuse its password",
+                   lambda: "authentication failed" in self.through_pooler("billing", "SELECT", login="billing:of-billing"))
+        for pod in self.clusters:
+            pod.evaluate(f"from scalableapp import declared_objects\n{declare}declared_objects.shut_out_removed(*values, True)", billing)
+        eventually("it works again", lambda: self.through_pooler("billing", "SELECT n FROM invoices", login="billing:of-billing") == "8")
+
         self.first.stop_postgres()
         self.restart_pooler("pooler")
         self.await_poolers()

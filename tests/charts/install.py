@@ -55,6 +55,36 @@ def check_policies_deny() -> None:
     assert "requires permission to delete pods" in said, said
 
 
+def check_an_import_keeps_its_application() -> None:
+    def set_slot(slot: str | None) -> None:
+        run("kubectl", "patch", "scalableapp", "moving", "-n", "imports", "--subresource=status", "--type=merge",
+            "-p", json.dumps({"status": {"database": {"import": {"slot": slot}}}}))
+
+    def await_deletion(is_refused: bool) -> None:
+        deadline = time.monotonic() + 30
+        while True:
+            said = attempt("kubectl", "delete", "scalableapp", "moving", "-n", "imports", "--dry-run=server").stderr
+            if "import cancel moving" in said if is_refused else not said:
+                return
+            assert time.monotonic() < deadline, said or "the deletion is allowed"
+            time.sleep(0.5)
+
+    run("kubectl", "create", "namespace", "imports")
+    run("kubectl", "create", "-f", "-",
+        text=json.dumps(app("moving", {"web": {"image": "shop:1"}, "database": {"import": {"secretName": "old"}}}, "imports")))
+    set_slot("first")
+    await_deletion(is_refused=True)
+    set_slot(None)
+    await_deletion(is_refused=False)
+    set_slot("first")
+    run("kubectl", "annotate", "scalableapp", "moving", "-n", "imports", "scalableapp.dev/dropped-slot=first")
+    await_deletion(is_refused=False)
+    set_slot("second")
+    await_deletion(is_refused=True)
+    run("kubectl", "delete", "namespace", "imports", "--wait=false")
+    await_deletion(is_refused=False)
+
+
 def check_headers_need_their_secret() -> None:
     run("kubectl", "create", "role", "tester", "--verb=create,delete", "--resource=pods,chaosexperiments,chaosschedules,chaosruns")
     run("kubectl", "create", "role", "reader", "--verb=get", "--resource=secrets", "--resource-name=own")
@@ -213,6 +243,7 @@ if __name__ == "__main__":
     check_manifests()
     check_requests_fit_limits_everywhere()
     if sys.argv[1] == "helm":
+        check_an_import_keeps_its_application()
         check_headers_need_their_secret()
         check_nobody_gains_a_right_through_chaos()
         check_only_the_injector_is_added()

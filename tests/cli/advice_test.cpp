@@ -131,15 +131,16 @@ TEST_F(Advise, TakesReadsOffThePrimaryStepByStep) {
 }
 
 TEST_F(Advise, DoesNotTakeThePoolersEmptyTransactionsForReads) {
-    spec("database: {pooler: {}}");
-    app_["status"]["pooler"] = {{"bound", true}, {"statementProtection", "Enabled"}};
+    spec("database: {pooler: {mode: Transaction}}");
+    app_["status"]["pooler"] = {{"bound", true}, {"mode", "Transaction"}};
     primary(0.9, 1600, 600);
     EXPECT_THAT(text(), HasSubstr("writes are 75 % of 800 transactions"));
 }
 
 TEST_F(Advise, AddsProxiesThatAreShortOfCpuOrConnections) {
     spec(
-        "{loadBalancer: {algorithm: RoundRobin}, database: {pooler: {}}, cache: {}, cdn: {paths: "
+        "{loadBalancer: {algorithm: RoundRobin}, database: {pooler: {mode: Transaction}}, cache: "
+        "{}, cdn: {paths: "
         "[{match: /a, ttlSeconds: 1}]}}");
     const auto dueFor = [&](const char* tier, double cpu, double connections) {
         load_.pods.clear();
@@ -193,7 +194,11 @@ TEST_F(Advise, AddsAPoolerAndEnlargesItOnlyWithinMaxConnections) {
     auto& counters = primary(0.1, 100, 10).counters;
     counters.mean[kConnections] = 90;
     counters.last[kMaxConnections] = 100;
-    EXPECT_THAT(fields(), ElementsAre("database.pooler: {}"));
+    EXPECT_THAT(fields(), ElementsAre(R"(database.pooler.mode: "Transaction")"));
+
+    counters.mean[kConnections] = 85;
+    spec("database: {pooler: {}}");
+    EXPECT_THAT(fields(), ElementsAre(R"(database.pooler.mode: "Transaction")"));
 
     counters.mean[kConnections] = 40;
     spec("database: {pooler: {poolSize: 10}}");

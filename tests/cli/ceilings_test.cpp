@@ -40,7 +40,8 @@ std::string adviceOfCheck(const std::string& fields) {
 TEST(Ceilings, PlanNamesTheFieldOnlyPastOne) {
     for (const auto& [fields, field] :
          {std::pair(R"("loadBalancer":{"algorithm":"RoundRobin"})", "`zones`"),
-          std::pair(R"("database":{"pooler":{}})", "`database.pooler.maxClientConnections`"),
+          std::pair(R"("database":{"pooler":{"mode":"Transaction"}})",
+                    "`database.pooler.maxClientConnections`"),
           std::pair(R"("cache":{})", "`cache.memoryMiB`")}) {
         EXPECT_EQ(remediesOfPlan(fields, 30), "");
         EXPECT_THAT(remediesOfPlan(fields, 600), HasSubstr(field));

@@ -114,7 +114,7 @@ TEST(PageFigures, CountAbandonedRequestsAndShowAFullProxy) {
 
 TEST(PageFigures, LeaveOutThePoolersEmptyTransactions) {
     auto app = *base::parseJson(R"({"status": {
-        "pooler": {"bound": true, "statementProtection": "Enabled"},
+        "pooler": {"bound": true, "mode": "Transaction"},
         "sharding": {"shards": [{"transactionsPerSecond": 200}]}}})");
     PodLoad pod{.name = "pg", .tier = "database"};
     pod.counters.perSecond[kTransactions] = 200;

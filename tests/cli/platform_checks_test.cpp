@@ -36,7 +36,7 @@ TEST(PlatformChecks, FindWhatTheUserHasToAdapt) {
     EXPECT_THAT(
         cli::text(cli::propertyChecks(cluster)),
         AllOf(HasSubstr("openShift=true"), HasSubstr("listen on ::"), HasSubstr("#default-deny"),
-              HasSubstr("windows"), HasSubstr("NO_PROXY"), HasSubstr("`database` in any case")));
+              HasSubstr("windows"), HasSubstr("NO_PROXY"), HasSubstr("nodes run both")));
     EXPECT_THAT(cli::storageCheck(
                     itemsOf(R"([{"provisioner": "file.csi.azure.com", "metadata": {"annotations":
         {"storageclass.kubernetes.io/is-default-class": "true"}}}])"))
@@ -145,16 +145,17 @@ TEST(PlanWarnings, NameTheCeilingsThatASpecIsPast) {
         EXPECT_EQ(done.exitCode, 0) << done.err;
         return done.err;
     };
-    EXPECT_THAT(warnings("cache: {}, database: {pooler: {resources: {limits: {memory: 64Mi}}}}, "
+    EXPECT_THAT(warnings("cache: {}, database: {pooler: {mode: Transaction, resources: {limits: "
+                         "{memory: 64Mi}}}}, "
                          "resilience: {bulkhead: {maxConcurrentRequests: 1000}}"),
                 AllOf(HasSubstr("room for 64 of 1000"), HasSubstr("`loadBalancer.replicas`"),
                       HasSubstr("`database.pooler.resources.limits.memory`")));
     EXPECT_THAT(warnings("cache: {}"), HasSubstr("`cache.memoryMiB`"));
-    EXPECT_THAT(warnings("database: {pooler: {}}"),
+    EXPECT_THAT(warnings("database: {pooler: {mode: Transaction}}"),
                 HasSubstr("`database.pooler.maxClientConnections`"));
     EXPECT_THAT(warnings("cache: {memoryMiB: 4096}"), HasSubstr("`zones`"));
     EXPECT_EQ(warnings("zones: [{name: a}, {name: b}, {name: c}], cache: {memoryMiB: 4096}, "
-                       "database: {pooler: {maxClientConnections: 50000}}"),
+                       "database: {pooler: {mode: Transaction, maxClientConnections: 50000}}"),
               "");
 }
 

@@ -128,6 +128,14 @@ class RotateInRegions : public testing::Test {
                 "spec":{},"status":{"conditions":[{"type":"Ready","status":"True"}]}})");
             return writes ? pod : listWith(pod);
         }
+        if (names("/configmaps")) {
+            if (request.method == "POST" && takesRecords_) {
+                records_[region] = base::textAt(*base::parseJson(request.body), "/metadata/name");
+            }
+            return records_.contains(region) ? objectIn(region, records_[region],
+                                                        R"({"apiVersion":"v1","kind":"ConfigMap"})")
+                                             : Json();
+        }
         if (writes && --untilRefusal_ == 0) {
             return nullptr;
         }
@@ -153,6 +161,8 @@ class RotateInRegions : public testing::Test {
     std::string folder_;
     std::map<std::string, Json> secrets_;
     std::map<std::string, std::string> ofClients_;
+    std::map<std::string, std::string> records_;  // the ConfigMap's name, by region
+    std::atomic<bool> takesRecords_ = true;
     int untilRefusal_ = 0;
     std::atomic<bool> inSync_ = true;
     std::atomic<bool> replicates_ = true;
@@ -183,6 +193,16 @@ TEST_F(RotateInRegions, NoClientSwitchesBeforeTheFollowerHasTheNewLogin) {
     replicates_ = false;
     EXPECT_THAT(rotate("east", "west", 1).err, HasSubstr("west: still waiting for pg-west"));
     EXPECT_EQ(loginIn("east") + ", " + loginIn("west"), "app leaked, app leaked");
+}
+
+TEST_F(RotateInRegions, IsRecordedInBothBeforeAPasswordChanges) {
+    takesRecords_ = false;
+    EXPECT_THAT(rotate("east", "west").err, HasSubstr("cannot record the rotation"));
+    EXPECT_EQ(acceptedBy("east"), "app leaked");
+    takesRecords_ = true;
+    ASSERT_EQ(rotate("east", "west").exitCode, 0);
+    EXPECT_EQ(records_["east"], "shop-database-rotated");
+    EXPECT_EQ(records_["west"], "shop-database-rotated");
 }
 
 TEST_F(RotateInRegions, ARefusalChangesNothing) {

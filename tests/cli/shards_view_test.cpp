@@ -64,7 +64,7 @@ TEST(ShardsView, SaysWhatAFurtherClusterWouldMove) {
 TEST(ShardsCheck, NamesTheDriversSettingsUntilAProtectedPoolerServes) {
     api::ScalableApp app;
     EXPECT_THAT(cli::driverCaution(app), HasSubstr("binary_parameters=yes"));
-    app.lastStatus["pooler"] = {{"bound", true}, {"statementProtection", "Enabled"}};
+    app.lastStatus["pooler"] = {{"bound", true}, {"mode", "Transaction"}};
     EXPECT_EQ(cli::driverCaution(app), "");
 }
 

@@ -166,21 +166,30 @@ TEST_F(DatabaseStatements, NamesWhatAPoolerWouldBreak) {
     EXPECT_THAT(check.remedy, HasSubstr("`database.pooler.mode: Session`"));
 }
 
-TEST(Statements, CheckSaysHowAPoolerGetsItsProtection) {
-    api::ScalableApp app;
-    auto& pooler = app.database.emplace().pooler.emplace();
-    const auto checkWith = [&](const char* state) {
-        app.lastStatus["pooler"]["statementProtection"] = state;
-        return cli::statementProtectionChecks(app).at(0);
-    };
-    EXPECT_EQ(checkWith("Enabled").verdict, cli::Verdict::Good);
-    EXPECT_EQ(checkWith("Unconfirmed").verdict, cli::Verdict::Warning);
-    EXPECT_THAT(checkWith("Disabled").remedy, AllOf(HasSubstr("binary_parameters=yes"),
-                                                    HasSubstr("statementProtection: Enabled")));
-    pooler.statementProtection = true;
-    EXPECT_THAT(checkWith("Disabled").remedy, HasSubstr("restarts"));
-    pooler.mode = "Session";
-    EXPECT_THAT(cli::statementProtectionChecks(app), IsEmpty());
+TEST_F(DatabaseStatements, NamesTheSessionStateOfApplicationsAndNotThatOfDrivers) {
+    preload();
+    server_.ask("CREATE EXTENSION pg_stat_statements");
+    ASSERT_TRUE(
+        e2e::run(asApplication({"SET client_min_messages TO 'warning'",
+                                "SET standard_conforming_strings = on",
+                                "SET intervalstyle = iso_8601", "SET SESSION timezone TO 'UTC'",
+                                "SET TIME ZONE 'UTC'", "SET extra_float_digits = 3",
+                                "SELECT set_config('TimeZone', 'UTC', false)",
+                                "SET application_name = 'PostgreSQL JDBC Driver'", "BEGIN",
+                                "SET LOCAL app.tenant = 'a'",
+                                "CREATE TEMP TABLE brief () ON COMMIT DROP", "COMMIT"}))
+            .ok());
+    EXPECT_THAT(measure(0s).sessionFeatures, IsEmpty());
+
+    ASSERT_TRUE(e2e::run(asApplication({"/* a */ SET app.tenant = 'secret' /* b */",
+                                        "SET SESSION work_mem = '7MB'", "SET ROLE NONE",
+                                        "CREATE TEMP TABLE cart ()",
+                                        "DECLARE rest CURSOR WITH HOLD FOR SELECT 1"}))
+                    .ok());
+    EXPECT_THAT(cli::poolingCheck(measure(0s)).what,
+                AllOf(HasSubstr("SET app.tenant (1 call)"), HasSubstr("SET work_mem"),
+                      HasSubstr("SET role"), HasSubstr("temporary tables"),
+                      HasSubstr("cursors WITH HOLD"), Not(HasSubstr("secret"))));
 }
 
 TEST(Statements, AFailureShowsNoStatement) {

@@ -47,7 +47,8 @@ foreach(file client response)
            COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${file}_test.py $<TARGET_FILE:kubectl-scalableapp> Newer)
   set_tests_properties(unit.Http.Newer.${file} PROPERTIES LABELS unit TIMEOUT 300 SKIP_REGULAR_EXPRESSION "OK .skipped=")
 endforeach()
-foreach(test whole_site.AnyHeaders whole_site.Steps whole_site.Browsers whole_site.Rushes kept.Kept
+foreach(test judge.Judge cache.Costs whole_site.AnyHeaders
+             whole_site.Steps whole_site.Browsers whole_site.Rushes kept.Kept
              expired.Withdrawals expired.WithdrawalsInTheBackground expired.Failures
              sites.Django sites.Rails sites.SocketIo sites.Next)
   string(REGEX MATCH "(.*)[.](.*)" _ ${test})

@@ -63,8 +63,8 @@ TEST_F(JobRuns, HaveADeadlineAndTheirRetries) {
     };
     EXPECT_EQ(specOf(shop)["activeDeadlineSeconds"], 65);
     EXPECT_EQ(specOf(shop)["template"]["spec"]["activeDeadlineSeconds"], 60);
-    EXPECT_EQ(specOf(shop)["backoffLimit"], 1);
-    EXPECT_EQ(specOf(reporting(R"(,"retries":0)"))["backoffLimit"], 0);
+    EXPECT_EQ(specOf(shop)["backoffLimit"], 0);
+    EXPECT_EQ(specOf(reporting(R"(,"retries":2)"))["backoffLimit"], 2);
 }
 
 TEST_F(JobRuns, ThatCannotStartAreNamed) {

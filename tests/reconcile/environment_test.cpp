@@ -105,6 +105,27 @@ TEST_F(Environment, AnAppThatAsksForNothingCostsNoRequest) {
     EXPECT_TRUE(cluster.server->requests().empty());
 }
 
+TEST_F(Environment, NamesThePoliciesThatOpenACopyOrSaysThatItCannotListThem) {
+    Json copy = test::app();
+    copy["spec"]["copy"] = Json::object();
+    const Json spec{{"podSelector", Json::object()},
+                    {"policyTypes", Json::array({"Egress"})},
+                    {"egress", Json::array({Json::object()})}};
+    for (const auto& [space, name] :
+         {std::pair{base::textAt(copy, "/metadata/namespace"), "mail"}, {"elsewhere", "other"}}) {
+        cluster.server->put(*reconcile::childType("networking.k8s.io/v1", "NetworkPolicy"),
+                            {{"metadata", {{"namespace", space}, {"name", name}}}, {"spec", spec}});
+    }
+    EXPECT_THAT(look(copy).openingPolicies, testing::ElementsAre("mail"));
+    EXPECT_EQ(look(copy).policiesProblem, "");
+
+    cluster.server->onRequest(
+        [](const kube::HttpRequest&) -> std::optional<kube::ApiResult<kube::HttpResponse>> {
+            return kube::HttpResponse{.status = 403, .body = "{}"};
+        });
+    EXPECT_NE(look(copy).policiesProblem, "");
+}
+
 TEST_F(Environment, TheOnlyClassIsTaken) {
     cluster.gateways = true;
     EXPECT_THAT(look(exposed("Gateway")).gatewayClassProblem, HasSubstr("no GatewayClass"));

@@ -123,7 +123,7 @@ const std::map<std::string, std::array<Json, 2>>& samples() {
         {"web.volumes[].emptyDir.sizeLimit", {"1Gi", "2Gi"}},
         {"web.initContainers[].volumeMounts[].mountPath", {"/a", "/b"}},
         {"web.health.livenessPath", {"/a", "/b"}},
-        {"jobs[].retries", {0, 2}},  // the default, 1, is not in the schema
+        {"jobs[].retries", {1, 2}},  // the default, 0, is not in the schema
         {"jobs[].schedule", {"0 6 * * *", "@daily"}},
         {"jobs[].timeZone", {"Europe/Berlin", "UTC"}},
         {"web.health.path", {"/healthz", "/other"}},
@@ -161,7 +161,6 @@ const std::map<std::string, Json>& companions() {
         {"database.restore.from.gcs", {{"encryptionSecretName", "a"}}},
         {"database.restore.from.azure", {{"encryptionSecretName", "a"}}},
         {"loadBalancer.drainSeconds", {{"algorithm", "RoundRobin"}}},
-        {"loadBalancer.forwardedFor", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.trustedProxies", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.healthPath", {{"algorithm", "RoundRobin"}}},
         {"loadBalancer.service", {{"exposure", "Ingress"}, {"host", "a"}}},

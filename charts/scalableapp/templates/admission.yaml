@@ -125,6 +125,41 @@ spec:
   policyName: {{ $name }}-applications
   validationActions: [Deny]
 ---
+# The source of an import keeps its WAL for the import's slot until its disk is full. A namespace that is being deleted is exempt:
+# its pods are gone, so nothing could drop the slot, and a refusal would only keep the namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $name }}-imports
+  labels:
+    {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [DELETE], resources: [scalableapps]}
+  variables:
+    - name: slot
+      expression: "string(dyn(oldObject).?status.?database[?'import'].?slot.orValue(''))"
+  validations:
+    - expression: >-
+        variables.slot == '' || namespaceObject.?status.?phase.orValue('') == 'Terminating'
+        || oldObject.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
+      messageExpression: >-
+        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel " + oldObject.metadata.name
+        + "` first, with --accept-loss if the source is gone. If that cannot run, drop the source's replication slot yourself, and "
+        + "annotate the application with scalableapp.dev/dropped-slot=" + variables.slot
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $name }}-imports
+  labels:
+    {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
+spec:
+  policyName: {{ $name }}-imports
+  validationActions: [Deny]
+---
 # RBAC cannot limit a create to a name, so the account of a database could create the Endpoints of any Service in its namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -143,7 +143,7 @@ spec:
   resources: [configmaps]  # a changed one reaches the pods that use it; only the metadata is asked for
   verbs: [list, watch]
 - apiGroups: [""]
-  resources: [configmaps]  # the random part of an application's passwords
+  resources: [configmaps]  # the random part of an application's passwords, and the records of rotations
   verbs: [get, create]
 {{- if .Values.watchSecrets }}
 - apiGroups: [""]

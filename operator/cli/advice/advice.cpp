@@ -194,20 +194,22 @@ base::Json adviceStepJson(const Step& step) {
 // Shards bring a pooler too.
 void warnBeforePooling(const api::ScalableApp& app, const load::Statements& statements,
                        Check& check) {
-    const bool addsPooler = std::ranges::any_of(check.changes, [](const Change& change) {
-        return change.pointer == "/database/pooler" ||
+    const bool poolsTransactions = std::ranges::any_of(check.changes, [](const Change& change) {
+        return change.pointer == "/database/pooler/mode" ||
                change.pointer == "/database/sharding/logicalShards";
     });
-    if (!addsPooler || (app.database && app.database->pooler)) {
+    if (!poolsTransactions || (app.database && app.database->pooler &&
+                               app.database->pooler->mode == api::kTransactionMode)) {
         return;
     }
-    check.step += std::string(". Through a pooler, ") + plan::kDriverSettings;
+    check.step += std::string(
+                      ". With transaction pooling, clients must keep no session state between "
+                      "transactions, and ") +
+                  plan::kDriverSettings;
     if (const auto obstacle = load::poolingObstacle(statements); !obstacle.empty()) {
         check.step += ". Caution: " + obstacle + "; " + load::kPoolingRemedy;
     } else if (!statements.problem.empty()) {
-        check.step +=
-            ". Not checked: whether the application uses session-level advisory locks or LISTEN, "
-            "which transaction pooling breaks";
+        check.step += ". Not checked: whether the application keeps such state";
     }
 }
 

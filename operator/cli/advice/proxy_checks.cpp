@@ -58,7 +58,8 @@ ProxyTier poolersOf(const api::Pooler& pooler, const load::Load& load) {
     constexpr int64_t kMostPods = 16;
     auto more = doubledUpTo(kMostPods, "/database/pooler/replicas", pooler.replicas,
                             "the number of poolers");
-    if (!more.changes.empty()) {
+    // The default pool of `Session` mode follows the number of pods.
+    if (!more.changes.empty() && (pooler.namesPoolSize || pooler.mode != api::kSessionMode)) {
         const auto each =
             pooler.poolSize * pooler.replicas / std::min(pooler.replicas * 2, kMostPods);
         more.text += ", with the same connections to the database in all";

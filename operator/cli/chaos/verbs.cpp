@@ -33,7 +33,7 @@ void declareSuite(CLI::App& chaos, CommandLine& line) {
         "derive experiments from an application's tiers, run them, and print a scorecard",
         suite::command);
     addName(*command, flags->name);
-    command->add_option("--only", flags->only, "run only these experiments")
+    command->add_option("--only", flags->only, "run only these experiments, such as cache-flush")
         ->delimiter(',')
         ->allow_extra_args(false)
         ->type_name("NAME,...");

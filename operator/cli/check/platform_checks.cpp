@@ -149,8 +149,7 @@ std::vector<Check> propertyChecks(const ClusterProperties& cluster) {
         out.push_back({Verdict::Warning,
                        "nodes run both " + *platforms.begin() + " and " + *platforms.rbegin(),
                        "unless every image runs on both, set `nodeSelector` in the chart and in "
-                       "each tier's `overrides`. Set it for `database` in any case, because some "
-                       "indexes depend on the architecture (docs/database.md#cpu-architecture)"});
+                       "each tier's `overrides`"});
     }
     return out;
 }

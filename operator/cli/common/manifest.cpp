@@ -42,7 +42,11 @@ std::vector<std::string> filesOf(const std::string& file) {
 
 base::Result<Text> read(const std::string& file) {
     if (file == "-") {
-        return Text{"standard input", std::string(std::istreambuf_iterator<char>(std::cin), {})};
+        // One byte beyond the limit is enough for the parser to refuse the text.
+        std::string content(kube::kMostYamlBytes + 1, '\0');
+        std::cin.read(content.data(), std::ssize(content));
+        content.resize(static_cast<size_t>(std::cin.gcount()));
+        return Text{"standard input", std::move(content)};
     }
     auto content = kube::readFile(file);
     if (!content) {

@@ -178,7 +178,7 @@ std::vector<Change> shardMoves(const api::ScalableApp& app) {
 
 std::string driverCaution(const api::ScalableApp& app) {
     if (base::boolAt(app.lastStatus, "/pooler/bound") == true &&
-        base::textAt(app.lastStatus, "/pooler/statementProtection") == "Enabled") {
+        base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
         return "";
     }
     return std::string("Shards are reached through a pooler, where ") + plan::kDriverSettings +

@@ -4,7 +4,7 @@
 namespace plan {
 
 // Edges fetch for their cache without cookies, which would rank with the crawlers. They mark health
-// checks, refreshes of cached responses, and misses of visitors who did send a cookie.
+// checks and refreshes of cached responses.
 inline constexpr const char* kEdgePriorityHeader = "X-Edge-First";
 
 }  // namespace plan

@@ -38,7 +38,7 @@ int64_t shutdownSeconds(int64_t longest) {
 }
 
 int64_t proxyGraceSeconds(const api::ScalableApp& app, int64_t longest) {
-    return app.loadBalancer.drainSeconds + shutdownSeconds(longest) + kEnd;
+    return app.loadBalancer.proxyDrainSeconds() + shutdownSeconds(longest) + kEnd;
 }
 
 }  // namespace plan

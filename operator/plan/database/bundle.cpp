@@ -24,7 +24,6 @@ using base::Json;
 
 constexpr const char* kSettingsAnnotation = "scalableapp.dev/settings.json";
 constexpr int64_t kUser = 999;
-constexpr int64_t kDefaultMaxConnections = 100;
 
 void addVolume(Json volume, const std::string& path, bool readOnly, Json& pod) {
     Json mount{{"name", volume["name"]}, {"mountPath", path}};
@@ -155,6 +154,18 @@ bool anyMemberLostStatements(const ScalableApp& app, const Observed& observed) {
     });
 }
 
+std::vector<std::string> erasedSessionState(const ScalableApp& app, const Observed& observed) {
+    std::vector<std::string> out;
+    for (const auto& db : existingClusters(app, observed)) {
+        for (const auto& member : databaseCluster(db, observed).members) {
+            out.insert(out.end(), member.tags.sessionState.begin(), member.tags.sessionState.end());
+        }
+    }
+    std::ranges::sort(out);
+    out.erase(std::ranges::unique(out).begin(), out.end());
+    return out;
+}
+
 std::string memberImage(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     const bool mayDiffer = db.spec.upgradeTo || hasDefaultImage(db.app, "database");
@@ -276,7 +287,7 @@ int64_t maxConnections(const api::Database& database) {
             return static_cast<int64_t>(*amount);
         }
     }
-    return kDefaultMaxConnections;
+    return api::kDefaultMaxConnections;
 }
 
 }  // namespace plan

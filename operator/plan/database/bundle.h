@@ -61,6 +61,8 @@ base::Json bundleSettingsOf(const base::Json& workload);
 
 // Whether a member of any cluster has the tag `lostStatements`.
 bool anyMemberLostStatements(const api::ScalableApp& app, const Observed& observed);
+// The entries of the tag `sessionState` of all members, sorted and each once.
+std::vector<std::string> erasedSessionState(const api::ScalableApp& app, const Observed& observed);
 
 // The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
 std::string memberImage(const Cluster& db, const Observed& observed);

@@ -129,7 +129,8 @@ std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& clust
              "-d postgres -c 'select * from pg_locks where not granted'`"},
         {kTooManyConnections,
          "PostgreSQL on " + primary->name + " refuses new connections; " +
-             (db.spec.pooler ? "use smaller connection pools" : "add `database.pooler`") +
+             (db.spec.pooler ? "use smaller connection pools"
+                             : "add `database.pooler` with `mode: Transaction`") +
              ", or raise `max_connections` in `database.parameters`"}};
     if (cluster.follows && primary->tags.login == "LoginFailed") {
         return Cause{.reason = primary->tags.login,

@@ -312,6 +312,8 @@ struct Member {
     std::optional<bool> masking = {};  // a copy has its data, and its mask has not succeeded yet
     // The tag `instance` of the members that may write to `archive`.
     std::optional<std::string> archiveInstance = {};
+    // The subscriptions and pg_cron jobs that a restore has switched off stay off.
+    std::optional<bool> holdJobs = {};
 
     static void keys(auto& self, auto& key) {
         key("archive", self.archive);
@@ -329,6 +331,7 @@ struct Member {
         key("guard", self.guard);
         key("masking", self.masking);
         key("archiveInstance", self.archiveInstance);
+        key("holdJobs", self.holdJobs);
     }
 };
 
@@ -751,8 +754,12 @@ struct CertificateTag {
 
 struct CollationTag {
     std::vector<std::string> uses = {};  // what the indexes depend on, such as "libc" and "icu"
+    std::string architecture = {};       // on which they were built
 
-    static void keys(auto& self, auto& key) { key("uses", self.uses); }
+    static void keys(auto& self, auto& key) {
+        key("uses", self.uses);
+        key("architecture", self.architecture);
+    }
 };
 
 // The file system of a member's volume, which may be larger or smaller than its PVC.
@@ -792,8 +799,9 @@ struct Tags {
     ShardLoadTag shardLoad = {};
     std::optional<RegionTag> region = {};
     std::optional<GuardTag> guard = {};  // empty: its bundle cannot guard a migration
-    // Of a copy: "Starting", "On" or "Off". Empty: its bundle does not know that setting.
+    // Of a copy: "Starting", "On", "Off" or "Failed". Empty: its bundle does not know that setting.
     std::string masking = {};
+    std::string maskProblem = {};  // with "Failed"
     bool replayStalled = false;
     int64_t replayLagSeconds = 0;               // 0 below a minute, then in steps of four
     std::vector<std::string> unreachable = {};  // from a standby that has lost the primary
@@ -801,6 +809,7 @@ struct Tags {
     std::optional<SteppedDownTag> steppedDown = {};
     std::string slowStandby = {};
     bool lostStatements = false;  // a client missed its unnamed statement in the last hour
+    std::vector<std::string> sessionState = {};  // that poolers erased in the last hour
 
     std::vector<Finding> age = {};  // of a primary: what its age has brought about
     std::string restoring = {};     // how far its restore has got
@@ -814,6 +823,10 @@ struct Tags {
     std::string instance = {};  // changes when the namespace is restored from a snapshot
     std::optional<CertificateTag> certificate = {};
     std::optional<VolumeTag> volume = {};  // empty: its bundle is older than 0.8
+
+    std::vector<std::string> held = {};  // subscriptions and pg_cron jobs of restored data
+    bool rotated = false;                // the application's password
+    std::string architecture = {};       // of its CPU; empty: its bundle is of 0.8
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);
@@ -830,6 +843,7 @@ struct Tags {
         key("steppedDown", self.steppedDown);
         key("slowStandby", self.slowStandby);
         key("lostStatements", self.lostStatements);
+        key("sessionState", self.sessionState);
         key("age", self.age);
         key("restoring", self.restoring);
         key("preparing", self.preparing);
@@ -851,6 +865,7 @@ struct Tags {
         key("region", self.region);
         key("guard", self.guard);
         key("masking", self.masking);
+        key("maskProblem", self.maskProblem);
         key("completesArchive", self.completesArchive);
         key("unarchivedWal", self.unarchivedWal);
         key("walFillsVolume", self.walFillsVolume);
@@ -858,6 +873,9 @@ struct Tags {
         key("instance", self.instance);
         key("certificate", self.certificate);
         key("volume", self.volume);
+        key("held", self.held);
+        key("rotated", self.rotated);
+        key("architecture", self.architecture);
     }
 };
 

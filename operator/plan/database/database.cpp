@@ -6,6 +6,7 @@
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
 #include "plan/database/age.h"
+#include "plan/database/architecture.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
@@ -36,7 +37,8 @@ using api::ScalableApp;
 using base::Json;
 
 base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetView& view,
-                           const Observed& observed, int64_t replicas, const std::string& image) {
+                           const DatabaseCluster& cluster, const Observed& observed,
+                           int64_t replicas, const std::string& image) {
     const auto* present = view.statefulSet;
     bool ran = present != nullptr && hasRun(db, view);
     auto pod = databasePod(db, image, observed, present, ran);
@@ -45,9 +47,10 @@ base::Result<Json> members(const Cluster& db, const MemberSet& set, const SetVie
     }
     Json out = statefulSet(db.app, set, view,
                            {.replicas = replicas,
-                            .pod = std::move(pod).value(),
+                            .pod = *pod,
                             .keepsTemplate = ran && majorOfRefusedData(view) == 0,
-                            .inputs = memberInputs(db, image)});
+                            .inputs = memberInputs(db, image, present)});
+    pinMembers(view, cluster, *pod, out);
     recordZones(db.app, present, out);
     return out;
 }
@@ -60,7 +63,7 @@ base::Result<Json> membersDuring(const Upgrade& upgrade, const Cluster& db, cons
     if (set.size > 0 && lastMemberAwaitsArchive(db, view, cluster, observed.now)) {
         replicas = std::max(replicas, countAt(view.statefulSet, "/spec/replicas"));
     }
-    return members(db, set, view, observed, replicas, upgrade.image);
+    return members(db, set, view, cluster, observed, replicas, upgrade.image);
 }
 
 // The primary as a rule. Any member can store settings, which matters when they are what keeps
@@ -217,6 +220,7 @@ TierIntents clusterIntents(const Cluster& db, const Observed& observed) {
         out.commands.push_back(std::move(*step.command));
     }
     out.annotations = std::move(step.answered);
+    recordArchitecture(view, cluster, out);
     removeAnsweredRequest(db, view, out);
     recordImportId(db, observed, out);
     addUpgradeJobs(db, upgrade, view, observed, out);
@@ -270,7 +274,8 @@ Tier databaseTier() {
             {"LoginFailed", "correct the Secret, or run the command in the message"},
             {"ReadOnly", "reset `default_transaction_read_only` for the role or the database"},
             {kTooManyConnections,
-             "add `database.pooler`, or raise `max_connections` in `database.parameters`"},
+             "add `database.pooler` with `mode: Transaction`, or raise `max_connections` in "
+             "`database.parameters`"},
             {"NoSafeStandby",
              "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
              "says how to promote a standby instead"},

@@ -14,6 +14,9 @@ namespace plan {
 // Whether the stored settings have that mark of their creation. Empty: no primary answers.
 std::optional<bool> asksAboutEarlierBackups(const Cluster& db, const Observed& observed);
 
+// Keeps the pod of a Job that opens the data on that data's CPU architecture (architecture.h).
+void pinToData(const Cluster& db, const Observed& observed, base::Json& pod);
+
 // How many processes pgBackRest may run in a container with these resources.
 int64_t backupProcesses(const base::Json& resources);
 int64_t backupProcessesOfMembers(const Cluster& db);

@@ -147,6 +147,9 @@ std::vector<SecretMount> secretMounts(const Cluster& db) {
         const auto& own = import->replicationSecretName;
         out.push_back(
             {.name = "import", .secret = own.empty() ? import->secretName : own, .optional = true});
+        if (!own.empty()) {  // the copy gets the privileges and settings of this login
+            out.push_back({.name = "import-login", .secret = import->secretName, .optional = true});
+        }
     }
     return out;
 }
@@ -317,7 +320,7 @@ std::string serverImage(const Json& pod) {
     return server == nullptr ? "" : base::textAt(*server, "/image");
 }
 
-Json memberInputs(const Cluster& db, const std::string& image) {
+Json memberInputs(const Cluster& db, const std::string& image, const Json* present) {
     const auto& database = db.spec;
     Json out = templateInputs(image, database.resources, database.overrides);
     // During a major upgrade the members have another image, and its last step must not wait.
@@ -327,6 +330,11 @@ Json memberInputs(const Cluster& db, const std::string& image) {
         if (mount.optional) {  // those that the spec names
             out["secrets"][mount.name] = mount.secret;
         }
+    }
+    // Members of 0.8 lack this mount. They get it in their turn, with the safety fixes.
+    if (present != nullptr && out.contains("secrets") &&
+        named(*present, "/spec/template/spec/volumes", "secret-import-login") == nullptr) {
+        out["secrets"].erase("import-login");
     }
     if (const auto restore = restoreOf(db)) {
         out["restore"] = contract::toJson(*restore);

@@ -33,7 +33,7 @@ std::string serverImage(const base::Json& pod);
 int64_t postgresUser(const std::string& image);
 
 // What shapes the template apart from the operator's code (stateful/kept_template.h).
-base::Json memberInputs(const Cluster& db, const std::string& image);
+base::Json memberInputs(const Cluster& db, const std::string& image, const base::Json* present);
 
 // The init container that copies the bundle into the volume `patroni`.
 base::Json installContainer(const std::string& image, const base::Json& resources);

@@ -10,6 +10,7 @@
 #include "plan/database/growth.h"
 #include "plan/database/import.h"
 #include "plan/database/observed.h"
+#include "plan/database/origin.h"
 #include "plan/database/pods.h"
 #include "plan/database/upgrade.h"
 #include "plan/stateful/volumes.h"
@@ -120,6 +121,10 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     }
     if (database.maxSizeGiB) {
         out.member.reportDiskUsage = true;
+    }
+    // The first settings are part of the pod template, which an early swap must not change.
+    if (given.observed == nullptr ? database.restore.has_value() : awaitsSwap(given.db)) {
+        out.member.holdJobs = true;
     }
     out.member.protocol = contract::kProtocol;
     out.patroni[kDuties] = base::dumpJson(contract::toJson(out.member));

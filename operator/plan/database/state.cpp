@@ -10,6 +10,7 @@
 #include "plan/common/requeue.h"
 #include "plan/common/rollout.h"
 #include "plan/database/age.h"
+#include "plan/database/architecture.h"
 #include "plan/database/busy.h"
 #include "plan/database/causes.h"
 #include "plan/database/damage.h"
@@ -404,6 +405,7 @@ TierState databaseState(const Cluster& db, const Observed& observed) {
         out.cause = out.cause && !out.cause->starting ? out.cause : problem;
         out.doing = out.doing.empty() ? "ChangingParameters" : out.doing;
     }
+    explainPin(db, view, out);
     out.summary = summaryOf(database);
     if ((db.spec.keepsImage || db.spec.hasEarlierImage) && db.number == 0) {
         out.summary["keptImage"] = db.spec.image;

@@ -8,6 +8,7 @@
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/database/bundle.h"
+#include "plan/database/for_backups.h"
 #include "plan/database/pods.h"
 #include "plan/diff.h"
 
@@ -106,6 +107,7 @@ base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
     if (!pod) {
         return pod;
     }
+    pinToData(db, observed, *pod);
     const Json gaveUp{{"action", "FailJob"},
                       {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
     Json out = childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job),

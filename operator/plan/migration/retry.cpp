@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "plan/backup/repository.h"
 #include "plan/common/annotations.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/maintenance.h"
@@ -77,7 +78,7 @@ std::optional<base::WallTime> failureTime(const Json& job, const std::vector<con
 
 bool migrationMayStart(const ScalableApp& app, const Observed& observed) {
     return !app.hold.awaitsStop && maintenanceWaitsFor(app, observed).empty() &&
-           serversAreReady(app, observed);
+           !firstReleaseAwaitsBackups(app, observed) && serversAreReady(app, observed);
 }
 
 std::optional<int64_t> retriesBefore(const Json& job) {

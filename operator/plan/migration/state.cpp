@@ -58,8 +58,8 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
     end += lines.empty() ? "" : ": " + mostTellingLine(lines);
     if (std::ranges::any_of(lines, lacksConnectionSlot)) {
         end +=
-            "; the database had no free connection slot: add `database.pooler`, or raise "
-            "`max_connections` in `database.parameters`";
+            "; the database had no free connection slot: add `database.pooler` with `mode: "
+            "Transaction`, or raise `max_connections` in `database.parameters`";
     }
     const auto guard = guardRecordOf(app);
     if (guard.awaitsVerdict(job)) {

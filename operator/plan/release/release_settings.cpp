@@ -179,7 +179,7 @@ Json workerAsInSpec(const api::Worker& worker) {
                                           {"healthPath", http->healthPath}});
     }
     out["bindings"] = worker.withoutBindings ? "None" : "";
-    if (const auto& scaling = worker.scaling; scaling != api::WorkerScaling()) {
+    if (const auto& scaling = worker.scaling; scaling != worker.defaultScaling()) {
         out["scaling"] = {{"mode", scaling.external ? "External" : "Backlog"},
                           {"minReplicas", scaling.minReplicas},
                           {"maxReplicas", scaling.maxReplicas},

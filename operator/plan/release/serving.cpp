@@ -61,8 +61,12 @@ void keepServingDatabase(const ScalableApp& recorded, ScalableApp& out) {
 void keepServingCache(const ScalableApp& recorded, ScalableApp& out) {
     if (!out.cache) {
         out.cache = recorded.cache;
-    } else if (recorded.cache && recorded.cache->purpose != out.cache->purpose) {
-        out.cache->purpose = api::CachePurpose::CacheAndSession;
+    } else if (recorded.cache) {
+        if (recorded.cache->purpose != out.cache->purpose) {
+            out.cache->purpose = api::CachePurpose::CacheAndSession;
+        }
+        out.cache->holdsJobs = out.cache->holdsJobs || recorded.cache->holdsJobs;
+        out.cache->mayHoldJobs = out.cache->mayHoldJobs || recorded.cache->mayHoldJobs;
     }
 }
 

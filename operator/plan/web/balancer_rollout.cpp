@@ -32,7 +32,7 @@ bool replacesWebPods(const Json& wanted, const Json& present) {
 
 // The same edit may lower `loadBalancer.drainSeconds`, or remove the tier.
 int64_t longestBalancerDrain(const api::ScalableApp& app, const Observed& observed) {
-    int64_t out = app.loadBalancer.drainSeconds;
+    int64_t out = app.loadBalancer.proxyDrainSeconds();
     for (const auto* child : childrenOf(observed, kBalancerTier)) {
         for (const auto& container : base::arrayAt(*child, "/spec/containers")) {
             out = std::max(out, countAt(&container, "/lifecycle/preStop/sleep/seconds"));

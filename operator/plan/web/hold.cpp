@@ -96,8 +96,8 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     // A pooler keeps the connections that it has, however many pods there are.
     if (databaseSlotsAreFull(app, observed) && !app.database->pooler) {
         return ScalingHold{kDatabaseTier, "TooManyConnections",
-                           "every connection slot is taken; add `database.pooler`, or raise "
-                           "`max_connections` in `database.parameters`"};
+                           "every connection slot is taken; add `database.pooler` with `mode: "
+                           "Transaction`, or raise `max_connections` in `database.parameters`"};
     }
     const auto advise = "`kubectl scalableapp advise " + app.name + " -n " + app.namespace_ + "`";
     // A few sessions of background work must not keep a large tier from growing.
@@ -110,8 +110,8 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
         waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
         return ScalingHold{kDatabaseTier, "ClientsWaitAtPooler",
                            "clients wait at the pooler for a connection; " + advise +
-                               " shows the slowest statements, and whether to raise "
-                               "`database.pooler.poolSize`"};
+                               " shows the slowest statements, and whether to change "
+                               "`database.pooler.poolSize` or `mode`"};
     }
     if (anyBreakerIsOpen(observed)) {
         return ScalingHold{kBalancerTier, "CircuitOpen",

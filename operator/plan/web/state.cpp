@@ -340,12 +340,6 @@ void warnOfSettingsOutOfReach(const ScalableApp& app, TierState& out) {
              .message = "`web.rollout: Recreate` stops only the pods of this region: scale the "
                         "other region's web pods to 0 before a release"});
     }
-    if (app.loadBalancer.replacesForwardedFor && !app.hasLoadBalancerTier() && !app.cdn) {
-        out.warnings.push_back(
-            {.reason = "PartiallyEnforced",
-             .message = "`loadBalancer.forwardedFor` has no effect without HAProxy pods or edges: "
-                        "set `loadBalancer.algorithm`"});
-    }
 }
 
 // --- for people

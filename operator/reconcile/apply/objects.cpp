@@ -270,9 +270,11 @@ bool Applier::removeOne(const kube::Meta& app, const plan::Removal& removal,
     if (!confirm(app, context, applied)) {
         return false;
     }
+    const char* policy = removal.leavesPods     ? "Orphan"
+                         : removal.afterItsPods ? "Foreground"
+                                                : "Background";
     auto removed =
-        client_.remove(*type, key, removal.uid, context.stop,
-                       {.propagationPolicy = removal.afterItsPods ? "Foreground" : "Background"});
+        client_.remove(*type, key, removal.uid, context.stop, {.propagationPolicy = policy});
     if (removed) {
         base::logInfo("removed", {{"kind", type->kind}, {"object", key.str()}});
         return true;

@@ -18,13 +18,13 @@ bool Applier::makeSecret(const kube::Meta& app, const plan::SecretIntent& secret
         return false;
     }
     base::Json object = secret.object;
-    for (auto& [name, value] : object["stringData"].items()) {
-        auto filled = passwords_->fill(value.get<std::string>(), app.key, context.stop);
-        if (!filled) {
-            return fail("the operator's key", filled.error(), applied);
-        }
-        value = std::move(filled).value();
+    // In one call, so that `password` and `uri` agree. A password needs no quoting in JSON.
+    const auto filled =
+        passwords_->fill(base::dumpJson(object["stringData"]), app.key, context.stop);
+    if (!filled) {
+        return fail("the operator's key", filled.error(), applied);
     }
+    object["stringData"] = base::parseJson(*filled).value();
     if (!secret.authority.empty()) {
         auto authority = newAuthority(secret.authority);
         if (!authority) {

@@ -25,7 +25,7 @@ OTHER_SERIES = 'haproxy_backend_other{proxy="other"} 0\n' * 400
 UNLIMITED = {"delivery-limit": -1, "consumer-disconnected-timeout": 5000}
 LIMITS = {f"{QUEUE}.dead": UNLIMITED, QUEUE: {
     **UNLIMITED, "dead-letter-exchange": "", "dead-letter-routing-key": f"{QUEUE}.dead", "dead-letter-strategy": "at-least-once",
-    "overflow": "reject-publish", "max-length": 100000, "delivery-limit": 20}}
+    "overflow": "reject-publish", "delivery-limit": 20}}
 # The management API's answers, by path.
 MANAGEMENT: dict[str, Any] = {
     "/api/health/checks/alarms": {"status": "ok"},

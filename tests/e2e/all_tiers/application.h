@@ -12,7 +12,7 @@ inline constexpr const char* kAllTiers = R"(
   loadBalancer: {algorithm: RoundRobin}
   cdn: {paths: [{match: "/static/*", ttlSeconds: 60}]}
   cache: {highlyAvailable: false, purpose: CacheAndSession}
-  database: {replicas: 1, pooler: {replicas: 1}}
+  database: {replicas: 1, pooler: {mode: Transaction, replicas: 1}}
   queue: {replicas: 1, queues: [{name: orders}]}
   workers: [{name: orders, queue: orders, args: [worker], replicas: 1, health: {minReadySeconds: 1}}]
 )";

@@ -106,10 +106,11 @@ TEST_F(Rotate, ChangesEveryPasswordWithoutAFailedRequest) {
 }
 
 TEST_F(Rotate, WithEveryServerReplicatedTwiceAndThroughFailovers) {
-    ASSERT_NO_FATAL_FAILURE(start(
-        "  database: {replicas: 1, resources: {requests: {cpu: 50m, memory: 64Mi}}, pooler: {}}\n"
-        "  cache: {purpose: Session, memoryMiB: 64}\n"
-        "  queue: {queues: [{name: orders}]}\n"));
+    ASSERT_NO_FATAL_FAILURE(
+        start("  database: {replicas: 1, resources: {requests: {cpu: 50m, memory: 64Mi}}, pooler: "
+              "{mode: Transaction}}\n"
+              "  cache: {purpose: Session, memoryMiB: 64}\n"
+              "  queue: {queues: [{name: orders}]}\n"));
     ASSERT_NO_FATAL_FAILURE(rotate("app_b"));
     ASSERT_NO_FATAL_FAILURE(rotate("app"));
     const auto current = logins();

@@ -165,7 +165,7 @@ def upgrade(site: Site) -> None:
 def copy_in_isolation() -> None:
     run(CLUSTER, "network-policies", "on")
     try:
-        report = plugin("copy", "keycloak", "--name", "staging", "--isolate", "--with", "secrets,resources", "--apply", "-o", "json")
+        report = plugin("copy", "keycloak", "--name", "staging", "--with", "secrets,resources", "--apply", "-o", "json")
         assert json.loads(report)["isolation"] == "Enforced"
         assert "before" in Site("staging").users()
         logs = subprocess.check_output(["kubectl", "-n", NAMESPACE, "logs", web_pods("staging")[0]["metadata"]["name"]], text=True)

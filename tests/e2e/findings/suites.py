@@ -137,8 +137,12 @@ class Application:
     def suite(self, options: list[str], without: set[str], title: str = "suite") -> Suite:
         """Runs all experiments of the application, except those with the fault types `without`."""
         command = ["chaos", "suite", self.name, *options]
+        # The whole suite leaves cache-flush out, and an application without a cache has none.
+        manifests = self.plugin(*command, "--print")
+        if "-suite-cache-dead" in manifests:
+            manifests += "\n" + self.plugin(*command, "--print", "--only", "cache-flush")
         faults = {manifest["metadata"]["name"].removeprefix(f"{self.name}-suite-"): manifest["spec"]["fault"]["type"]
-                  for manifest in yaml.safe_load_all(self.plugin(*command, "--print"))
+                  for manifest in yaml.safe_load_all(manifests)
                   if manifest and manifest["kind"] == "ChaosExperiment"}
         without = without | set(os.environ.get("WITHOUT_FAULTS", "").split(","))
         names = [name for name, fault in faults.items() if fault not in without]

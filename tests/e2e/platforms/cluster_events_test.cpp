@@ -265,7 +265,7 @@ TEST_F(ClusterEvents, TheDataSurvivesANightALostKeyAndAnotherNamespace) {
     apply(appYaml("shop", "replicas: 1") + R"(
   loadBalancer: {algorithm: RoundRobin}
   migration: {command: [/usr/bin/shop, --help]}
-  database: {replicas: 1, pooler: {replicas: 1}, backup: {}}
+  database: {replicas: 1, pooler: {mode: Transaction, replicas: 1}, backup: {}}
   cache: {purpose: Session, memoryMiB: 64}
   queue: {replicas: 1, queues: [{name: orders}]}
   bucket: {}
@@ -306,7 +306,7 @@ TEST_F(ClusterEvents, DrainingEveryNodeFailsNoOrderThatIsRepeatedOnceAfterATimeo
     apply(appYaml("shop", "replicas: 2") + R"(
   loadBalancer: {algorithm: LeastConnections}
   cdn: {replicasPerZone: 2, paths: [{match: "/static/*", ttlSeconds: 60}]}
-  database: {pooler: {}, storage: &zonal {sizeGiB: 1, storageClassName: zone-disk}}
+  database: {pooler: {mode: Transaction}, storage: &zonal {sizeGiB: 1, storageClassName: zone-disk}}
   cache: {purpose: Session, memoryMiB: 64, storage: *zonal}
   queue: {queues: [{name: orders}], storage: *zonal}
   bucket: {storage: *zonal}

@@ -12,7 +12,7 @@ inline std::string pooledShop() {
 kind: ScalableApp
 metadata: {name: shop, labels: {scalableapp.dev/chaos: allowed}}
 spec:
-  database: {pooler: {}}
+  database: {pooler: {mode: Transaction}}
   web: {replicas: 2, image: ")" +
            shopImage() + "\"}\n";
 }

@@ -43,8 +43,9 @@ spec:
 class Pooler : public DatabaseTest {
   protected:
     static std::string app(const std::string& memory, const std::string& more = "") {
-        return withDatabase("resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: " +
-                            memory + "}}, pooler: {resources: {requests: {cpu: 20m}}}" + more);
+        return withDatabase(
+            "resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: " + memory +
+            "}}, pooler: {mode: Transaction, resources: {requests: {cpu: 20m}}}" + more);
     }
 
     int rows() const { return std::atoi(ask(primary(), "select count(*) from written").c_str()); }

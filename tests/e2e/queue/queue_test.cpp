@@ -119,7 +119,7 @@ class Queue : public ClusterTest {
                 length(rabbit_auth_backend_internal:list_users()),
                 os:cmd("ulimit -Sn") =:= os:cmd("ulimit -Hn") orelse
                     os:cmd("ulimit -Sn") =:= "65536\n"])).)"});
-        EXPECT_THAT(said, HasSubstr("wal=67108864 schedulers=2 memory=268435456 disk=268435456 "
+        EXPECT_THAT(said, HasSubstr("wal=16777216 schedulers=2 memory=268435456 disk=268435456 "
                                     "tick=15 message=33554432 users=2 files=true"));
     }
 

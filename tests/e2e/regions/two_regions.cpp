@@ -74,7 +74,7 @@ base::Json TwoRegions::manifest(const Site& site, const std::string& changes) co
         "web": {"replicas": 1, "drainSeconds": 0},
         "loadBalancer": {"exposure": null, "host": null},
         "database": {"storage": {"sizeGiB": 1},
-                     "pooler": {"replicas": 1, "resources": {"requests": {"cpu": "20m"}}},
+                     "pooler": {"mode": "Transaction", "replicas": 1, "resources": {"requests": {"cpu": "20m"}}},
                      "resources": {"requests": {"cpu": "50m", "memory": "64Mi"},
                                    "limits": {"memory": "512Mi"}}}})"));
     spec["web"]["image"] = shopImage();

@@ -135,12 +135,12 @@ TEST_F(BucketRestore, ThePrintedStepsBringBackEveryFile) {
 
 class LostCluster : public WithBucket<BucketBackup> {
   protected:
-    void syncFromGit() const {
+    void syncFromGit(bool startsEmpty = false) const {
         const auto synced = kubectl(
             {"apply", "--server-side", "--force-conflicts", "--field-manager=gitops", "-f", "-"},
             kBucketSecrets + ("---\n" + files_.at("shop.yaml")));
         ASSERT_TRUE(synced.ok()) << synced.err;
-        ASSERT_TRUE(becomesReady("shop", 400s));
+        ASSERT_TRUE(startsEmpty || becomesReady("shop", 400s));
         ASSERT_TRUE(eventually(400s, "there is a backup",
                                [&] { return conditionIs("shop", "BackupReady", "True"); }));
     }
@@ -206,7 +206,11 @@ TEST_F(LostCluster, TheManualBringsBackRowsAndFilesUnderTheOriginalName) {
     ASSERT_TRUE(cluster({"delete", "namespace", ns()}, "", 300s).ok());
     ASSERT_TRUE(cluster({"create", "namespace", ns()}).ok());
 
-    ASSERT_NO_FATAL_FAILURE(syncFromGit());
+    ASSERT_NO_FATAL_FAILURE(syncFromGit(true));
+    ASSERT_TRUE(eventually(180s, "the first release waits for a decision", [&] {
+        return base::textAt(condition("shop", "Stalled"), "/reason") == "EarlierRepository";
+    }));
+    EXPECT_TRUE(list("pods", "scalableapp.dev/tier=web").empty());
     EXPECT_EQ(ask(primary(), "select to_regclass('written') is null"), "t\n");
     const auto checked = plugin({"check", "shop"});
     EXPECT_FALSE(checked.ok());

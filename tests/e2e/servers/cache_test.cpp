@@ -89,7 +89,8 @@ TEST_F(Cache, WorkersFollowItsListsAndAFullStoreIsNotReady) {
           "    - {name: mail, redis: {lists: ['mail wait', 'mail:active']}, maxProcessingSeconds: "
           "1,\n"
           "       health: {minReadySeconds: 0},\n"
-          "       scaling: {maxReplicas: 3, messagesPerWorker: 2, cooldownSeconds: 3}}\n");
+          "       scaling: {minReplicas: 0, maxReplicas: 3, messagesPerWorker: 2, "
+          "cooldownSeconds: 3}}\n");
     ASSERT_TRUE(becomesReady("shop", 120s));
     auto sessions = [&](const std::string& words) {
         return kubectl({"exec", "shop-sessions-0", "--", "sh", "-c", "redis-cli " + words}).out;
@@ -116,6 +117,25 @@ TEST_F(Cache, WorkersFollowItsListsAndAFullStoreIsNotReady) {
     }));
     sessions("flushall");
     EXPECT_TRUE(becomesReady("shop", 30s));
+}
+
+TEST_F(Cache, GetsVolumesForAWorkersListsAndKeepsItsJobs) {
+    apply(appYaml("shop", "replicas: 1") + "  cache: {highlyAvailable: false, memoryMiB: 64}\n");
+    ASSERT_TRUE(becomesReady("shop", 120s));
+    const auto onFirst = [&](const std::string& words) {
+        return kubectl(
+                   {"exec", "shop-redis-0", "-c", "redis", "--", "sh", "-c", "redis-cli " + words})
+            .out;
+    };
+    ASSERT_EQ(onFirst("rpush jobs a b c"), "3\n");
+    change(R"({"spec":{"workers":[{"name":"mail","redis":{"lists":["jobs"]},
+        "maxProcessingSeconds":1,"health":{"minReadySeconds":0},"scaling":{"maxReplicas":1}}]}})");
+    ASSERT_TRUE(becomesReady("shop", 360s));
+    EXPECT_EQ(field("scalableapp", "shop", "/status/cache/summary"), "1/1");
+    EXPECT_NE(onFirst("info memory").find("noeviction"), std::string::npos);
+    ASSERT_TRUE(kubectl({"delete", "pod", "shop-redis-0"}).ok());
+    EXPECT_TRUE(
+        eventually(90s, "the jobs are back", [&] { return onFirst("llen jobs") == "3\n"; }));
 }
 
 TEST_F(Cache, OldestRedisKeepsItsDataWhileMembersGo) {

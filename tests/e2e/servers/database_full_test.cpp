@@ -69,7 +69,8 @@ TEST_F(FullDatabase, APoolerCuresItWhileAWebPodIsAlreadyUnready) {
     EXPECT_TRUE(throughout(5s, "it gets no slot", [&] { return readyPods("shop").size() == 3; }));
     EXPECT_THAT(warnings(), testing::HasSubstr("add `database.pooler`"));
 
-    change(R"({"spec": {"database": {"pooler": {"replicas": 1, "poolSize": 5}}}})");
+    change(
+        R"({"spec": {"database": {"pooler": {"mode": "Transaction", "replicas": 1, "poolSize": 5}}}})");
     ASSERT_TRUE(becomesReady("shop", 180s));
     EXPECT_EQ(readyPods("shop").size(), 4U);
     EXPECT_TRUE(eventually(60s, "the warning ends", [&] {

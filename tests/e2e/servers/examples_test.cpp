@@ -45,7 +45,7 @@ class ExampleApplication : public ClusterTest {
         submitBatch();
     }
 
-    void usePooler() { database_ = "database: {pooler: {}, "; }
+    void usePooler() { database_ = "database: {pooler: {mode: Transaction}, "; }
 
     void useShards() { database_ = "database: {sharding: {logicalShards: 3}, "; }
 

@@ -75,7 +75,7 @@ TEST_F(RequestScaling, PodsFollowSlowRequestsButNotALockedTable) {
                 "env: [{name: ALLOW_TROUBLE, value: 'true'}], resources: {requests: {cpu: 200m}}, "
                 "autoscaling: {minReplicas: 2, maxReplicas: 4, targetCPUUtilizationPercent: 100, "
                 "targetConcurrentRequests: 3, scaleDownStabilizationSeconds: 10}") +
-        "  database: {replicas: 0, pooler: {replicas: 1, poolSize: 4}}\n");
+        "  database: {replicas: 0, pooler: {mode: Transaction, replicas: 1, poolSize: 4}}\n");
     ASSERT_TRUE(becomesReady("shop", 300s));
     ASSERT_NO_FATAL_FAILURE(
         sendVisitors({.path = "/products", .requestsPerSecond = 50, .timeoutMilliseconds = 10000}));

@@ -36,7 +36,7 @@ FEATURES = {
     "canary": {"web": {"canary": {"seconds": 30}}},
     "port": {"web": {"port": 9090, "env": [{"name": "PORT", "value": "9090"}]}},
     "maintenance": {"maintenance": {"enabled": True}},
-    "pooler": {"database": {"pooler": {"replicas": 1}}},
+    "pooler": {"database": {"pooler": {"mode": "Transaction", "replicas": 1}}},
     "standby": {"database": {"replicas": 1}},
     "cache": {"cache": {"purpose": "Cache", "highlyAvailable": False}},
 }

@@ -103,9 +103,9 @@ TEST(Contract, TheBundlePublishesEveryTagThatTheOperatorReads) {
 
 TEST(Contract, EveryTagIsReadWithItsValueAlsoFromThePreviousRelease) {
     // Members say these only to each other, or to a person who asks Patroni.
-    const std::vector<std::string> unread{
-        "/collation/libc",       "/collation/icu",       "/collation/architecture", "/backupServer",
-        "/divergedWal/timeline", "/divergedWal/forkLsn", "/guard/recorder"};
+    const std::vector<std::string> unread{"/collation/libc",      "/collation/icu",
+                                          "/backupServer",        "/divergedWal/timeline",
+                                          "/divergedWal/forkLsn", "/guard/recorder"};
     for (const std::string release : {"current", "0.8"}) {
         const auto fixtures = fixturesIn(release + "/tags");
         ASSERT_FALSE(fixtures.empty());
@@ -221,6 +221,10 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
     start(R"("sharding": {"logicalShards": 2, "clusters": 2}, "restore": {"from": {
         "encryptionSecretName": "phrase", "s3": {"bucket": "data", "path": "backups", "secretName": "keys"}}})");
     written_["startup-further-cluster"] = startup("shop-pg-s1");
+    tags_.erase("shards");
+    start(R"("restore": {"from": {"application": "old"}})");
+    app_.web.replicas = 0;
+    written_["member-restored"] = member();
 
     tags_ = {{"region", {{"state", "Primary"}, {"writable", true}, {"inSync", true}, {"term", 1}}}};
     start(R"("tls": {"required": true})", R"({"loadBalancer": {"algorithm": "RoundRobin"},

@@ -104,6 +104,25 @@ TEST(ImportWithTwoLogins, GivesTheMembersBoth) {
     EXPECT_EQ(textAt(secrets, "/secret-import-login"), "rds");
 }
 
+TEST(ImportWithTwoLogins, RestartsMembersOnlyIfTheyMountAnotherLogin) {
+    auto loginAfter = [](const char* before) {
+        const auto plan =
+            plan::planApp(app(R"({"import":{"secretName":"rds","replicationSecretName":"admin"}})"),
+                          running(app(before), {{"leader"}}));
+        for (const auto& volume :
+             base::arrayAt(*find(plan, "StatefulSet", "shop-pg"), "/spec/template/spec/volumes")) {
+            if (textAt(volume, "/name") == "secret-import-login") {
+                return textAt(volume, "/secret/secretName");
+            }
+        }
+        return std::string();
+    };
+    // 0.8 mounted only the Secret for replication.
+    EXPECT_EQ(loginAfter(R"({"import":{"secretName":"admin"}})"), "");
+    EXPECT_EQ(loginAfter(R"({"import":{"secretName":"old","replicationSecretName":"admin"}})"),
+              "rds");
+}
+
 TEST_F(Import, ShowsItsEstimate) {
     const auto plan = reconcile(R"({"step":"Copying","estimate":"about 9 min"})");
     EXPECT_THAT(database_test::conditionOf(plan, "DatabaseImported", "message"),

@@ -115,16 +115,15 @@ bool isLastGuardedRelease(const api::ScalableApp& app, const std::string& differ
            difference == "Settings/shop-pg/scalableapp/guard/release";
 }
 
-// Without `statementProtection`, a pooler that runs unprotected stays so.
-bool isProtectionKeptOff(const ModelCluster& walked, const std::string& difference) {
-    const auto& database = walked.app().database;
-    const auto* pooler = walked.find("Deployment", "shop-pooler");
-    return database && database->pooler && database->pooler->mode == api::kTransactionMode &&
-           !database->pooler->statementProtection.has_value() && pooler != nullptr &&
-           base::dumpJson(pooler->object).find("protectsStatements") == std::string::npos &&
-           difference.starts_with("Deployment/shop-pooler/") &&
-           (difference.ends_with("settings.json") || difference.ends_with("template-inputs") ||
-            difference.ends_with("template-hash"));
+// A cache keeps the PVCs that it got for a worker's jobs, unless the spec says `persistence: None`.
+bool isVolumeKeptByCache(const ModelCluster& walked, const ModelCluster& fresh,
+                         const std::string& difference) {
+    const auto hasClaims = [](const ModelCluster& cluster) {
+        const auto* set = cluster.find("StatefulSet", "shop-redis");
+        return set != nullptr && base::at(set->object, "/spec/volumeClaimTemplates") != nullptr;
+    };
+    return difference.starts_with("StatefulSet/shop-redis/") && hasClaims(walked) &&
+           !hasClaims(fresh);
 }
 
 // The claim templates may differ, so only the PVCs show whether the volumes have grown.
@@ -197,8 +196,8 @@ std::vector<std::string> differencesBetween(const ModelCluster& walked, const Mo
             if (!pointer.starts_with("/status") && !isAllowedDifference(key + pointer) &&
                 !isCountOfScaledWorker(walked.app(), key + pointer) &&
                 !isLastGuardedRelease(walked.app(), key + pointer) &&
-                !isProtectionKeptOff(walked, key + pointer) &&
                 !followsLargerVolume(walked, fresh, key + pointer) &&
+                !isVolumeKeptByCache(walked, fresh, key + pointer) &&
                 !(isHigher && isCountKeptInMaintenance(walked.app(), key + pointer))) {
                 out.push_back(key + pointer + " is " + excerptAt(object, pointer) + ", not " +
                               excerptAt(other->second, pointer));

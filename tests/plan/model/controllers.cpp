@@ -372,6 +372,19 @@ bool ModelCluster::syncMembers(Stored& members) {
     const int64_t wanted = replicasAskedOf(members);
     const auto prefix = members.name() + "-";
     syncClaims(members);
+    for (auto* pod : podsOf(members)) {
+        if (base::arrayAt(pod->object, "/metadata/ownerReferences").empty()) {
+            set(*pod, "/metadata/ownerReferences", referenceToController(members.object));
+        }
+    }
+    // The controller cannot add a PVC to an adopted first pod, and stops at that error.
+    const auto* first = lookUp("Pod", prefix + "0");
+    if (first != nullptr && !base::arrayAt(members.object, "/spec/volumeClaimTemplates").empty() &&
+        std::ranges::any_of(base::arrayAt(first->object, "/spec/volumes"), [](const Json& volume) {
+            return base::viewAt(volume, "/name") == "data" && volume.contains("emptyDir");
+        })) {
+        return writes_ != before;
+    }
     for (int64_t i = 0; i < wanted; ++i) {
         if (const auto name = prefix + std::to_string(i); lookUp("Pod", name) == nullptr) {
             addPod(members, members, name);

@@ -296,6 +296,9 @@ bool ModelCluster::carryOut(const plan::Plan& planned) {
     const auto removeOne = [&](const plan::Removal& removal) {
         const auto* stored = find(removal.kind, removal.name);
         if (stored != nullptr && textAt(stored->object, "/metadata/uid") == removal.uid) {
+            for (auto* pod : removal.leavesPods ? podsOf(*stored) : std::vector<Stored*>()) {
+                set(*pod, "/metadata/ownerReferences", Json::array());
+            }
             remove(removal.kind, removal.name);
         } else if (removal.kind == "Secret") {
             secrets_.erase(removal.name);

@@ -204,7 +204,8 @@ TEST(FaultsOfWalks, ARefusedPoolerIsNotBoundBeforeTheTimelineIsKnownAgain) {
     cluster.silence("database");
     cluster.loseStatus();
     cluster.reconcileAfter(std::chrono::seconds(1));
-    cluster.edit(R"({"web": {"image": "shop:2"}, "database": {"pooler": {"replicas": 5}}})");
+    cluster.edit(
+        R"({"web": {"image": "shop:2"}, "database": {"pooler": {"mode": "Transaction", "replicas": 5}}})");
     for (int i = 0; i < 3; ++i) {
         cluster.reconcileAfter(std::chrono::seconds(1));
     }

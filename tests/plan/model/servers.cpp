@@ -64,6 +64,15 @@ std::optional<plan::PodAnswer> ModelCluster::answer(const plan::PodRequest& poll
     if (tier == "database" && !settings_.is_null() && (path == "/cluster" || path == "/config")) {
         return answerWith(path == "/cluster" ? patroniCluster() : settings_);
     }
+    if (tier == "backup" && path == "/status") {
+        const auto settings =
+            base::parseJson(plan::annotationOf(pod.object, "scalableapp.dev/settings.json"));
+        // A first release waits for the search of a bucket.
+        if (settings && base::at(*settings, "/repository/host") == nullptr) {
+            return answerWith({{"id", textAt(*settings, "/repository/id")},
+                               {"otherRepositories", Json::array()}});
+        }
+    }
     if (tier == "cache" && path == "/members") {
         return answerWith(sentinelView(pod));
     }

@@ -60,13 +60,13 @@ TEST(FairOrder, IsOffByDefault) {
     EXPECT_THAT(nginxOf(with({kFair, kCdn})), HasSubstr("X-Edge-First"));
 }
 
-TEST(FairOrder, ReadsForwardedAddressesOnlyRightBehindAController) {
+TEST(FairOrder, ReadsForwardedAddressesOnlyBehindAController) {
     const auto reads = HasSubstr("hdr_ip(x-forwarded-for");
     const char* ingress = R"("loadBalancer":{"exposure":"Ingress","host":"shop.example"})";
     const char* gateway = R"("loadBalancer":{"exposure":"Gateway","host":"shop.example"})";
     EXPECT_THAT(haproxyOf(with({kFair, ingress})), reads);
     EXPECT_THAT(haproxyOf(with({kFair, gateway})), reads);
-    EXPECT_THAT(haproxyOf(with({kFair, ingress, kCdn})), Not(reads));
+    EXPECT_THAT(haproxyOf(with({kFair, ingress, kCdn})), reads) << "while no edge serves";
     EXPECT_THAT(haproxyOf(with({kFair, R"("loadBalancer":{"exposure":"LoadBalancer"})"})),
                 Not(reads));
 }

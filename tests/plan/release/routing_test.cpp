@@ -342,8 +342,8 @@ TEST_P(CanaryInHaproxy, EdgesCacheOnlyTheOldReleaseAndFindTheNewOnesScripts) {
     const EdgeProcess edge(cached, balancer.port());
     for (int i = 0; i < 30; ++i) {
         const auto path = "/static/page" + std::to_string(i);
-        ASSERT_EQ(edge.get(path, kBrowser + cookie(3)).body, "old");
-        ASSERT_EQ(edge.get(path, kBrowser).header("X-Cache"), "HIT");
+        ASSERT_EQ(edge.get(path, kBrowser).body, "old");
+        ASSERT_EQ(edge.get(path, kBrowser + cookie(3)).header("X-Cache"), "HIT");
     }
     EXPECT_EQ(edge.admin("/origin/0").status, 200);
     EXPECT_EQ(reportOf(balancer).ofOld.visitors + reportOf(balancer).ofNew.visitors, 0);

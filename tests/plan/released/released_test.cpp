@@ -70,7 +70,7 @@ class RecordedApp {
 
     // Applies one plan, and returns the workloads that it changes, adds or no longer wants.
     std::set<std::string> reconcile() {
-        auto app = api::parseScalableApp(resource).value();
+        auto app = api::parseScalableApp(resource, api::UnknownFields::Ignore).value();
         plan::useDefaultImages(app, resource, {});
         plan::useFullImageNames(app, resource, seen_.children);
         std::set<std::string> changed;

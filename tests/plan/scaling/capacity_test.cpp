@@ -33,14 +33,18 @@ std::string warningsIn(const plan::Plan& planned) {
 TEST(PodLimits, TheLowestIsNamedWithItsEdit) {
     EXPECT_EQ(limitOf(upTo(30, R"({"database":{},"cache":{}})")),
               "room for 7 of 30 web pods: database connections, assuming 10 for each web pod; add "
-              "`database.pooler`, or raise `max_connections` in `database.parameters`");
+              "`database.pooler` with `mode: Transaction`, or raise `max_connections` in "
+              "`database.parameters`");
     for (const auto& [spec, room, field] :
          {std::tuple{R"({"database":{}})", 7, "`database.pooler`"},
           {R"({"database":{"parameters":[{"name":"max_connections","value":"205"}]}})", 16,
            "`max_connections`"},
-          {R"({"database":{"pooler":{}}})", 160, "`database.pooler.maxClientConnections`"},
-          {R"({"database":{"pooler":{"mode":"Session"}}})", 3, "`database.pooler.poolSize`"},
-          {R"({"database":{"pooler":{}},"cache":{}})", 122, "`cache.memoryMiB`"},
+          {R"({"database":{"pooler":{"mode":"Transaction"}}})", 160,
+           "`database.pooler.maxClientConnections`"},
+          {R"({"database":{"pooler":{}}})", 6, "`database.pooler.mode: Transaction`"},
+          {R"({"database":{"pooler":{"poolSize":20}}})", 3, "`database.pooler.poolSize`"},
+          {R"({"database":{"pooler":{"mode":"Transaction"}},"cache":{}})", 122,
+           "`cache.memoryMiB`"},
           {R"({"queue":{"replicas":1,"queues":[{"name":"a"}]}})", 819,
            "`queue.resources.limits.memory`"},
           {R"({"loadBalancer":{"algorithm":"RoundRobin"}})", 500, "`zones`"}}) {
@@ -53,7 +57,8 @@ TEST(PodLimits, TheLowestIsNamedWithItsEdit) {
 
 TEST(PodLimits, LeaveRoomForWorkersJobsAndACanary) {
     const auto roomWith = [](const std::string& spec, const std::string& web = "") {
-        return plan::podLimitsOf(upTo(5, R"({"database":{"pooler":{}})" + spec + "}", web))
+        return plan::podLimitsOf(
+                   upTo(5, R"({"database":{"pooler":{"mode":"Transaction"}})" + spec + "}", web))
             .front()
             .webPods;
     };

@@ -12,7 +12,7 @@ spec:
   loadBalancer: {algorithm: LeastConnections}
   cdn: {paths: [{match: "/static/*", ttlSeconds: 60}]}
   database:
-    pooler: {}
+    pooler: {mode: Transaction}
     backup: {}
   migration: {command: [shop, migrate], guard: {}}
   cache: {purpose: Session, memoryMiB: 64}
