@@ -8,6 +8,7 @@ import datetime
 import http.server
 import json
 import os
+import re
 import shutil
 import signal
 import socket
@@ -71,7 +72,10 @@ class InContainer(Case):
         self.folder = self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
         os.chown(self.folder, NOBODY, NOBODY)
         os.chmod(self.folder, 0o755)
-        self.program = shutil.copy(LEDGER, self.folder)  # other users may not be able to read the checkout
+        # Other users may not be able to read the checkout, or the compiler's libraries in the cache folder.
+        self.program = shutil.copy(LEDGER, self.folder)
+        for library in re.findall(r"/\S+/lib(?:stdc\+\+|gcc_s)\.so\S*", subprocess.check_output(["ldd", LEDGER], text=True)):
+            shutil.copy(library, self.folder)
         # Like /var/run, an absolute link to a volume that the injector does not mount.
         self.sockets = f"{self.folder}/run"
         os.symlink(tempfile.mkdtemp(dir=self.folder), self.sockets)
@@ -86,7 +90,8 @@ class InContainer(Case):
     def inject(self, init: int, *flags: str, seconds: int = 600, user: int = NOBODY, via: tuple[str, ...] = ()) -> "subprocess.Popen[str]":
         until = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=seconds)
         own_mounts = ["unshare", "--mount-proc", "sh", "-c", 'mount -t tmpfs none "$0" && exec "$@"', self.sockets]
-        return self.start("nsenter", f"--target={init}", "--pid", *own_mounts, *as_user(user), *via, self.program, "freeze",
+        return self.start("nsenter", f"--target={init}", "--pid", *own_mounts, *as_user(user),
+                          "env", f"LD_LIBRARY_PATH={self.folder}", *via, self.program, "freeze",
                           "--run=a", "--run-uid=b", f"--until={until:%Y-%m-%dT%H:%M:%S.%fZ}", *flags,
                           *([] if any(flag.startswith("--container") for flag in flags) else ["--container=unknown"]))
 
