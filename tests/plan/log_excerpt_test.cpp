@@ -100,7 +100,8 @@ TEST(LogExcerpt, MasksTheValueWhateverItsKeyLooksLike) {
         }
     }
     for (const char* line :
-         {"12:30:01 django.db.utils.OperationalError: no such table",
+         {"2027-01-08T20:42:09Z ERROR no such table",
+          "12:30:01 django.db.utils.OperationalError: no such table",
           "PG::UndefinedTable: ERROR: no such table", "cannot reach https://10.0.0.1:443/"}) {
         EXPECT_THAT(plan::logExcerpt(byVariables, line), ElementsAre(line));
     }

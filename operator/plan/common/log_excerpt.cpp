@@ -136,7 +136,8 @@ bool mayBeKey(std::string_view before, std::string_view name, std::string_view a
     }
     const bool isScopeOrUrl =
         before.ends_with("::") || after.starts_with("::") || after.starts_with("://");
-    const bool isTimeOrAddress = std::ranges::all_of(name, isDigit);
+    const bool isTimeOrAddress = std::ranges::any_of(name, isDigit) &&
+                                 name.find_first_not_of("0123456789-TZ") == std::string_view::npos;
     return !isScopeOrUrl && !isTimeOrAddress && !namesError(name);
 }
 
