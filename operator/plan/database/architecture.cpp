@@ -1,6 +1,7 @@
 #include "plan/database/architecture.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "api/pod.h"
@@ -19,8 +20,11 @@ constexpr const char* kArchitectureAnnotation = "scalableapp.dev/architecture";
 constexpr const char* kSelectedArchitecture =
     "/spec/template/spec/nodeSelector/kubernetes.io~1arch";
 
+// A toleration of that key, which some platforms need for their arm64 nodes, chooses nothing.
 bool choosesArchitecture(const Json& pod) {
-    return base::dumpJson(pod.at("spec")).contains(kArchitectureLabel);
+    return std::ranges::any_of(std::array{"nodeSelector", "affinity"}, [&](const char* field) {
+        return base::dumpJson(pod.at("spec").value(field, Json())).contains(kArchitectureLabel);
+    });
 }
 
 // Returns the record of the data if the primary itself runs on that architecture, or else nothing. A

@@ -78,6 +78,12 @@ TEST_F(CpuArchitecture, ARequestedRestartPinsOlderMembersWithTheSameInputs) {
     EXPECT_EQ(base::textAt(planned(), inputs, "none"), base::textAt(present(), inputs));
 }
 
+TEST_F(CpuArchitecture, ATolerationIsNoChoice) {
+    start("amd64", "arm64", R"({"replicas": 1, "overrides": {"tolerations": [
+        {"key": "kubernetes.io/arch", "operator": "Exists"}]}})");
+    EXPECT_EQ(pinOf(planned()), "amd64");
+}
+
 TEST_F(CpuArchitecture, TheUsersChoiceAndARegionOfAnotherArchitectureAreLeftAlone) {
     start("amd64", "arm64",
           R"({"replicas": 1, "overrides": {"nodeSelector": {"kubernetes.io/arch": "arm64"}}})");
