@@ -33,8 +33,10 @@ class NamedAddresses {
             const auto value = variable.value.value_or("");
             addText(value);
             isDirect_ |= variable.name == "DATABASE_URL" && value.contains("DATABASE_DIRECT_URL");
+            // A variable such as Prisma's DIRECT_URL is a second address beside DATABASE_URL.
             if (const auto& from = variable.secretKeyRef;
-                from && (from->key == "host" || from->key.ends_with("uri"))) {
+                from && !variable.name.contains("DIRECT_") &&
+                (from->key == "host" || from->key.ends_with("uri"))) {
                 addSecret(from->name);
             }
         }

@@ -166,6 +166,8 @@ TEST(Pooler, OneThatEveryProcessBypassesGetsAWarning) {
     EXPECT_TRUE(isUnused("{" + env("shop-database") + "}"));
     EXPECT_TRUE(isUnused(R"({"envFrom": [{"secretRef": {"name": "shop-database"}}]})"));
     EXPECT_FALSE(isUnused("{}"));
+    EXPECT_FALSE(isUnused(R"({"env": [{"name": "DIRECT_URL",
+        "valueFrom": {"secretKeyRef": {"name": "shop-database", "key": "uri"}}}]})"));
     EXPECT_FALSE(isUnused("{" + env("shop-pooler") + "}"));
     EXPECT_FALSE(isUnused("{" + env("shop-database", "port") + "}"));
     EXPECT_FALSE(isUnused("{" + worker(env("shop-database")) + "}")) << "the web pods use it";
