@@ -32,8 +32,7 @@ spec:
   migration: {command: [python, -m, pretalx, migrate], guard: {}}
   jobs: [{name: sessions, schedule: "0 4 1 * *", command: [python, -m, pretalx, clearsessions]}]
   loadBalancer: {algorithm: LeastConnections, exposure: Ingress, host: talks.example}
-  # This mode erases session state after each transaction.
-  database: {pooler: {mode: Transaction}, backup: {}}
+  database: {pooler: {}, backup: {}}
   cache: {purpose: Session}
   env:
     - {name: PRETALX_SITE_URL, value: "http://talks.example"}

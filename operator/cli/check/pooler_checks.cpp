@@ -27,8 +27,9 @@ Check poolingCheck(const load::Statements& statements) {
 
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
-    if (!app.database ||
-        (app.database->pooler && app.database->pooler->mode == api::kTransactionMode)) {
+    // In that mode the status names such state. The status of 0.8 has no mode, so before the upgrade
+    // this check names what the pooler will erase.
+    if (!app.database || base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
         return {};
     }
     const auto pods =
