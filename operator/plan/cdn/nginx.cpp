@@ -45,6 +45,7 @@ int64_t longestStay(const api::Cdn& cdn) {
 std::string commonPart(const NginxModel& model) {
     return filled(withoutComments(kCdnHttpConf),
                   {{"headerKiB", number(kHeaderRoom >> 10)},
+                   {"dropsDots", model.trustedProxies && !model.keepsConnections ? "on" : "off"},
                    {"readSeconds", number(nginx::passedSeconds(model))},
                    {"cacheFolder", kEdgeCacheFolder},
                    {"cacheMiB", number(model.cdn.cacheSizeMiB)},

@@ -34,7 +34,8 @@ class Addresses(Scene):
         claims = dict.fromkeys((
             "Forwarded", "X-Real-IP", "Client-IP", "X-Client-IP", "True-Client-IP", "CF-Connecting-IP", "X-Forwarded-Host", "X-Host",
             "X-Forwarded-Server", "X-Forwarded-Port", "X-Forwarded-Prefix", "X-Forwarded-Scheme", "X-Forwarded-Protocol", "X-Forwarded-Ssl",
-            "X-Url-Scheme", "Front-End-Https", "X_Forwarded_Proto", "X-Forwarded_Host", "X_Forwarded-Ssl", "Client_IP"), "claim")
+            "X-Url-Scheme", "Front-End-Https", "X_Forwarded_Proto", "X-Forwarded_Host", "X_Forwarded-Ssl", "Client_IP",
+            "X.Forwarded.Host", "X-Forwarded.For"), "claim")
         direct = {"X-Forwarded-For": "203.0.113.9", "X-Forwarded-Proto": "claim"}
         appended = {"X-Forwarded-For": "203.0.113.9, 192.0.2.7", "X-Forwarded-Proto": "claim, https"}
         fronts = [({"exposure": "LoadBalancer"}, direct, "127.0.0.7", "http"),
