@@ -3,6 +3,7 @@
 #include "api/labels.h"
 #include "api/pod.h"
 #include "plan/backup/files.h"
+#include "plan/backup/neighbors.h"
 #include "plan/backup/pods.h"
 #include "plan/backup/repository.h"
 #include "plan/backup/state.h"
@@ -105,6 +106,7 @@ TierIntents backupIntents(const Cluster& db, const Observed& observed) {
         out.objects.push_back(std::move(workload));
     }
     addFileIntents(db, observed, out);
+    markUnusedVolumes(db, observed, out);
     growVolumes(set, view, observed, out);
     if (!backupIsRunning(db, observed)) {
         out.replaced = outdatedMembers(view);

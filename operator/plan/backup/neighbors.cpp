@@ -25,6 +25,13 @@ using base::textAt;
 // On the members' StatefulSet. On the ScalableApp it would get into Git, and hide the next loss.
 constexpr const char* kEarlierBackupsAnnotation = "scalableapp.dev/earlier-backups";
 
+// "true" on the PVCs while the first release waits. They outlive an application that is deleted then.
+constexpr const char* kUnusedAnnotation = "scalableapp.dev/awaits-first-release";
+
+bool isMarkedUnused(const Json* claim) {
+    return annotationOf(*claim, kUnusedAnnotation) == "true";
+}
+
 // Anybody who can write to the bucket chooses these names, and they become part of a command.
 Json neighborsIn(const Json& from) {
     constexpr size_t kMostNeighbors = 8;
@@ -57,9 +64,11 @@ std::string commandToIgnoreBackups(const Cluster& db) {
 
 // Whether a program may have used the data. Holding a release would then protect nothing.
 bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
+    auto volumes = volumesOf(observed, kDatabaseTier);
+    std::erase_if(volumes, isMarkedUnused);
     return !liveWebDeployments(observed).empty() || releaseStoreOf(observed) != nullptr ||
            !app.remembered.release.history.empty() || !jobsOf(observed, kMigrationTier).empty() ||
-           anyPredates(volumesOf(observed, kDatabaseTier), app);
+           anyPredates(volumes, app);
 }
 
 // Of several, the newest may be the empty database of an earlier attempt, so none is proposed.
@@ -126,6 +135,19 @@ bool firstReleaseAwaitsBackups(const api::ScalableApp& app, const Observed& obse
                            !report->contains("otherRepositoriesError") &&
                            std::ranges::none_of(neighborsIn(*report), isOfEarlierDatabase);
     return !foundNone && !ignoresEarlierBackups(db, observed);
+}
+
+void markUnusedVolumes(const Cluster& db, const Observed& observed, TierIntents& out) {
+    if (db.number != 0) {
+        return;
+    }
+    const bool isUnused = firstReleaseAwaitsBackups(db.app, observed);
+    for (const auto* claim : volumesOf(observed, kDatabaseTier)) {
+        if (isMarkedUnused(claim) != isUnused) {
+            out.annotations.push_back(
+                annotationPatch(*claim, kUnusedAnnotation, isUnused ? "true" : ""));
+        }
+    }
 }
 
 void reportNeighbors(const Cluster& db, const Observed& observed, const std::optional<Json>& report,

@@ -3,7 +3,7 @@
 //
 //   plan::reportNeighbors(db, observed, report, state);
 //
-// Thread safety: pure function.
+// Thread safety: pure functions.
 #pragma once
 
 #include <optional>
@@ -12,6 +12,9 @@
 #include "plan/tier.h"
 
 namespace plan {
+
+// Keeps an empty database from counting as used when its application is deleted and applied again.
+void markUnusedVolumes(const Cluster& db, const Observed& observed, TierIntents& out);
 
 // Requires `location` in the summary of `out`.
 void reportNeighbors(const Cluster& db, const Observed& observed,

@@ -99,6 +99,26 @@ TEST_F(FirstRelease, DoesNotWaitWithDataThatWasChosenOrUsed) {
     EXPECT_EQ(programsIn(planWith(kEarlier)), web);
 }
 
+TEST_F(FirstRelease, StillWaitsAfterTheApplicationWasDeletedAndAppliedAgain) {
+    const auto annotateClaims = [&](const plan::Plan& plan) {
+        for (const auto& patch : plan.annotations) {
+            if (patch.kind == "PersistentVolumeClaim") {
+                (*find(seen_, patch.kind,
+                       patch.name))["metadata"]["annotations"][patch.annotation] = patch.value;
+            }
+        }
+    };
+    start("{}");
+    annotateClaims(planWith(kEarlier));
+    shop_.createdAt = "2027-02-01T00:00:00Z";
+    (*find(seen_, "PersistentVolumeClaim", "data-shop-pg-0"))["metadata"]["creationTimestamp"] =
+        "2027-01-01T00:00:00Z";
+    EXPECT_THAT(programsIn(planWith(kEarlier)), IsEmpty());
+
+    annotateClaims(planWith(R"({"otherRepositories": []})"));
+    EXPECT_THAT(programsIn(planWith(kEarlier)), testing::ElementsAre("web"));
+}
+
 TEST_F(FirstRelease, AnApplicationThatServesGoesOnAndGetsItsNextRelease) {
     start("{}");
     const auto first = planWith(R"({"otherRepositories": []})");
