@@ -1,9 +1,7 @@
 // `release status|promote|abort|retry`, and what other verbs make of a canary.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
-#include <filesystem>
 
 #include "cli/page/figures.h"
 #include "cli/stub_cluster.h"
@@ -27,16 +25,7 @@ class CanaryVerbs : public testing::Test {
                                        {{"apiVersion", "apps/v1"},
                                         {"kind", "Deployment"},
                                         {"metadata", {{"name", "shop-canary"}}}}}});
-        // `rotate` first looks for kubectl, which the machine may not have.
-        auto line = cluster_.commandLine(args);
-        const auto folder =
-            std::filesystem::temp_directory_path() / ("kubectl-" + std::to_string(getpid()));
-        std::filesystem::create_directory(folder);
-        std::filesystem::create_symlink("/bin/false", folder / "kubectl");
-        line.insert(line.begin(), {"/usr/bin/env", "PATH=" + folder.string()});
-        auto result = e2e::run(line, "");
-        std::filesystem::remove_all(folder);
-        return result;
+        return cluster_.runWithFailingKubectl(args);
     }
 
     std::string patches() const {

@@ -54,7 +54,7 @@ class ReleaseVerbs : public testing::Test {
 
     e2e::RunResult run(const std::vector<std::string>& args) {
         cluster_.answer(kShopPath, {{200, shop_}});
-        return cluster_.run(args);
+        return cluster_.runWithFailingKubectl(args);
     }
 
     e2e::RunResult withPage(const std::string& content) {

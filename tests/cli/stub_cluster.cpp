@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <regex>
 
@@ -59,6 +60,18 @@ StubAnswer StubCluster::next(const std::string& path) {
         all.erase(all.begin());
     }
     return out;
+}
+
+e2e::RunResult StubCluster::runWithFailingKubectl(std::vector<std::string> args) const {
+    auto line = commandLine(std::move(args));
+    const auto folder =
+        std::filesystem::temp_directory_path() / ("kubectl-" + std::to_string(getpid()));
+    std::filesystem::create_directory(folder);
+    std::filesystem::create_symlink("/bin/false", folder / "kubectl");
+    line.insert(line.begin(), {"/usr/bin/env", "PATH=" + folder.string()});
+    auto result = e2e::run(line, "");
+    std::filesystem::remove_all(folder);
+    return result;
 }
 
 std::vector<std::string> StubCluster::commandLine(std::vector<std::string> args) const {

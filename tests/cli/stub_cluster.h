@@ -39,6 +39,8 @@ class StubCluster {
     void answer(const std::string& path, std::vector<StubAnswer> answers);
     // The plugin, told of this cluster and of the namespace "ns".
     e2e::RunResult run(std::vector<std::string> args, const std::string& input = "") const;
+    // The same for a verb that first looks for kubectl, which the machine may not have.
+    e2e::RunResult runWithFailingKubectl(std::vector<std::string> args) const;
     // The same as a command line, for a test that starts it in another way.
     std::vector<std::string> commandLine(std::vector<std::string> args) const;
     std::vector<support::StubRequest> requests() const { return server_.requests(); }
