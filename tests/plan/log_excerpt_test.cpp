@@ -105,6 +105,7 @@ TEST(LogExcerpt, MasksTheValueWhateverItsKeyLooksLike) {
           "PG::UndefinedTable: ERROR: no such table", "cannot reach https://10.0.0.1:443/"}) {
         EXPECT_THAT(plan::logExcerpt(byVariables, line), ElementsAre(line));
     }
+    EXPECT_THAT(plan::logExcerpt(byVariables, "MESSAGE=ge heim"), ElementsAre("MESSAGE=***"));
     EXPECT_THAT(plan::logExcerpt(byVariables, "sh: 1: bin/migrate: not found"),
                 ElementsAre("sh: 1: bin/migrate:*** not found"));
 }

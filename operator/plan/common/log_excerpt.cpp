@@ -128,7 +128,10 @@ bool namesError(std::string_view name) {
 // Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
 // have any case, so only what is known to be something else is exempt.
 bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
-    if (introducesMessage(name) && !before.ends_with('.')) {
+    const bool isLogfmtField =
+        std::ranges::contains(std::array{"level", "time", "msg", "err", "error"}, name);
+    if (introducesMessage(name) && !before.ends_with('.') &&
+        (!after.starts_with('=') || isLogfmtField)) {
         return false;
     }
     if (!after.starts_with(':') && !after.starts_with("]:")) {
