@@ -10,6 +10,7 @@ from typing import Any
 from backup_test import VolumeBackups
 from lab import USER, Lab, Pod, eventually
 from scalableapp import contract
+from tenant_migration import LATER_TABLE, force_later_tables
 
 # The function of the index, the generated column and the view fails in a superuser's session.
 SCHEMA = """
@@ -42,7 +43,7 @@ OF_SUPERUSER = """
     CREATE USER MAPPING FOR app SERVER warehouse OPTIONS (password 'of-the-warehouse');
     CREATE FUNCTION audit() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
     CREATE EVENT TRIGGER audit ON ddl_command_end EXECUTE FUNCTION audit();
-    ALTER DATABASE app SET app.jwt_secret = 'signs-tokens'"""
+    ALTER DATABASE app SET app.hmac = 'signs-tokens'"""
 
 FACTS = ("SELECT md5(string_agg(users::text, '' ORDER BY id)) FROM users", "TABLE orders", "TABLE total", "TABLE private", "TABLE units",
          "SELECT lo_get(4711)", "SHOW search_path", "SELECT indexdef FROM pg_indexes WHERE tablename = 'users' ORDER BY indexname")
@@ -58,11 +59,10 @@ WITH_ROLES = """
     CREATE TABLE invoices (id serial, tenant int);
     INSERT INTO invoices (tenant) VALUES (1), (2), (2), (3), (3), (3);
     ALTER TABLE invoices OWNER TO keeper, ENABLE ROW LEVEL SECURITY;
-    CREATE POLICY own ON invoices TO app USING (tenant = current_setting('app.tenant')::int);
+    CREATE POLICY own ON invoices TO app USING (tenant = coalesce(current_setting('app.tenant', true), '1')::int);
     CREATE POLICY second ON invoices TO readers USING (tenant = 2);
     GRANT SELECT ON invoices TO app, readers;
-    CREATE FUNCTION total() RETURNS bigint SECURITY DEFINER LANGUAGE sql AS 'SELECT count(*) FROM public.invoices';
-    ALTER ROLE app SET app.tenant = '1'"""
+    CREATE FUNCTION total() RETURNS bigint SECURITY DEFINER LANGUAGE sql AS 'SELECT count(*) FROM public.invoices'"""
 WITH_PRIVILEGES = """
     CREATE MATERIALIZED VIEW visible AS TABLE invoices;
     CREATE TABLE salaries AS SELECT 3 AS id, 4 AS amount;
@@ -73,8 +73,8 @@ WITH_PRIVILEGES = """
     REVOKE ALL ON FUNCTION internal FROM PUBLIC;
     REVOKE TEMPORARY ON DATABASE app FROM PUBLIC;
     ALTER DEFAULT PRIVILEGES REVOKE ALL ON ROUTINES FROM PUBLIC"""
-OF_APPLICATION = ("SELECT count(*) FROM invoices", "SELECT count(*) FROM visible", "SELECT id FROM salaries", "SELECT total()",
-                  "SET ROLE tenant", "SELECT count(*) FROM invoices")
+OF_APPLICATION = ("SELECT count(*) FROM invoices", "SELECT count(*) FROM visible", "SELECT id FROM salaries",
+                  "SELECT total()", "SET ROLE tenant", "SELECT count(*) FROM invoices")
 ACCESS_FACTS = ("SELECT encoding, datcollate, has_database_privilege('reports', oid, 'TEMP') FROM pg_database WHERE datname = 'app'",
                 "SELECT relname, relowner::regrole, ARRAY(SELECT unnest(coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE "
                 "'r' END::\"char\", relowner)))::text ORDER BY 1) FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY 1",
@@ -203,7 +203,7 @@ class Stream(Lab):
             self.assertFalse(secret in stream, secret)
         answer = self.load(stream)
         self.assertEqual(answer.get("leftOut"), ["the database scratch, which is not in `database.databases`",
-                                                 "the setting app.jwt_secret of app, which may be a key", "the event trigger audit in app",
+                                                 "the setting app.hmac of app, which may be a key", "the event trigger audit in app",
                                                  "the logins at the foreign server warehouse in app"], answer)
         self.assertEqual(self.copy.sql(*FACTS), facts)
         self.assertEqual(self.copy.sql("SELECT nextval('users_id_seq')"), "30001")
@@ -225,6 +225,7 @@ class Stream(Lab):
             pod.sql("CREATE ROLE reports LOGIN", "ALTER DEFAULT PRIVILEGES FOR ROLE app GRANT SELECT ON TABLES TO reports")
         self.source.sql("ALTER ROLE reports SET timezone = 'Asia/Tokyo'")
         self.source.sql(WITH_PRIVILEGES, user="app")
+        force_later_tables(self.source)
 
         def answers(pod: Pod) -> list[str]:
             return [pod.sql(*ACCESS_FACTS), pod.sql(*OF_APPLICATION, user="app"), pod.sql("SHOW timezone", user="reports")]
@@ -236,6 +237,7 @@ class Stream(Lab):
         self.assertEqual(answers(self.copy), before)
         self.assertEqual(self.copy.sql("SELECT rolsuper, rolcanlogin FROM pg_roles JOIN pg_proc ON pg_roles.oid = proowner "
                                        "WHERE proname = 'total'"), "f|f")
+        self.assertEqual(self.copy.sql(LATER_TABLE, user="app"), "1")
 
         self.copy.write("copy-load", "started")  # as after a crash at the end of that load
         self.assertEqual(self.load(stream).get("leftOut"), [])

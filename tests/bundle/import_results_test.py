@@ -4,6 +4,7 @@ import unittest
 from import_test import URI, ImportLab
 from lab import Pod, eventually
 from shard_lab import SmallShardLab
+from tenant_migration import LATER_TABLE, force_later_tables
 
 WEB = "postgresql://web:w%40b@pooler.invalid:6432/shop?schema=public&options=-c%20app.region%3Deu"
 TENANTS = """
@@ -24,6 +25,8 @@ GRANTS = """
     CREATE MATERIALIZED VIEW audited AS SELECT at::date FROM audit;
     CREATE FUNCTION wipe() RETURNS int LANGUAGE sql RETURN 1; REVOKE EXECUTE ON FUNCTION wipe FROM PUBLIC;
     ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;
+    CREATE SEQUENCE tickets; GRANT USAGE ON tickets TO web;
+    CREATE VIEW labels AS SELECT 'USER' AS kind, current_setting('app.current_user', true) AS name;
     CREATE SCHEMA web; CREATE TABLE web.own (id int PRIMARY KEY); GRANT USAGE ON SCHEMA web TO web;
     GRANT SELECT ON secrets, drafts, audited, web.own TO web; GRANT SELECT (id) ON people TO web; GRANT SELECT, INSERT ON audit TO web"""
 DENIED, VIOLATES = "permission denied", "violates row-level security"
@@ -32,6 +35,7 @@ ANSWERS = {
     "TRUNCATE invoices": DENIED, "TABLE secrets": "1", "SELECT id FROM people": "1", "SELECT password FROM people": DENIED,
     "DELETE FROM audit": DENIED, "TABLE orders": DENIED, "SELECT wipe()": DENIED, "SELECT count(*) FROM own": "0",
     "SELECT at::date FROM audit": "2027-02-01", "TABLE audited": "2027-02-01", "SELECT interval '1 day'": "P1D",
+    "SELECT nextval('tickets') > 0": "t", "SELECT setval('tickets', 5)": DENIED, "SELECT last_value FROM tickets": DENIED,
     "SHOW statement_timeout": "1min", "SELECT pg_encoding_to_char(encoding) FROM pg_database WHERE datname = current_database()": "LATIN1",
     "SELECT string_agg(name, ',' ORDER BY name) FROM unnest(ARRAY['Zucchini', 'apple']) AS name": "apple,Zucchini"}
 ICU = "TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'en-US'"
@@ -79,6 +83,10 @@ class Kept(TwoLogins):
                                          "ALTER DATABASE app RESET timezone",
                                          "SELECT count(*) FROM pg_db_role_setting WHERE setconfig::text ~* 'log_statement|timezone'"),
                          "3\nf\nauditor|f\n0")
+        self.assertEqual(self.target.sql(LATER_TABLE, user="app"), "1")
+        self.assertEqual(self.target.sql("ALTER TABLE invoices NO FORCE ROW LEVEL SECURITY", "ALTER TABLE invoices ADD note text",
+                                         "SELECT count(*) FROM invoices", user="app"), "1000")
+        self.assertIn("must be owner", answer(self.target, "DROP SCHEMA scalableapp_policies CASCADE", "app", "app"))
 
 
 class AfterAFailure(TwoLogins):
@@ -87,6 +95,7 @@ class AfterAFailure(TwoLogins):
         self.until_following()
         self.source.stop_postgres()
         self.assertEqual(self.follow("Cutover 1 accept-loss")["step"], "Done")
+        self.assertEqual(self.target.sql(LATER_TABLE, user="app"), "1")
         self.assert_answers(self.target, "app", "app")
 
     def test_the_copy_follows_again_after_a_cutover_that_had_restricted_it(self) -> None:
@@ -119,10 +128,18 @@ class Refused(TwoLogins):
                  "DROP MATERIALIZED VIEW sums"),
                 ("CREATE POLICY named ON invoices USING (tenant::text = current_user)", "the policy named of public.invoices depends",
                  "ALTER POLICY named ON invoices USING (tenant::text = current_setting('app.tenant'))"),
+                ("CREATE VIEW mine AS SELECT FROM orders WHERE id::text = USER", "the view public.mine depends", "DROP VIEW mine"),
+                ("CREATE FUNCTION is_mine(who name) RETURNS bool LANGUAGE sql AS 'SELECT who = current_user'",
+                 "the function public.is_mine(name) depends", "REVOKE ALL ON FUNCTION is_mine FROM PUBLIC"),
+                ("RESET ROLE; CREATE ROLE t1 ROLE web; CREATE ROLE t2 ROLE web; CREATE POLICY a ON log TO t1 USING (day = 1); "
+                 "CREATE POLICY b ON log TO t2 USING (day = 2)", "the policies of public.log tell t1, t2 apart", "REVOKE t2 FROM web"),
+                ('CREATE TABLE "a b".log (id int PRIMARY KEY); GRANT SELECT ON "a b".log TO t1; GRANT SELECT ON log TO tenants',
+                 "the tables named log tell t1, tenants apart", 'REVOKE t1 FROM web; DROP TABLE "a b".log'),
                 ("ALTER TABLE invoices ADD day int REFERENCES log; GRANT SELECT ON log TO web", "run GRANT UPDATE (day) ON public.log TO",
                  "GRANT UPDATE (day) ON log TO web"),
                 ("CREATE FUNCTION note() RETURNS void SECURITY DEFINER LANGUAGE sql AS 'INSERT INTO log VALUES (2)'",
                  "run GRANT INSERT ON public.log TO", "GRANT INSERT ON log TO web"),
+                ("ALTER TABLE log ADD n serial", "run GRANT USAGE ON public.log_n_seq TO", "GRANT USAGE ON log_n_seq TO web"),
                 ("RESET ROLE; ALTER TABLE invoices FORCE ROW LEVEL SECURITY; ALTER ROLE web BYPASSRLS", "web bypasses the forced",
                  "ALTER ROLE web NOBYPASSRLS"),
                 ("RESET ROLE; ALTER ROLE shop NOBYPASSRLS", "would hide rows of public.invoices", "ALTER ROLE shop BYPASSRLS"),
@@ -158,7 +175,9 @@ class InShards(SmallShardLab):
                          "ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
                          "CREATE POLICY everything ON orders TO auditor USING (true)",
                          "CREATE POLICY own ON orders TO app USING (token IN (SELECT id::text FROM products))")
-        self.first.sql('GRANT ALL ON orders TO "app-mover"', "REVOKE DELETE ON orders FROM app")  # as an import leaves it
+        self.first.sql('GRANT ALL ON orders TO "app-mover"', "REVOKE DELETE ON orders FROM app",  # as an import leaves it
+                       'GRANT ALL ON orders_id_seq TO "app-mover"', "REVOKE SELECT, UPDATE ON orders_id_seq FROM app")
+        force_later_tables(self.first)
         self.assertIn("the policy own of public.orders reads public.products", self.request("check")["objections"][0])
         self.first.sql("ALTER POLICY own ON orders USING (token = '1')")
         self.split(1, 0)
@@ -170,6 +189,8 @@ class InShards(SmallShardLab):
         for shard in shards:
             self.assertEqual(self.must(shard, "SELECT 'a' < 'Z'", "SHOW timezone"), "t\nAsia/Tokyo")
             self.assertIn(DENIED, self.through_pooler(shard, "DELETE FROM orders"))
+            self.assertIn(DENIED, self.through_pooler(shard, "SELECT setval('orders_id_seq', 1)"))
+            self.assertEqual(self.first.sql(LATER_TABLE, database=shard, user="app"), "1")
 
 
 if __name__ == "__main__":

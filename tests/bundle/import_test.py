@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from lab import HOSTS, USER, Lab, Pod, eventually
+from tenant_migration import LATER_TABLE
 
 URI = "postgresql://shop:p%3Aw%5Cd@source/shop"
 FOLLOW = """
@@ -80,6 +81,7 @@ class Import(ImportLab):
         with self.assertRaisesRegex(AssertionError, "not currently accepting connections"):
             self.at_source("SELECT", user="postgres")
         self.assertEqual(self.leftovers(), "00")
+        self.assertEqual(self.target.sql(LATER_TABLE, user="app"), "3")  # no policy bound the source's owner either
 
     def test_dropping_the_publication_fails_no_write(self) -> None:
         tables = [f"public.t{n}" for n in range(4)]

@@ -15,8 +15,9 @@ from collections.abc import Callable
 
 from archive_judge_test import seeds
 from member_lab import main
-from tenant_features import Application, drawn
+from tenant_features import Application, Feature, drawn
 from tenant_lab import MAJOR, Destination, Refused, TenantLab
+from tenant_migration import LATER_TABLE, installation
 from tenant_script import CLIENTS, Kind, Step, script_of, tenants_in
 
 OLD_MAJOR = int(os.environ.get("OLD_POSTGRESQL", "0"))
@@ -111,6 +112,12 @@ class Tenants(TenantLab):
                 print(f"  {name}: {time.monotonic() - started:.1f} s", file=sys.__stderr__, flush=True)
         print("seeds with equal answers:", dict(self.compared), file=sys.__stderr__)
         self.assertCountEqual(self.compared, names, "a path has passed for no seed")
+
+    def test_an_imported_database_forces_later_tables_after_an_upgrade(self) -> None:
+        self.assertTrue(OLD_MAJOR, "the upgrade needs OLD_POSTGRESQL")
+        imported = Application(0, (Feature("an earlier import", as_superuser=(installation(self.primary),)),))
+        with self.upgraded(imported, OLD_MAJOR) as destination:
+            self.assertEqual(destination.server.sql(LATER_TABLE, user="app"), "1")
 
 
 if __name__ == "__main__":

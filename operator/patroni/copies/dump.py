@@ -16,14 +16,12 @@ from psycopg2 import extensions
 
 from .. import guard, paths, sql
 from ..backup import recovery
-from ..mover import Problem, access, contents, environment
+from ..mover import Problem, access, contents, environment, later_tables
 from . import locks, privileges, run_program, source, stream
 
 READER = "scalableapp-copy"
 EXTENSIONS = ("SELECT extname, nspname, rolsuper FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace "
               "JOIN pg_roles r ON r.oid = extowner ORDER BY e.oid")
-# Applications keep their keys in settings of their own.
-LIKE_A_KEY = re.compile(r"[^=]*\.[^=]*(secret|key|pass|pw|token|salt|pepper|credential|auth|jwt|cert|dsn|conn)|[^=]*\.[^=]*=.*://", re.S)
 NOT_COPIED = """
     SELECT 'the event trigger ' || evtname FROM pg_event_trigger WHERE evtname !~ '^scalableapp_'
     UNION ALL SELECT DISTINCT 'the logins at the foreign server ' || srvname FROM pg_user_mappings
@@ -52,7 +50,7 @@ def settings_of(cursor: Any, database: str, role: str | None, left_out: list[str
     """Of a role, only those that differ from the database's."""
     shared = environment.stored(cursor, database, None) if role else {}
     found = {key: value for key, value in environment.stored(cursor, database, role).items() if shared.get(key) != value}
-    keys = [key for key, value in found.items() if LIKE_A_KEY.match(f"{key}={value}")]
+    keys = [key for key in found if "." in key]  # applications keep their keys in such settings, under any name
     left_out += [f"the setting {key} of {role or database}, which may be a key" for key in keys]
     return {key: value for key, value in found.items() if key not in keys}
 
@@ -78,7 +76,7 @@ def contents_of(wanted: list[str]) -> stream.Contents:
         for name in names:
             with superuser(name) as cursor:
                 databases.append(describe(cursor, name, left_out))
-                commands[name] = reader.of_database(cursor, name)
+                commands[name] = reader.of_database(cursor, name) + [later_tables.INSTALL] * later_tables.are_forced(cursor)
                 of_policies.update(role for role, in sql.rows(cursor, "SELECT rolname FROM pg_roles r JOIN pg_policy "
                                                                       "ON r.oid = ANY(polroles)"))
         roles, role_commands = reader.roles()
@@ -95,8 +93,9 @@ def archive(database: stream.Database, part: str) -> Iterator[bytes]:
     has_cron = any(name == "pg_cron" for name, _, _ in database.extensions)
     login = extensions.make_dsn(host=recovery.SOCKETS, port=5432, user=READER, dbname=database.name,
                                 options=" ".join(f"-c {name}={value}" for name, value in access.NEUTRAL.items()))
+    excluded = [guard.SCHEMA, locks.SCHEMA, later_tables.SCHEMA] + ["cron"] * has_cron
     command = ["pg_dump", part, "--format=custom", "--compress=1", "--no-publications", "--no-subscriptions", "--no-security-labels",
-               *("--exclude-schema=" + name for name in [guard.SCHEMA, locks.SCHEMA] + ["cron"] * has_cron), "--dbname=" + login]
+               *("--exclude-schema=" + name for name in excluded), "--dbname=" + login]
     with tempfile.TemporaryFile(dir=paths.WORK) as errors:
         with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=errors) as process:
             while process.stdout and (block := process.stdout.read(stream.BLOCK_BYTES)):

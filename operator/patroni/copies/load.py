@@ -15,7 +15,7 @@ import psycopg2
 import psycopg2.errors
 
 from .. import data_directory, logins, paths, sql
-from ..mover import Problem, access, catalog, contents, environment, schema
+from ..mover import Problem, access, catalog, contents, environment, later_tables, schema
 from . import run_program, scrub, stream
 
 RECORD = "copy-load"  # beside the data directory
@@ -42,6 +42,7 @@ def wipe(names: list[str]) -> None:
                 logins.hand_over_objects(cursor, access.worker_of(name), name)
             for owner in dict.fromkeys([name, *(one for one, in sql.rows(cursor, OWNERS))]):
                 sql.run(cursor, "SET lock_timeout = '60s'; DROP OWNED BY {} CASCADE", owner)
+            cursor.execute(later_tables.REMOVE)
             environment.store(cursor, name, {})
 
 

@@ -15,7 +15,7 @@ DATA_ROLES = ("pg_read_all_data", "pg_write_all_data")
 ROLES = "SELECT oid, rolname, rolsuper, rolinherit, rolbypassrls FROM pg_roles"
 MEMBERSHIPS = "SELECT roleid, member, to_jsonb(m) FROM pg_auth_members m ORDER BY 1, 2"
 ENTRIES = "(SELECT json_agg(json_build_array(grantee::int8, privilege_type, is_grantable)) FROM aclexplode({}))"
-IN_SCHEMA = r"nspname !~ '^(pg_|(information_schema|scalableapp_(guard|locks))$)'"
+IN_SCHEMA = r"nspname !~ '^(pg_|(information_schema|scalableapp_(guard|locks|policies))$)'"
 # The kind for GRANT, the name, a column, the owner, the kind for ALTER ... OWNER if it has an owner of its own, and the entries.
 # A table comes before its columns and its sequences.
 OBJECTS = f"""

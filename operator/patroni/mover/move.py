@@ -125,7 +125,7 @@ class Move:
         with self.application().connect() as application:
             environment.carry(application, into)
         with self.source.connect() as cursor, into.as_superuser.connect() as superuser:
-            return restrictions.read(cursor, login, superuser, into.owner)
+            return restrictions.read(cursor, login, superuser, into.owner, is_import=True)
 
     def locale(self) -> access.Locale:
         """The source's, unless the cluster was created with another `database.locale` than the default."""

@@ -9,12 +9,14 @@ from typing import Any
 from psycopg2 import extensions
 
 from .. import logins, sql
-from . import access, catalog
+from . import access, catalog, later_tables
 
 PRIVILEGES = ("SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE")
 OF_COLUMNS = PRIVILEGES[:3]
+OF_SEQUENCES = ("SELECT", "UPDATE", "USAGE")
 HAS_ROWS = "relkind IN ('r', 'p', 'v', 'm', 'f')"
-ROUTINES = "pg_proc p JOIN pg_namespace n ON n.oid = pronamespace WHERE p.oid >= 16384 AND nspname !~ '^(pg_|scalableapp(_guard)?$)'"
+ROUTINES = ("pg_proc p JOIN pg_namespace n ON n.oid = pronamespace WHERE p.oid >= 16384 AND "
+            f"nspname !~ '^(pg_|(scalableapp(_guard)?|{later_tables.SCHEMA})$)'")
 IS_OWN_ROUTINE = "NOT " + catalog.IN_EXTENSION.format("pg_proc", "p.oid")
 # Whether the policies of the table `c` bind the role `r`.
 BINDS = "(relrowsecurity AND NOT (r.rolsuper OR r.rolbypassrls) AND (relforcerowsecurity OR NOT pg_has_role(r.oid, relowner, 'USAGE')))"
@@ -25,24 +27,28 @@ RESERVED_ROLES = re.compile(f"{logins.SECOND}|{logins.MIGRATION}|.*(_pooler|-mov
 
 @dataclasses.dataclass(frozen=True)
 class Limited:
-    """A table or view on which a role lacks a privilege."""
+    """A table, view or sequence on which a role lacks a privilege."""
     quoted: str
     name: str
+    is_sequence: bool
     lacking: dict[str, list[str]]  # by privilege, with the quoted columns for which the role has it all the same
 
 
 def limited_relations(cursor: Any, role: str) -> dict[int, Limited]:
     found: dict[int, Limited] = {}
     cursor.execute(f"""
-        SELECT c.oid, c.oid::regclass::text, relname, privilege, CASE WHEN privilege = ANY(%(of_columns)s) AND is_visible THEN ARRAY(
+        SELECT c.oid, c.oid::regclass::text, relname, false, privilege, CASE WHEN privilege = ANY(%(of_columns)s) AND is_visible THEN ARRAY(
             SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND
             has_column_privilege(%(role)s, c.oid, attnum, privilege) ORDER BY attnum) END
         FROM (SELECT c.oid, relname, has_schema_privilege(%(role)s, n.oid, 'USAGE') AS is_visible FROM {catalog.RELATIONS} AND {HAS_ROWS}
              ) AS c, unnest(%(all)s) AS privilege
-        WHERE NOT (is_visible AND has_table_privilege(%(role)s, c.oid, privilege)) ORDER BY 1, 4""",
-                   {"role": role, "all": list(PRIVILEGES), "of_columns": list(OF_COLUMNS)})
-    for oid, quoted, name, privilege, columns in cursor.fetchall():
-        found.setdefault(oid, Limited(quoted, name, {})).lacking[privilege] = columns or []
+        WHERE NOT (is_visible AND has_table_privilege(%(role)s, c.oid, privilege))
+        UNION ALL SELECT c.oid, c.oid::regclass::text, relname, true, privilege, NULL
+        FROM pg_sequence, unnest(%(of_sequences)s) AS privilege, {catalog.RELATIONS} AND c.oid = seqrelid AND
+             NOT has_sequence_privilege(%(role)s, seqrelid, privilege) ORDER BY 1, 5""",
+                   {"role": role, "all": list(PRIVILEGES), "of_columns": list(OF_COLUMNS), "of_sequences": list(OF_SEQUENCES)})
+    for oid, quoted, name, is_sequence, privilege, columns in cursor.fetchall():
+        found.setdefault(oid, Limited(quoted, name, is_sequence, {})).lacking[privilege] = columns or []
     return found
 
 
@@ -111,9 +117,12 @@ def of_privileges(origin: Any, login: str, superuser: Any, owner: str) -> list[s
     return commands
 
 
-def read(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
+def read(origin: Any, login: str, superuser: Any, owner: str, is_import: bool = False) -> list[str]:
     """Returns the commands that restrict `owner` in the copy as `login` is restricted at the origin. superuser: a cursor in the copy."""
-    return of_policies(origin, login, superuser, owner) + of_privileges(origin, login, superuser, owner)
+    commands = of_policies(origin, login, superuser, owner) + of_privileges(origin, login, superuser, owner)
+    if later_tables.are_forced(origin) or is_import and later_tables.would_bind(origin, login):
+        commands.append(later_tables.INSTALL)
+    return commands
 
 
 def impose(superuser: Any, commands: list[str]) -> None:
@@ -130,4 +139,4 @@ def lift(superuser: Any, owner: str) -> None:
         superuser, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relforcerowsecurity")]
     commands += [f"GRANT ALL ON {one.quoted} TO {quoted}" for one in limited_relations(superuser, owner).values()]
     commands += [f"GRANT ALL ON ROUTINE {routine} TO {quoted}" for routine in withheld_routines(superuser, owner)]
-    impose(superuser, commands)
+    impose(superuser, commands + [later_tables.REMOVE] * later_tables.are_forced(superuser))

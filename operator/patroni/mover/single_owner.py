@@ -16,6 +16,7 @@ WRITTEN = "written "  # before a table's name, it stands for the table's trigger
 NAME = r'(?:"(?:[^"]|"")+"|\w+)'
 USES = re.compile(rf"\b(insert\s+into|update|delete\s+from|truncate(?:\s+table)?|from|join)\s+(?:only\s+)?(?:{NAME}\.)?({NAME})")
 NAMES_OF_THE_USER = {"current_user", "session_user", "current_role", "pg_has_role"}
+SETTING_OF_THAT_NAME = re.compile(r"(?<=\w\.)(current_user|session_user|current_role)\b")  # such as app.current_user
 # The role is null for code that acts as its caller, and for code that the application cannot reach directly.
 CODE = f"""
     SELECT CASE relkind WHEN 'm' THEN 'materialized view' ELSE 'view' END, c.oid::regclass::text, relname::text, (
@@ -35,6 +36,24 @@ CODE = f"""
     FROM pg_rewrite w JOIN pg_class c ON c.oid = ev_class WHERE w.oid >= 16384 AND rulename <> '_RETURN'
     UNION ALL SELECT 'trigger', tgname, '{WRITTEN}' || relname, quote_ident(proname), NULL
     FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid JOIN pg_proc p ON p.oid = tgfoid WHERE NOT tgisinternal"""
+# The views, and the functions that the login can run. The last column says whether the application gets their result.
+ANSWERING_CODE = f"""
+    SELECT 'view', c.oid::regclass::text, pg_get_viewdef(c.oid), true FROM {catalog.RELATIONS} AND relkind = 'v'
+    UNION ALL SELECT 'function', p.oid::regprocedure::text, quote_ident(proname), prorettype <> 'trigger'::regtype
+    FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND CASE prorettype WHEN 'trigger'::regtype
+        THEN p.oid IN (SELECT tgfoid FROM pg_trigger) ELSE has_function_privilege(%s, p.oid, 'EXECUTE') END ORDER BY 1 DESC, 2"""
+# The signs of a role for each tenant: the policies of one table, or the tables of one name, are for different roles of the login.
+TENANTS_ROLES = f"""
+    WITH own AS (SELECT r.oid, r.rolname FROM pg_roles r, pg_roles l
+                 WHERE l.rolname = %s AND r.oid <> l.oid AND NOT l.rolsuper AND pg_has_role(l.oid, r.oid, %s)),
+         named (subject, object, role) AS (
+             SELECT 'the policies of ' || polrelid::regclass, oid, unnest(polroles) FROM pg_policy
+             UNION SELECT 'the privileges on the tables named ' || relname, c.oid,
+                          (aclexplode(coalesce(relacl, acldefault('r', relowner)))).grantee
+                   FROM {catalog.RELATIONS} AND relkind IN ('r', 'p')),
+         sets AS (SELECT subject, array_agg(rolname::text ORDER BY rolname) AS roles FROM named JOIN own ON own.oid = role
+                  GROUP BY subject, object)
+    SELECT subject, array_agg(DISTINCT role) FROM sets, unnest(roles) AS role GROUP BY 1 HAVING count(DISTINCT roles) > 1 ORDER BY 1"""
 FOREIGN_KEYS = """
     SELECT conname, conrelid, confrelid, confdeltype, confupdtype,
            ARRAY(SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = conrelid AND attnum = ANY(conkey)),
@@ -44,6 +63,11 @@ FOREIGN_KEYS = """
 
 def plain(name: str) -> str:
     return name[1:-1].replace('""', '"') if name.startswith('"') else name
+
+
+def with_current_user(printed: str) -> str:
+    """Replaces the keyword USER in SQL that PostgreSQL has printed, but not in its strings and quoted names."""
+    return re.sub(r"""'[^']*'|"[^"]*"|\bUSER\b""", lambda found: "current_user" if found[0] == "USER" else found[0], printed)
 
 
 @dataclasses.dataclass
@@ -68,7 +92,7 @@ class Code:
     def reach(self, text: str | None) -> Reach:
         found, unread = Reach(), [text or ""]
         while unread:
-            text = unread.pop().lower()
+            text = SETTING_OF_THAT_NAME.sub("", unread.pop().lower())
             uses = {("SELECT" if verb in ("from", "join") else verb.split()[0].upper(), plain(name)) for verb, name in USES.findall(text)}
             # The second pattern finds the words between two quotation marks that do not belong together.
             names = {*map(plain, re.findall(NAME, text)), *re.findall(r"\w+", text),
@@ -96,7 +120,7 @@ def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[t
         for label, text in sql.rows(cursor, "SELECT polname || ' of ' || polrelid::regclass, concat(pg_get_expr(polqual, polrelid), ' ', "
                                             "pg_get_expr(polwithcheck, polrelid)) FROM pg_policy WHERE oid = ANY(%s::oid[]) ORDER BY oid",
                                     policies):
-            yield label, code.reach(re.sub(r"\bUSER\b", "current_user", text))
+            yield label, code.reach(with_current_user(text))
 
 
 def check_materialized_views(cursor: Any, login: str, only: str = "true") -> None:
@@ -121,7 +145,10 @@ def check_login(cursor: Any, login: str, declared: set[str]) -> None:
                 SELECT FROM {catalog.RELATIONS} AND r.oid IN (SELECT grantee FROM aclexplode(relacl))) ORDER BY 1""",
                                             login, may_become, login)]:
         raise Unfit(f"{login} has the privileges of {some(found)} only after SET ROLE, which will fail in the new database: let the "
-                    "application work without it, and revoke that membership or let the login inherit it")
+                    "application work without SET ROLE first, and then revoke that membership or let the login inherit it")
+    for subject, roles in sql.rows(cursor, TENANTS_ROLES, login, may_become):
+        raise Unfit(f"{subject} tell {some(roles)} apart, and SET ROLE will fail in the new database: let the application work without "
+                    f"SET ROLE first, then give {login} their policies and privileges, and revoke those memberships")
     others = sql.rows(cursor, f"""
         SELECT DISTINCT rolname, c.oid::regclass::text FROM pg_class c, aclexplode(relacl) JOIN pg_roles r ON r.oid = grantee
         WHERE c.oid IN (SELECT c.oid {exempt}) AND {restrictions.BINDS} AND rolname <> ALL(%s::name[]) ORDER BY 1, 2""",
@@ -131,6 +158,18 @@ def check_login(cursor: Any, login: str, declared: set[str]) -> None:
         raise Unfit(f"the policies of {some([table for name, table in others if name == role])} bind {role}, but not the application's "
                     f"login {login}: if the application acts as {role}, name that login in `import.secretName`. Otherwise add {role} to "
                     "`database.roles`, or revoke its privileges on those tables")
+
+
+def check_names_of_the_user(cursor: Any, login: str, owner: str, code: Code) -> None:
+    """Code that writes may have the user's name, because it usually only records who has written."""
+    used = [(f"policy {label}", reach.names) for label, reach in reach_of_policies(cursor, login)]
+    for kind, label, text, answers in sql.rows(cursor, ANSWERING_CODE, login):
+        reach = code.reach(with_current_user(text))
+        only_reads = answers and all(privilege == "SELECT" for privilege, _ in reach.privileges)
+        used.append((f"{kind} {label}", reach.names if kind == "view" or only_reads else reach.names & {"pg_has_role"}))
+    if found := [subject for subject, names in used if names & NAMES_OF_THE_USER]:
+        raise Unfit(f"the {found[0]} depends on the user's name or roles, and the user will be {owner}: let it use a setting instead, "
+                    "such as current_setting('app.tenant')")
 
 
 def check_definers(cursor: Any, login: str, code: Code) -> None:
@@ -165,9 +204,22 @@ def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictio
                 yield f"the foreign key {name}", privilege + f" ({', '.join(columns)})" * bool(columns) + " ON " + limited[oid].quoted
 
 
+def needs_of_sequences(reach: Reach, limited: dict[int, restrictions.Limited], defaults: list[tuple[int, str]]) -> Iterator[str]:
+    """Of a function. defaults: each sequence with the name of a table that has it in a default."""
+    filled = {oid for oid, table in defaults if ("INSERT", table.lower()) in reach.privileges}
+    for oid, one in limited.items():
+        is_named = one.is_sequence and one.name.lower() in reach.names
+        if is_named and "setval" in reach.names and "UPDATE" in one.lacking:
+            yield f"UPDATE ON {one.quoted}"
+        elif (is_named or oid in filled) and {"USAGE", "UPDATE"} <= one.lacking.keys():
+            yield f"USAGE ON {one.quoted}"
+
+
 def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
     """The object, and a privilege that it uses. Code that this search misses fails with an error."""
     withheld = restrictions.withheld_routines(cursor, login)
+    defaults = sql.rows(cursor, f"SELECT seqrelid, relname FROM ({catalog.SEQUENCE_COLUMNS}) AS uses JOIN pg_attribute USING (attrelid, "
+                                "attnum) JOIN pg_class c ON c.oid = attrelid WHERE attidentity = ''")
     for kind, label, _, text, role in code.objects:
         if role and role != login and (limited or withheld):
             reach = code.reach(text)
@@ -175,17 +227,17 @@ def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, re
                         if (privilege, one.name.lower()) in reach.privileges)
             yield from ((f"the {kind} {label}", f"EXECUTE ON ROUTINE {signature}") for signature, name in withheld.items()
                         if kind != "view" and name.lower() in reach.names)
+            if kind == "function":
+                yield from ((f"the function {label}", need) for need in needs_of_sequences(reach, limited, defaults))
 
 
 def check(cursor: Any, login: str, owner: str, declared: set[str]) -> None:
     """For an import. declared: the roles that can log in at the target."""
     check_login(cursor, login, declared - {owner})
     check_materialized_views(cursor, login)
-    for label, reach in reach_of_policies(cursor, login) if login != owner else ():
-        if reach.names & NAMES_OF_THE_USER:
-            raise Unfit(f"the policy {label} depends on the user's name or roles, and the user will be {owner}: let it compare a "
-                        "setting instead, such as current_setting('app.tenant'), or name the roles after TO")
     code, limited = Code(cursor, login), restrictions.limited_relations(cursor, login)
+    if login != owner:
+        check_names_of_the_user(cursor, login, owner, code)
     check_definers(cursor, login, code)
     if needs := [*needs_of_foreign_keys(cursor, login, limited), *needs_of_definers(cursor, login, code, limited)]:
         subject, privilege = needs[0]
