@@ -1,13 +1,30 @@
 """Session state behind a pooler: what a client keeps, what the reset erases and reports, and the defaults that clients follow."""
 import ctypes
+import signal
 import time
 import unittest
 
-from lab import Lab, eventually
+from lab import Lab, eventually, get
 from pooler_statements_test import OnePooler
 from pooler_test import URL
 
 CONNECTION_OK = 0
+# Runs in the pooler pod. The result: whether the pod would become ready, and the clients that are left after its first polls.
+FIRST_LOOK = """
+import concurrent.futures, threading
+from types import SimpleNamespace
+from scalableapp.pooler import defaults, freshness, holds, main
+
+state = SimpleNamespace(has_served=threading.Event())
+arguments = state, SimpleNamespace(is_known=True, located={}), contract.load(contract.PoolerSettings, "settings.json")
+threading.Thread(target=main.await_first_login, args=arguments, daemon=True).start()
+result = [state.has_served.wait(10)]
+fresh = freshness.Freshness(holds.Holds(), keeps_sessions=True)
+with concurrent.futures.ThreadPoolExecutor() as threads:
+    for _ in range(2):
+        fresh.poll(threads)
+result.append(len(defaults.clients()))
+"""
 
 
 class Session:
@@ -158,6 +175,56 @@ class Defaults(OnePooler):
         for client in (unused, working):
             eventually("it follows", lambda: client.ask("SHOW default_transaction_read_only") == "on", 20)
         self.assertEqual(working.disconnections, 0)
+
+    def fill_pool(self, size: int) -> list[Session]:
+        clients = [Session(self) for _ in range(size)]
+        self.assertEqual([client.ask("SELECT 1") for client in clients], ["1"] * size)
+        return clients
+
+    def reconnects(self) -> int:
+        return self.pooler.read("log").count("RECONNECT 'app'")
+
+    def nobody_waits_for_3_s(self) -> bool:
+        for _ in range(30):
+            if get("pooler", "/waits")["clientsWaiting"]:
+                return False
+            time.sleep(0.1)
+        return True
+
+    def test_a_client_that_joins_a_full_session_pool_has_the_new_value(self) -> None:
+        self.begin("Session", pool_size=2)
+        eventually("the pooler has had its first look", self.reconnects)
+        staying, leaving = self.fill_pool(2)
+        eventually("no query of the pod waits", self.nobody_waits_for_3_s, 15)
+        for name, value in (("TimeZone", "Asia/Tokyo"), ("default_transaction_read_only", "on"), ("default_transaction_read_only", "off")):
+            before = self.reconnects()
+            self.change(f"ALTER SYSTEM SET {name} = '{value}'")
+            eventually("the pooler has noticed", lambda: self.reconnects() > before, 20)
+            time.sleep(2)  # past the poll that disconnects new clients
+            leaving.close()
+            leaving = Session(self)
+            eventually("both have it", lambda: [client.ask("SHOW " + name) for client in (staying, leaving)] == [value] * 2, 5)
+        self.assertEqual((staying.disconnections, get("pooler", "/ready")), (0, {}))
+
+    def test_a_session_pool_that_is_full_at_the_first_look(self) -> None:
+        self.begin("Session")
+        self.process.send_signal(signal.SIGSTOP)  # the scene takes the place of the pod's program
+        self.addCleanup(self.process.send_signal, signal.SIGCONT)
+        self.primary.sql("ALTER DATABASE app SET DateStyle = German")
+        self.pooler.evaluate("from scalableapp.pooler import pgbouncer\n"
+                             "assert all(pgbouncer.admin(command + ' app', 30) for command in ('KILL', 'RESUME', 'RECONNECT'))")
+        self.fill_pool(1)
+        self.change("ALTER SYSTEM SET default_transaction_read_only = on")
+        self.assertEqual(self.pooler.evaluate(FIRST_LOOK), [True, 0])
+
+    def test_the_pods_own_queries_do_not_pile_up_before_a_busy_pool(self) -> None:
+        self.begin()
+        eventually("the pooler has had its first look", self.reconnects)
+        time.sleep(1)  # until the login after RECONNECT, which can exceed the pool, is over
+        Session(self).ask("BEGIN")
+        time.sleep(10)
+        self.assertLessEqual(get("pooler", "/waits")["clientsWaiting"], 5)
+        self.assertFalse(get("pooler", "/findings")["full"])
 
 
 if __name__ == "__main__":

@@ -16,7 +16,8 @@ class OnePooler(Lab):
         self.primary.sql("CREATE TABLE notes (id int PRIMARY KEY)", "INSERT INTO notes VALUES (1)", user="app")
         self.primary.evaluate("from scalableapp import logins\nlogins.bring_in_line(logins.Binding('', {}, ''), True)")
         self.pooler.mount("pooler", {"username": "app", "password": "of-clients", "database": "app"})
-        self.pooler.start(*self.pooler.module("pooler.main", contract.PoolerSettings(
+        logged = ("bash", "-c", 'exec "$@" 2> >(tee log >&2)', "-")
+        self.process = self.pooler.start(*logged, *self.pooler.module("pooler.main", contract.PoolerSettings(
             mode=mode, max_client_connections=100, pool_size=pool_size, tls_required=False, tls_names=("pooler",), write_host="pg",
             read_host="pg", protects_statements=protects)))
         eventually("the pooler is ready", lambda: get("pooler", "/ready") == {})

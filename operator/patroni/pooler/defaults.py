@@ -2,16 +2,20 @@
 
 PgBouncer gives each client the values of the pool's first login, and sets them on each server connection that the client gets. RECONNECT
 renews them only for later clients, so the earlier ones are disconnected."""
+import contextlib
 import logging
 import time
 from collections.abc import Callable
 from typing import Any
+
+import psycopg2
 
 from . import jdbc, pgbouncer, reset
 
 READ_ONLY = "default_transaction_read_only"
 NAMES = ", ".join(f"'{name}'" for name in reset.TRACKED if name not in ("application_name", "client_encoding"))  # drivers send those
 DEFAULTS = f"SELECT json_object_agg(name, reset_val) FROM pg_settings WHERE name IN ({NAMES})"
+LOGIN_SECONDS = 2
 
 logger = logging.getLogger("pooler")
 
@@ -19,6 +23,15 @@ logger = logging.getLogger("pooler")
 def clients() -> list[dict[str, Any]]:
     """Without this pod's own."""
     return [one for one in pgbouncer.show("CLIENTS") if one["addr"] != "unix"]
+
+
+def read_only_at_login(database: str) -> str | None:
+    """The value that the pool gives a new client, or None. It needs no server connection, except that psycopg2 would use one to
+    replace another DateStyle."""
+    with (contextlib.suppress(psycopg2.Error, TimeoutError),
+          pgbouncer.connected(LOGIN_SECONDS, options="-cDateStyle=ISO", **pgbouncer.as_client(database)) as cursor):
+        return str(cursor.connection.get_parameter_status(READ_ONLY))
+    return None
 
 
 class Defaults:
@@ -40,8 +53,8 @@ class Defaults:
 
     def note_first(self, database: str) -> bool:
         """Before the first RECONNECT, because a stop of writes may have begun or ended since the pool's first login. False: no answer."""
-        if database not in self._known and (found := self._ask(database, f"SELECT ({DEFAULTS}), current_setting('{READ_ONLY}')")):
-            self._known[database] = {**found[0], READ_ONLY: found[1]}
+        if database not in self._known and (found := self._ask(database, DEFAULTS)) and (given := read_only_at_login(database)):
+            self._known[database] = {**found[0], READ_ONLY: given}
         return database in self._known
 
     def compare(self, database: str) -> bool:

@@ -42,9 +42,8 @@ def is_logging_in(pool: Row) -> bool:
 
 def problem_of(database: Row) -> str | None:
     """Logs in beside PgBouncer. A failure in the pool would make it reject the clients that it now lets wait for the server."""
-    login = {**pgbouncer.server_login(), "host": database["host"], "user": database["force_user"], "dbname": database["database"]}
     try:
-        with pgbouncer.connected(LOGIN_SECONDS, application_name="scalableapp-pooler", **login):
+        with pgbouncer.connected(LOGIN_SECONDS, **pgbouncer.as_pool(database)):
             return None
     except (psycopg2.Error, TimeoutError) as error:
         return login_check.classify(str(error))
@@ -80,7 +79,7 @@ class FailedLogins:
             if problem := problem_of(database):
                 if problem in CLOSED and problem != self._problems.get(name):
                     # From now on each new client waits for a login of its own, and gets the current result.
-                    failover.reconnect_between_logins(name)
+                    pool_commands.reconnect_between_logins(name, failover.ANSWER_SECONDS)
                 self._problems[name] = problem
                 return
             self._problems.pop(name, None)

@@ -1,14 +1,11 @@
 """Closes the server connections to a former primary as soon as the write Service leads to another one. Nothing closes them when
 that primary's node is lost, and their clients would wait for the TCP timeout, which is longer than a failover."""
 import concurrent.futures
-import contextlib
 import logging
 import time
 from typing import Any
 
-import psycopg2
-
-from . import pgbouncer, pool_commands
+from . import full_pools, pgbouncer, pool_commands
 from .holds import Holds
 from .routes import Routes
 
@@ -25,13 +22,6 @@ def servers_of(databases: list[str]) -> list[dict[str, Any]]:
     return [one for one in pgbouncer.show("SERVERS") if one["database"] in databases and one["state"] != "new"]
 
 
-def reconnect_between_logins(database: str) -> None:
-    """`Holds.reconnect` needs a working server connection, and could get one of the former primary."""
-    with (contextlib.suppress(psycopg2.Error, TimeoutError),
-          pool_commands.sent_between_logins("RECONNECT", [database], time.monotonic() + ANSWER_SECONDS) as (command,)):
-        pgbouncer.finishes(command, time.monotonic() + ANSWER_SECONDS)
-
-
 def close(databases: list[str], dead: set[int]) -> None:
     """dead: ids of server connections. A client that has none of them keeps its connection, which KILL would close."""
     servers = servers_of(databases)
@@ -39,8 +29,8 @@ def close(databases: list[str], dead: set[int]) -> None:
         are_dead = [one["id"] in dead for one in servers if one["database"] == database]
         if all(are_dead):  # this also ends a login that still waits for the lost node
             pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), ANSWER_SECONDS)
-        elif any(are_dead):
-            reconnect_between_logins(database)
+        elif any(are_dead):  # `Holds.reconnect` could get a connection of the former primary
+            pool_commands.reconnect_between_logins(database, ANSWER_SECONDS)
     in_use = {one["ptr"] for one in servers_of(databases) if one["id"] in dead}
     waiting = [client["id"] for client in pgbouncer.show("CLIENTS") if client["link"] in in_use]
     for client in waiting:
@@ -66,7 +56,7 @@ class Primary:
             self._identity = None
             return
         identity = None
-        if not self.is_lost():  # through PgBouncer, which costs no further connection
+        if not self.is_lost() and not full_pools.is_full(servers[0]["database"]):  # through PgBouncer, which costs no further connection
             identity = pgbouncer.first_row(IDENTITY, ANSWER_SECONDS, **pgbouncer.as_client(servers[0]["database"]))
         if identity is None:
             servers = servers_of(databases)

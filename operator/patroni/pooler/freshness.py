@@ -2,14 +2,15 @@
 that the server, a role or a database had.
 PgBouncer would hand those to new clients for as long as the connection lives.
 
-PostgreSQL announces neither change, so this polls its catalog. It does that through PgBouncer, which costs no further connection."""
+PostgreSQL announces neither change, so this polls its catalog. It does that through PgBouncer, which costs no further connection,
+unless sessions fill the pool."""
 import collections
 import concurrent.futures
 import logging
 import time
 from typing import Any
 
-from . import defaults, jdbc, pgbouncer
+from . import defaults, full_pools, jdbc, pgbouncer
 from .holds import Holds
 
 POLL_SECONDS = 1
@@ -31,6 +32,10 @@ def ask(database: str, query: str) -> Any:
     return pgbouncer.first_row(query, ANSWER_SECONDS, **pgbouncer.as_client(database))
 
 
+def ask_beside_sessions(database: str, query: str) -> Any:
+    return pgbouncer.first_row(query, ANSWER_SECONDS, **full_pools.address_of(database))
+
+
 class Freshness:
     def __init__(self, holds: Holds, keeps_sessions: bool) -> None:
         self._holds = holds
@@ -38,8 +43,9 @@ class Freshness:
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
         self._uncompared: set[str] = set()  # since their last RECONNECT
+        self._ask = ask_beside_sessions if keeps_sessions else ask
         self._jdbc = jdbc.Clients(ask)
-        self._defaults = defaults.Defaults(ask, keeps_sessions)
+        self._defaults = defaults.Defaults(self._ask, keeps_sessions)
 
     def _schema_changed(self, database: str, has_jdbc_clients: bool) -> bool:
         """Also at the first look, because a statement may have been prepared just before a change."""
@@ -60,7 +66,7 @@ class Freshness:
         self._defaults.disconnect_outdated()
         sessions = self._defaults.sessions()
         # The settings of all databases are in one catalog.
-        settings = {address: pool.submit(ask, min(names), SETTINGS) for address, names in by_address.items()}
+        settings = {address: pool.submit(self._ask, min(names), SETTINGS) for address, names in by_address.items()}
         of_jdbc = self._jdbc.databases_in_use()
         prepared = of_jdbc | {server["database"] for server in servers if server["prepared_statements"]}
         schemas = {pool.submit(self._schema_changed, name, name in of_jdbc): name for name in prepared}

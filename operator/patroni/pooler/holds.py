@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 import psycopg2
 
-from . import pgbouncer, pool_commands
+from . import full_pools, pgbouncer, pool_commands
 
 LOGIN_SECONDS = 1  # a pause waits that long for a server login in progress
 
@@ -64,6 +64,8 @@ class Holds:
         which would abort the login that follows."""
         if self._is_held(name):
             return False
+        if full_pools.is_full(name):  # its clients keep the server connections in use
+            return pool_commands.reconnect_between_logins(name, seconds)
         with (contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds),
               self.postponed(name) as is_open):
             return is_open and pool_commands.reconnect_and_await_login(name, seconds)

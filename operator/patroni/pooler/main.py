@@ -10,7 +10,8 @@ import psycopg2
 
 from .. import certificates, clients, contract, http_api, login_check, logins, paths, termination, waits
 from ..shards import number_of
-from . import failed_logins, failover, forced, freshness, health, holds, moves, pause, peers, pgbouncer, routes, sessions, slots, supervisor
+from . import (failed_logins, failover, forced, freshness, full_pools, health, holds, moves, pause, peers, pgbouncer, routes, sessions,
+               slots, supervisor)
 from .configuration import Configuration
 
 REFRESH_EVERY_SECONDS = 3
@@ -31,6 +32,8 @@ def await_first_login(state: health.Health, shards: routes.Routes, settings: con
 
     def serves() -> bool:
         login = pgbouncer.client_login()
+        if full_pools.is_full(login["dbname"]):  # clients came first, as they can when the container restarts
+            return True
         one_of_each_cluster = {record.cluster: name for name, record in shards.located.items() if number_of(name) is not None}
         return any(pgbouncer.first_row("SELECT 1", 5, host=host, **{**login, "dbname": name}) is not None
                    for name in (login["dbname"], *one_of_each_cluster.values()))

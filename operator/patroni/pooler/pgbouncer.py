@@ -135,6 +135,12 @@ def as_client(database: str) -> dict[str, str]:
     return {"host": paths.WORK, "user": logins.OWNER, "dbname": database}
 
 
+def as_pool(database: dict[str, Any]) -> dict[str, str]:
+    """The address of a pool's server, with the pool's login. database: a row of SHOW DATABASES."""
+    return {**server_login(), "host": database["host"], "user": database["force_user"], "dbname": database["database"],
+            "application_name": "scalableapp-pooler"}
+
+
 def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[Any]] | None:
     """The names of the columns and the rows, or None if they do not come in time."""
     deadline = time.monotonic() + seconds

@@ -47,6 +47,14 @@ def sent_between_logins(command: str, databases: list[str], deadline: float) -> 
         yield [cursor.connection for cursor in cursors]
 
 
+def reconnect_between_logins(database: str, seconds: float) -> bool:
+    """Needs no server connection. True if PgBouncer has confirmed RECONNECT."""
+    with (contextlib.suppress(psycopg2.Error, TimeoutError),
+          sent_between_logins("RECONNECT", [database], time.monotonic() + seconds) as (command,)):
+        return pgbouncer.finishes(command, time.monotonic() + seconds)
+    return False
+
+
 @contextlib.contextmanager
 def server_in_use(database: str, seconds: float) -> Iterator[None]:
     """Keeps one server connection in the pool, so that PgBouncer queues clients after a failed login."""
