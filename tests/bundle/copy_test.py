@@ -421,7 +421,8 @@ class FromBackups(VolumeBackups):
         self.insert(2)
         logins = ("SELECT (SELECT count(rolpassword) FROM pg_authid), (SELECT count(umoptions) FROM pg_user_mapping), subenabled, "
                   "subconninfo <> '' FROM pg_subscription")
-        for is_copy, expected in (("", "2|1|t|t"), ("true", "0|0|f|f")):
+        # A plain restore keeps the logins, and only holds the subscription until the swap.
+        for is_copy, expected in (("", "2|1|f|t"), ("true", "0|0|f|f")):
             pod = self.pod("restore-" + is_copy, "restore-")
             pod.environment["SCALABLEAPP_COPY"] = is_copy
             self.assertTrue(pod.evaluate("from scalableapp.backup import restore\nrestore.sign_certificate()\n"
