@@ -54,7 +54,7 @@ class Backlogs(BackedUpLab):
 
     def setUp(self) -> None:
         super().setUp()
-        primary = self.start_with_backups(pooler={})[0]
+        primary = self.start_with_backups(pooler={"mode": "Transaction"})[0]
         primary.sql("SET ROLE app", "CREATE TABLE ledger (number int PRIMARY KEY, content text)",
                     "CREATE TABLE filler (content text) WITH (autovacuum_enabled = off)")
         serve_as_service(self, HOSTS["pg"], lambda: self.call("endpoints/shop-pg-rw")["subsets"][0]["addresses"][0]["ip"])
