@@ -128,10 +128,10 @@ bool namesError(std::string_view name) {
 // Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
 // have any case, so only what is known to be something else is exempt.
 bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
-    const bool isLogfmtField =
-        std::ranges::contains(std::array{"level", "time", "msg", "err", "error"}, name);
+    const bool isLogField =
+        std::ranges::contains(std::array{"level", "time", "msg", "err", "error", "SQLSTATE"}, name);
     if (introducesMessage(name) && !before.ends_with('.') &&
-        (!after.starts_with('=') || isLogfmtField)) {
+        (!after.starts_with('=') || isLogField)) {
         return false;
     }
     if (!after.starts_with(':') && !after.starts_with("]:")) {
