@@ -25,8 +25,7 @@ constexpr std::array kOddQuotes{"\u201c", "\u201d", "\u201e", "\u2018",
                                 "\u2019", "\u00ab", "\u00bb"};
 
 bool hasOddSpace(const std::string& text) {
-    return std::any_of(kOddSpaces.begin(), kOddSpaces.end(),
-                       [&](const char* space) { return text.find(space) != std::string::npos; });
+    return std::ranges::any_of(kOddSpaces, [&](const char* space) { return text.contains(space); });
 }
 
 constexpr const char* kOddSpace =
@@ -47,9 +46,7 @@ std::string oddityIn(const std::string& text, int line) {
         return kOddSpace;
     }
     size_t first = content.find_first_not_of(" \t");
-    return content.substr(0, first).find('\t') == std::string::npos
-               ? ""
-               : "a tab: YAML is indented by spaces only";
+    return !content.substr(0, first).contains('\t') ? "" : "a tab: YAML is indented by spaces only";
 }
 
 // The parser's line is where it noticed, at times the one after.
@@ -77,8 +74,7 @@ size_t lengthOfCharacter(unsigned char first) {
 
 // The first byte that begins no character of UTF-8; npos: none, or the text is UTF-16 or UTF-32.
 size_t notUtf8(const std::string& text) {
-    if (text.find('\0') != std::string::npos || text.starts_with("\xff\xfe") ||
-        text.starts_with("\xfe\xff")) {
+    if (text.contains('\0') || text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
         return std::string::npos;
     }
     for (size_t i = 0; i < text.size();) {
@@ -229,7 +225,8 @@ class YamlEvents : public YAML::EventHandler {
 };
 
 // yaml-cpp refuses some JSON, such as escaped surrogate pairs.
-// NOLINTBEGIN(readability-identifier-naming): RapidJSON chooses the names.
+// RapidJSON chooses the names, and calls these methods without virtual dispatch.
+// NOLINTBEGIN(readability-identifier-naming, bugprone-derived-method-shadowing-base-method)
 class JsonEvents : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonEvents> {
   public:
     explicit JsonEvents(const std::string& text) : text_(text), stream_(text.c_str()) {}
@@ -278,7 +275,7 @@ class JsonEvents : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, JsonEv
     size_t counted_ = 0;
     int line_ = 1;
 };
-// NOLINTEND(readability-identifier-naming)
+// NOLINTEND(readability-identifier-naming, bugprone-derived-method-shadowing-base-method)
 
 YamlTree treeOfText(const std::string& text) {
     if (const size_t at = notUtf8(text); at != std::string::npos) {
@@ -319,14 +316,14 @@ std::string doubtAboutScalar(const std::string& text, bool isKey) {
     if (text.find_first_of("\xc2\xe2") == std::string::npos) {
         return "";
     }
-    if (std::any_of(kOddQuotes.begin(), kOddQuotes.end(),
-                    [&](const char* quote) { return text.starts_with(quote); })) {
+    if (std::ranges::any_of(kOddQuotes,
+                            [&](const char* quote) { return text.starts_with(quote); })) {
         return "typographic quotes, which are a part of the value: write \" or '";
     }
     // Within a value such a space may be meant.
-    const bool odd = std::any_of(kOddSpaces.begin(), kOddSpaces.end(), [&](const char* space) {
+    const bool odd = std::ranges::any_of(kOddSpaces, [&](const char* space) {
         return text.starts_with(space) || text.ends_with(space) ||
-               text.find(std::string(":") + space) != std::string::npos;
+               text.contains(std::string(":") + space);
     });
     return odd || (isKey && hasOddSpace(text)) ? kOddSpace : "";
 }

@@ -1,6 +1,7 @@
 #include "cli/database/swap_config_maps.h"
 
 #include <algorithm>
+#include <format>
 #include <functional>
 #include <map>
 #include <set>
@@ -154,8 +155,8 @@ base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
         if (const auto copy = client->get(configMaps, {original.namespace_, nameOfCopy}, {})) {
             found = search.findingsIn((*copy)->json(), keys);
             replaced[name] = nameOfCopy;
-            notes.push_back("This manifest has the ConfigMap " + nameOfCopy + " in place of " +
-                            name + ".");
+            notes.push_back(std::format("This manifest has the ConfigMap {} in place of {}.",
+                                        nameOfCopy, name));
         }
         findings += found;
         copies += found.empty() ? "" : (copies.empty() ? "" : ", ") + nameOfCopy;

@@ -1,6 +1,7 @@
 // The cache of an edge: its rules, its locations in the public server, and its inner servers
 // (README.md).
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -19,10 +20,10 @@ constexpr int64_t kStaleClientSeconds = 5;
 constexpr int64_t kBriefWaitSeconds = 5;
 
 // nginx removes these headers from a request under a cache rule, unless it is told their values.
-constexpr const char* kConditionHeaders[] = {
+constexpr std::array kConditionHeaders{
     "range", "if-range", "if-match", "if-unmodified-since", "if-none-match", "if-modified-since"};
 // The edge sets these headers itself.
-constexpr const char* kHopHeaders[] = {"host", "connection", "content-length", "transfer-encoding"};
+constexpr std::array kHopHeaders{"host", "connection", "content-length", "transfer-encoding"};
 
 using Names = std::set<std::string>;
 // Headers with their values. A header with an empty value is removed.
