@@ -7,9 +7,11 @@ from scalableapp import contract
 from shard_lab import SmallShardLab, tables
 
 # It succeeds in a superuser's session only, also after SET ROLE, and does nothing in any other.
+# An import refuses code that names session_user, so the function finds its user in another way.
 PROMOTE = """
     CREATE FUNCTION public.promote() RETURNS int LANGUAGE plpgsql AS $$ BEGIN
-        IF (SELECT rolsuper FROM pg_catalog.pg_roles WHERE rolname = session_user) THEN
+        IF (SELECT rolsuper FROM pg_catalog.pg_roles r, pg_catalog.pg_stat_activity
+            WHERE r.oid = usesysid AND pid = pg_catalog.pg_backend_pid()) THEN
             PERFORM pg_catalog.set_config('role', 'none', true); ALTER ROLE app SUPERUSER;
         END IF;
         RETURN 1;
