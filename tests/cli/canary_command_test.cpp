@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-
 #include "cli/page/figures.h"
 #include "cli/stub_cluster.h"
 
