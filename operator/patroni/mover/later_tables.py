@@ -4,7 +4,7 @@ A login that did not own the tables was bound by every new policy. In an importe
 migration would protect nothing. The event triggers act only when security is switched on, so a migration can still say NO FORCE.
 
 A superuser owns the function, which runs with the privileges of the migration and calls none of the application's code. It is never
-restored from a dump: the mover and a streamed copy install it anew if their origin has it."""
+restored from a dump: the mover and a streamed copy install it themselves if their origin has it."""
 from typing import Any
 
 from .. import sql
