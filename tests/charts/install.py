@@ -55,33 +55,42 @@ def check_policies_deny() -> None:
     assert "requires permission to delete pods" in said, said
 
 
-def check_an_import_keeps_its_application() -> None:
+def check_an_import_keeps_its_application_and_namespace() -> None:
     def set_slot(slot: str | None) -> None:
         run("kubectl", "patch", "scalableapp", "moving", "-n", "imports", "--subresource=status", "--type=merge",
             "-p", json.dumps({"status": {"database": {"import": {"slot": slot}}}}))
 
     def await_deletion(is_refused: bool) -> None:
-        deadline = time.monotonic() + 30
-        while True:
-            said = attempt("kubectl", "delete", "scalableapp", "moving", "-n", "imports", "--dry-run=server").stderr
-            if "import cancel moving" in said if is_refused else not said:
-                return
-            assert time.monotonic() < deadline, said or "the deletion is allowed"
-            time.sleep(0.5)
+        deadline = time.monotonic() + 90  # the API server discovers the kind of a policy's parameters only twice a minute
+        for target in (("scalableapp", "moving", "-n", "imports"), ("namespace", "imports")):
+            while True:
+                said = attempt("kubectl", "delete", *target, "--dry-run=server").stderr
+                if "import cancel moving -n imports" in said if is_refused else not said:
+                    break
+                assert time.monotonic() < deadline, said or f"the deletion of the {target[0]} is allowed"
+                time.sleep(0.5)
+
+    def accept_slot(slot: str) -> None:
+        run("kubectl", "annotate", "--overwrite", "scalableapp", "moving", "-n", "imports", f"scalableapp.dev/dropped-slot={slot}")
 
     run("kubectl", "create", "namespace", "imports")
-    run("kubectl", "create", "-f", "-",
-        text=json.dumps(app("moving", {"web": {"image": "shop:1"}, "database": {"import": {"secretName": "old"}}}, "imports")))
+    run("kubectl", "create", "namespace", "beside-imports")
+    for name, database in (("moving", {"import": {"secretName": "old"}}), ("staying", {})):
+        run("kubectl", "create", "-f", "-", text=json.dumps(app(name, {"web": {"image": "shop:1"}, "database": database}, "imports")))
     set_slot("first")
     await_deletion(is_refused=True)
+    run("kubectl", "delete", "namespace", "beside-imports", "--wait=false")
     set_slot(None)
     await_deletion(is_refused=False)
     set_slot("first")
-    run("kubectl", "annotate", "scalableapp", "moving", "-n", "imports", "scalableapp.dev/dropped-slot=first")
+    accept_slot("first")
     await_deletion(is_refused=False)
     set_slot("second")
     await_deletion(is_refused=True)
+    accept_slot("second")
+    await_deletion(is_refused=False)
     run("kubectl", "delete", "namespace", "imports", "--wait=false")
+    set_slot("third")
     await_deletion(is_refused=False)
 
 
@@ -243,7 +252,7 @@ if __name__ == "__main__":
     check_manifests()
     check_requests_fit_limits_everywhere()
     if sys.argv[1] == "helm":
-        check_an_import_keeps_its_application()
+        check_an_import_keeps_its_application_and_namespace()
         check_headers_need_their_secret()
         check_nobody_gains_a_right_through_chaos()
         check_only_the_injector_is_added()

@@ -125,41 +125,58 @@ spec:
   policyName: {{ $name }}-applications
   validationActions: [Deny]
 ---
-# The source of an import keeps its WAL for the import's slot until its disk is full. A namespace that is being deleted is exempt:
-# its pods are gone, so nothing could drop the slot, and a refusal would only keep the namespace.
+{{- range $policy, $app := dict "imports" "oldObject" "imports-of-namespaces" "params" }}
+# The source of an import keeps its WAL for the import's slot until its disk is full.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
-  name: {{ $name }}-imports
+  name: {{ $name }}-{{ $policy }}
   labels:
     {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
 spec:
+  {{- if eq $app "params" }}
+  failurePolicy: Ignore  # without the CRD, no namespace could be deleted
+  paramKind: {apiVersion: scalableapp.dev/v1alpha1, kind: ScalableApp}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [namespaces]}
+  {{- else }}
   failurePolicy: Fail
   matchConstraints:
     resourceRules:
       - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [DELETE], resources: [scalableapps]}
+  {{- end }}
   variables:
+    - name: app
+      expression: dyn({{ $app }})
     - name: slot
-      expression: "string(dyn(oldObject).?status.?database[?'import'].?slot.orValue(''))"
+      expression: "string(variables.app.?status.?database[?'import'].?slot.orValue(''))"
+    - name: terminating  # the pods are gone then, so nothing could drop the slot
+      expression: "{{ eq $app "params" | ternary "oldObject" "namespaceObject" }}.?status.?phase.orValue('') == 'Terminating'"
   validations:
     - expression: >-
-        variables.slot == '' || namespaceObject.?status.?phase.orValue('') == 'Terminating'
-        || oldObject.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
+        variables.slot == '' || variables.terminating
+        || variables.app.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
       messageExpression: >-
-        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel " + oldObject.metadata.name
+        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel "
+        + string(variables.app.metadata.name) + " -n " + string(variables.app.metadata['namespace'])
         + "` first, with --accept-loss if the source is gone. If that cannot run, drop the source's replication slot yourself, and "
         + "annotate the application with scalableapp.dev/dropped-slot=" + variables.slot
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
-  name: {{ $name }}-imports
+  name: {{ $name }}-{{ $policy }}
   labels:
     {{- include "scalableapp.labels" (dict "root" $ "component" "access") | nindent 4 }}
 spec:
-  policyName: {{ $name }}-imports
+  policyName: {{ $name }}-{{ $policy }}
   validationActions: [Deny]
+  {{- if eq $app "params" }}
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}  # each application of that namespace
+  {{- end }}
 ---
+{{- end }}
 # RBAC cannot limit a create to a name, so the account of a database could create the Endpoints of any Service in its namespace.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -35,7 +35,7 @@ rules:
         cluster({"delete", "clusterrolebinding", ns(), "--ignore-not-found"});
         for (const char* kind : {"validatingadmissionpolicybinding", "validatingadmissionpolicy"}) {
             cluster({"delete", kind, ns() + "-applications", ns() + "-databases", ns() + "-chaos",
-                     ns() + "-imports", "--ignore-not-found"});
+                     ns() + "-imports", ns() + "-imports-of-namespaces", "--ignore-not-found"});
         }
         ClusterTest::TearDown();
     }
