@@ -277,6 +277,39 @@ TEST_F(PreviousRelease, EveryTierGetsItsFixesAndKeepsItsDataUnderLoad) {
                            [&] { return inWorker("echo $APP_VERSION") == "first\n"; }));
 }
 
+TEST_F(PreviousRelease, ACacheWithJobsStopsEvictingAndGetsVolumesWithoutLosingAJob) {
+    ASSERT_TRUE(loadOldest("redis"));
+    ASSERT_NO_FATAL_FAILURE(installRelease());
+    apply(appYaml("shop", "replicas: 1") + R"(  runAsUser: 1000
+  cache: {memoryMiB: 64}
+  workers:
+    - {name: mail, image: "base:1", redis: {lists: [jobs]}, scaling: {maxReplicas: 1},
+       health: {minReadySeconds: 0}, command: [sh, -c, 'trap exit TERM; while sleep 1; do :; done']}
+)");
+    ASSERT_TRUE(becomesReady("shop", 240s));
+    const auto onMember = [&](int member, const std::string& words) {
+        return kubectl({"exec", "shop-redis-" + std::to_string(member), "-c", "redis", "--", "sh",
+                        "-c", "redis-cli " + words})
+            .out;
+    };
+    for (int member = 0; member < 3; ++member) {
+        onMember(member, "rpush jobs a b c");  // the replicas refuse it
+    }
+    ASSERT_THAT(onMember(0, "info memory"), HasSubstr("allkeys-lru"));
+    const auto webPods = podsOf("scalableapp.dev/tier=web");
+
+    ASSERT_NO_FATAL_FAILURE(upgradeToCheckout());
+    ASSERT_TRUE(eventually(120s, "the restart begins", [&] { return !safetyStep().empty(); }));
+    ASSERT_TRUE(getsTheSafetyFix());
+    EXPECT_EQ(list("persistentvolumeclaims", "scalableapp.dev/tier=cache").size(), 3U);
+    for (int member = 0; member < 3; ++member) {
+        EXPECT_THAT(onMember(member, "info memory"), HasSubstr("noeviction"));
+        EXPECT_THAT(onMember(member, "info persistence"), HasSubstr("aof_enabled:1"));
+        EXPECT_EQ(onMember(member, "lrange jobs 0 -1"), "a\nb\nc\n");
+    }
+    EXPECT_EQ(podsOf("scalableapp.dev/tier=web"), webPods);
+}
+
 class PreviousReleaseWithShards : public PreviousRelease {
   protected:
     static std::string sharded(const std::string& placement) {
