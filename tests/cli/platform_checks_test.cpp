@@ -107,6 +107,22 @@ e2e::RunResult checked(const char* spec, const std::vector<const char*>& trueCon
     return cluster.run({"check", "shop"});
 }
 
+TEST(PoolingCheck, CoversATransactionPoolerOnlyUntilItsStatusNamesSessionState) {
+    auto shop = base::parseJson(R"({"apiVersion": "scalableapp.dev/v1alpha1", "kind": "ScalableApp",
+        "metadata": {"name": "shop", "namespace": "ns"},
+        "spec": {"web": {"image": "shop:1"}, "database": {"pooler": {"mode": "Transaction"}}}})")
+                    .value();
+    const auto output = [&] {
+        StubCluster cluster;
+        cluster.answer(kShopPath, {{200, shop}});
+        cluster.answer("/api/v1/namespaces/ns/pods", {{403, Json::object()}});
+        return cluster.run({"check", "shop"}).out;
+    };
+    EXPECT_THAT(output(), HasSubstr("transaction pooling")) << "the status of 0.8 has no mode";
+    shop["status"]["pooler"]["mode"] = "Transaction";
+    EXPECT_THAT(output(), Not(HasSubstr("transaction pooling")));
+}
+
 TEST(ProductionChecks, AreAllGoodForAnApplicationThatFollowsTheChecklist) {
     const auto done = checked(R"({"web": {"image": "registry.example:5000/shop:1",
           "resources": {"limits": {"memory": "1Gi"}}},
