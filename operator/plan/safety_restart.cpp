@@ -8,7 +8,6 @@
 
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
-#include "plan/common/image_tag.h"
 #include "plan/common/job_runs.h"
 #include "plan/common/names.h"
 #include "plan/common/rollout.h"
@@ -129,7 +128,7 @@ class SafetyRestart {
             for (const auto* workload : workloadsOf(report)) {
                 for (const auto& fix : observed_.environment.safetyFixes) {
                     if (fix.tier == tier.name && restartPending(*workload) &&
-                        versionIn(templateRelease(*workload)) < versionIn(fix.release) &&
+                        templatePredates(*workload, fix.release) &&
                         (fix.affects == nullptr || fix.affects(app_, *workload))) {
                         tier.harms.insert(fix.harm);
                         tier.workloads.insert(workload);

@@ -1,13 +1,12 @@
 #include "plan/cache/job_safety.h"
 
 #include "plan/cache/sets.h"
-#include "plan/common/image_tag.h"
 #include "plan/stateful/kept_template.h"
 
 namespace plan {
 
 bool predatesJobSafety(const base::Json& statefulSet) {
-    return versionIn(templateRelease(statefulSet)) < versionIn("0.9");
+    return templatePredates(statefulSet, "0.9");
 }
 
 bool endangersJobs(const api::ScalableApp& app, const base::Json& statefulSet) {

@@ -237,6 +237,10 @@ std::string templateRelease(const Json& workload) {
     return restartPending(workload) || lacksInputs ? "" : "0.8.0";
 }
 
+bool templatePredates(const Json& workload, const std::string& release) {
+    return versionIn(templateRelease(workload)) < versionIn(release);
+}
+
 bool isManageableRelease(const std::string& release) {
     return versionIn(release) >= versionIn(kPreviousRelease);
 }

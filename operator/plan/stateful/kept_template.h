@@ -69,6 +69,9 @@ bool restartPending(const base::Json& set);
 // The version of the operator that rendered the workload's template. Empty: 0.7 or an earlier one.
 std::string templateRelease(const base::Json& workload);
 
+// Whether an operator before `release` rendered the workload's template.
+bool templatePredates(const base::Json& workload, const std::string& release);
+
 // Whether this operator can manage pods of that version, which is true from the previous release on.
 bool isManageableRelease(const std::string& release);
 
