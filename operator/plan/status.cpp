@@ -458,7 +458,9 @@ Verdict judge(const ScalableApp& app, const std::vector<TierReport>& reports,
     const auto now = observed.now;
     const auto& chaos = observed.chaos;
     Judge judge(app, undone, now);
-    judge.judge(reports, stepsForOlderServers(app, observed.children));
+    // planApp() has already searched a managed application, and found no older servers.
+    const bool mayHaveOlderServers = app.management == api::Management::Observe;
+    judge.judge(reports, mayHaveOlderServers ? stepsForOlderServers(app, observed.children) : "");
     auto conditions = judge.conditions();
     dropOldTiers(conditions, reports);
     tellOfChaos(conditions, app, chaos, now);
