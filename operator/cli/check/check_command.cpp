@@ -27,7 +27,6 @@ namespace {
 
 using Answer = kube::ApiResult<std::optional<base::Json>>;
 
-const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
 const kube::ResourceType kApiServices{"apiregistration.k8s.io", "v1", "apiservices", "APIService",
                                       false};
 const kube::ResourceType kDefinitions{"apiextensions.k8s.io", "v1", "customresourcedefinitions",
@@ -204,10 +203,10 @@ void askForProperties(const Session& session, Questions& ask) {
 
 // A cluster without the CRD has nothing to upgrade.
 void askForUpgrade(kube::Client& client, Questions& ask) {
-    const kube::ResourceType statefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
     std::vector<base::Json> apps;
     std::vector<base::Json> workloads;
-    for (const auto& type : {reconcile::scalableApps(), statefulSets, kDeployments, chaos::kPods}) {
+    for (const auto& type :
+         {reconcile::scalableApps(), chaos::kStatefulSets, chaos::kDeployments, chaos::kPods}) {
         const bool isApp = type.kind == api::kKind;
         if (ask.error || (!isApp && apps.empty())) {
             return;
@@ -262,10 +261,10 @@ void askForInstalled(Questions& ask, const std::string& namespace_) {
         ask.add(definitionCheck(name, orNull(ask.find(kDefinitions, name))));
     }
     for (const char* component : {"operator", "chaos"}) {
-        ask.add(processCheck(
-            component, ask.list(kDeployments, std::string("app.kubernetes.io/name=scalableapp,"
-                                                          "app.kubernetes.io/component=") +
-                                                  component)));
+        ask.add(processCheck(component, ask.list(chaos::kDeployments,
+                                                 std::string("app.kubernetes.io/name=scalableapp,"
+                                                             "app.kubernetes.io/component=") +
+                                                     component)));
     }
     if (allWell(ask.checks)) {
         const auto apps = appsSeen(ask, namespace_);

@@ -14,14 +14,12 @@
 #include "cli/release/restart_pending.h"
 #include "plan/older_servers.h"
 #include "plan/stateful/kept_template.h"
+#include "reconcile/resources.h"
 
 namespace cli {
 namespace {
 
 using base::Json;
-
-const kube::ResourceType kRestartedType{"apps", "v1", "deployments", "Deployment", true};
-const kube::ResourceType kStatefulSets{"apps", "v1", "statefulsets", "StatefulSet", true};
 
 // What `kubectl rollout restart` sets too. The operator asks for no such annotation, and leaves it.
 constexpr const char* kRestarted = "kubectl.kubernetes.io/restartedAt";
@@ -68,7 +66,8 @@ base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
     kube::ListOptions options;
     options.namespace_ = app.namespace_;
     options.labelSelector = selectorOf(app.name, tier);
-    const auto& type = podsOfTier(tier).statefulSets ? kStatefulSets : kRestartedType;
+    const auto& type = *reconcile::childType(
+        "apps/v1", podsOfTier(tier).statefulSets ? "StatefulSet" : "Deployment");
     auto found = client.list(type, options, {});
     if (!found) {
         return base::fail(found.error().str());

@@ -32,9 +32,8 @@ kube::ApiResult<std::vector<Json>> workloadsToRestart(kube::Client& client,
     options.namespace_ = app.namespace_;
     options.labelSelector = std::string(api::kAppLabel) + "=" + app.name;
     std::vector<Json> out;
-    for (const auto& type : {kube::ResourceType{"apps", "v1", "statefulsets", "StatefulSet", true},
-                             kube::ResourceType{"apps", "v1", "deployments", "Deployment", true}}) {
-        const auto found = client.list(type, options, {});
+    for (const char* kind : {"StatefulSet", "Deployment"}) {
+        const auto found = client.list(*reconcile::childType("apps/v1", kind), options, {});
         if (!found) {
             return base::failWith(found.error());
         }
