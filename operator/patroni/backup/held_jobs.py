@@ -4,14 +4,13 @@ A restore switches them off before any worker can start, and lists them in a tab
 data, so it survives a failover and another restore, and what the user had switched off stays off. The catalog of subscriptions is
 changed directly, because DDL would fire the application's event triggers."""
 import collections
-import contextlib
 import logging
 import os
-from collections.abc import Callable, Iterator
 from typing import Any
 
 from .. import collation, sql
 from ..copies import detach
+from . import recovery
 
 TABLE = "scalableapp_held"
 SUBSCRIPTION, JOB = "subscription", "job"
@@ -20,16 +19,9 @@ MOST_NAMED = 8
 logger = logging.getLogger(__name__)
 
 
-@contextlib.contextmanager
-def session(connect: Callable[..., Any], database: str) -> Iterator[Any]:
-    with contextlib.closing(connect(database=database, options=sql.OPTIONS)) as connection:
-        connection.autocommit = True
-        yield connection.cursor()
-
-
-def hold(connect: Callable[..., Any]) -> None:
-    """connect: recovery.connect, which reaches a private server that starts neither kind."""
-    with session(connect, "postgres") as cursor:
+def hold() -> None:
+    """Runs in the private server of the recovery, which starts neither subscriptions nor jobs."""
+    with recovery.superuser() as cursor:
         sql.reserve_public_schema(cursor)
         if os.environ.get(detach.IS_COPY):  # a copy never takes its source's place, also if that source was held
             cursor.execute(f"DROP TABLE IF EXISTS public.{TABLE}")
@@ -38,7 +30,7 @@ def hold(connect: Callable[..., Any]) -> None:
         held = sql.rows(cursor, "UPDATE pg_subscription SET subenabled = false FROM pg_database d WHERE d.oid = subdbid AND subenabled "
                                 "AND subname !~ '^scalableapp_' RETURNING datname, %s, subname", SUBSCRIPTION)
         for database in collation.databases(cursor):
-            with session(connect, database) as inside:
+            with recovery.superuser(database) as inside:
                 if sql.rows(inside, detach.HAS_CRON):
                     held += sql.rows(inside, "UPDATE cron.job SET active = false WHERE active "
                                              "RETURNING current_database(), %s, jobid::text", JOB)

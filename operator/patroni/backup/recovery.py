@@ -17,7 +17,7 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, paths, programs
+from .. import contract, paths, programs, sql
 from ..diverged_wal import position_of
 from . import catalog, pgbackrest, progress, restorable, retry
 
@@ -72,6 +72,14 @@ def drop_inherited_settings(data: str) -> None:
 
 def connect(user: str = "postgres", database: str = "postgres", options: str = "") -> Any:
     return psycopg2.connect(host=SOCKETS, port=5432, user=user, dbname=database, connect_timeout=10, options=options)
+
+
+@contextlib.contextmanager
+def superuser(database: str = "postgres") -> Iterator[Any]:
+    """Yields a cursor of the private server in autocommit mode."""
+    with contextlib.closing(connect(database=database, options=sql.OPTIONS)) as connection:
+        connection.autocommit = True
+        yield connection.cursor()
 
 
 class Server:

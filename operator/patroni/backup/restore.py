@@ -90,8 +90,8 @@ def restore(settings: contract.Restore, data: str) -> None:
     except ValueError:
         raise recovery.failure(f'`targetTime` "{settings.target_time}" is not a valid date: write it as 2027-01-31T09:30:00Z') from None
     with recovery.recovered(configure(settings.source, data), data, target, settings.allow_damaged) as result:
-        detach.if_copy(recovery.connect)
-        held_jobs.hold(recovery.connect)
+        detach.if_copy()
+        held_jobs.hold()
         record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
     # These describe the source's cluster.
     for name in (data_directory.COMPLETE, "patroni.dynamic.json"):

@@ -2,25 +2,21 @@
 
 It runs in the private server of the recovery, before any client or worker could use them. It changes the catalogs directly, because
 DDL would fire the event triggers of the source."""
-import contextlib
 import os
-from collections.abc import Callable
-from typing import Any
 
 from .. import sql
+from ..backup import recovery
 
 IS_COPY = "SCALABLEAPP_COPY"  # the operator sets this variable for the members of a copy
 HAS_CRON = ("SELECT FROM pg_extension e JOIN pg_depend ON refobjid = e.oid AND deptype = 'e' AND classid = 'pg_class'::regclass "
             "JOIN pg_class c ON c.oid = objid WHERE extname = 'pg_cron' AND relname = 'job'")
 
 
-def if_copy(connect: Callable[..., Any]) -> None:
-    """connect: recovery.connect. The members then set this application's passwords, as after any restore."""
+def if_copy() -> None:
+    """The members then set this application's passwords, as after any restore."""
     if not os.environ.get(IS_COPY):
         return
-    with contextlib.closing(connect(options=sql.OPTIONS)) as connection:
-        connection.autocommit = True
-        cursor = connection.cursor()
+    with recovery.superuser() as cursor:
         cursor.execute("UPDATE pg_authid SET rolpassword = NULL WHERE rolpassword IS NOT NULL")
         # Those of the mover have no password, and it cleans them up itself.
         cursor.execute("UPDATE pg_subscription SET subenabled = false, subconninfo = '', subslotname = NULL "
@@ -28,9 +24,7 @@ def if_copy(connect: Callable[..., Any]) -> None:
         cursor.execute("VACUUM FULL pg_authid, pg_subscription")
         databases = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn")]
     for name in databases:
-        with contextlib.closing(connect(database=name, options=sql.OPTIONS)) as connection:
-            connection.autocommit = True
-            cursor = connection.cursor()
+        with recovery.superuser(name) as cursor:
             cursor.execute("UPDATE pg_user_mapping SET umoptions = NULL WHERE umoptions IS NOT NULL")
             if cursor.rowcount:
                 cursor.execute("VACUUM FULL pg_user_mapping")

@@ -1,7 +1,6 @@
 """python3 -m copies.dump DATABASE...: writes these databases of the server of `copies.source` to stdout (stream.py).
 
 Nothing in the stream opens another system: it has no passwords, subscriptions, user mappings or scheduled jobs."""
-import contextlib
 import fcntl
 import json
 import os
@@ -31,13 +30,6 @@ NOT_COPIED = """
     UNION ALL SELECT 'the jobs of pg_cron' FROM pg_extension WHERE extname = 'pg_cron'"""
 
 
-@contextlib.contextmanager
-def superuser(database: str = "postgres") -> Iterator[Any]:
-    with contextlib.closing(recovery.connect(database=database, options=sql.OPTIONS)) as connection:
-        connection.autocommit = True
-        yield connection.cursor()
-
-
 def create_reader(cursor: Any, databases: list[str]) -> None:
     """Reading a table can run its owner's functions, so pg_dump must not be a superuser."""
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", READER):
@@ -62,7 +54,7 @@ def describe(cursor: Any, name: str, left_out: list[str]) -> stream.Database:
 
 
 def contents_of(wanted: list[str]) -> stream.Contents:
-    with superuser() as cursor:
+    with recovery.superuser() as cursor:
         present = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres'")]
         names = [name for name in wanted if name in present]
         create_reader(cursor, names)
@@ -71,10 +63,10 @@ def contents_of(wanted: list[str]) -> stream.Contents:
     databases: list[stream.Database] = []
     of_policies: set[str] = set()
     commands = {}
-    with superuser() as server:
+    with recovery.superuser() as server:
         reader = privileges.Reader(server)
         for name in names:
-            with superuser(name) as cursor:
+            with recovery.superuser(name) as cursor:
                 databases.append(describe(cursor, name, left_out))
                 commands[name] = reader.of_database(cursor, name) + [later_tables.INSTALL] * later_tables.are_forced(cursor)
                 of_policies.update(role for role, in sql.rows(cursor, "SELECT rolname FROM pg_roles r JOIN pg_policy "

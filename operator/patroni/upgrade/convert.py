@@ -37,17 +37,10 @@ def running(data: str, program: str, settings: dict[str, str]) -> Iterator[None]
         server.stop()
 
 
-@contextlib.contextmanager
-def connected(database: str = "postgres") -> Iterator[Any]:
-    with contextlib.closing(recovery.connect(database=database, options=sql.OPTIONS)) as connection:
-        connection.autocommit = True
-        yield connection.cursor()
-
-
 def refuse_code_of_application(cursor: Any) -> None:
     """pg_upgrade creates the tables as a superuser, and PostgreSQL then evaluates the constant parts of some expressions."""
     for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
-        with connected(database) as inside:
+        with recovery.superuser(database) as inside:
             if found := catalog.untrusted_functions(inside, catalog.CODE_OF_TABLES):
                 raise job.Refusal(f"pg_upgrade would run {some(found)} in {database} as a superuser, for a generated column or a "
                                   "partition key: review the function and run ALTER FUNCTION ... OWNER TO postgres")
@@ -55,7 +48,7 @@ def refuse_code_of_application(cursor: Any) -> None:
 
 def describe(data: str, programs: str) -> tuple[dict[str, str], dict[str, Any]]:
     """The settings and template0. The start also recovers data that was not shut down cleanly, which pg_upgrade refuses."""
-    with running(data, os.path.join(programs, "postgres"), {}), connected() as cursor:
+    with running(data, os.path.join(programs, "postgres"), {}), recovery.superuser() as cursor:
         refuse_code_of_application(cursor)
         return (dict(sql.rows(cursor, "SELECT name, setting FROM pg_settings")),
                 sql.rows(cursor, "SELECT to_jsonb(d) || jsonb_build_object('encoding', pg_encoding_to_char(encoding)) "
@@ -136,9 +129,9 @@ def convert(old: str, new: str, about: dict[str, Any], mode: str) -> None:
     initdb(new, settings, template)
     pg_upgrade(old, new, about["programs"], carried, mode)
     if risks := sorts_differently(about) | collation.at_risk(collation.read(old)):
-        with running(new, "postgres", carried), connected() as cursor:
+        with running(new, "postgres", carried), recovery.superuser() as cursor:
             for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
-                with connected(database) as inside:
+                with recovery.superuser(database) as inside:
                     collation.rebuild_indexes(inside, risks, logger.info)
     if os.path.exists(os.path.join(old, restore.RECORD)):
         data_directory.sync(shutil.copy(os.path.join(old, restore.RECORD), new))
