@@ -16,7 +16,7 @@ SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
 DECLARED, REMOVED = "^ScalableApp [^ ]+ [^ ]*$", "no longer in the spec of its ScalableApp"
 COMMENT = "shobj_description(r.oid, 'pg_authid')"
 IS_LOCKED = f"(NOT r.rolcanlogin AND {COMMENT} = '{REMOVED}')"
-ALTER_ROLE = "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {0} "  # sql.set_password explains the lock
+ALTER_ROLE = sql.LOCK_ROLES + "ALTER ROLE {0} "
 
 logger = logging.getLogger(__name__)
 

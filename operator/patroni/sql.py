@@ -14,6 +14,9 @@ OWN_SESSIONS = [AGENT_SESSION, MOVER_SESSION]  # by application_name; no visitor
 # a failover, and need not wait for a standby.
 OPTIONS = ("-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=5s "
            "-c default_transaction_read_only=off -c role=none")
+# Goes before a command that changes a role. The agent, the mover and a copy's load may change the same role at once. Without the lock,
+# PostgreSQL fails one of them with "tuple concurrently updated". The lock blocks no login.
+LOCK_ROLES = "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; "
 
 
 @contextlib.contextmanager
@@ -57,10 +60,6 @@ def untrusted_event_triggers(cursor: Any) -> list[str]:
 
 
 def set_password(cursor: Any, role: str, password: str) -> None:
-    """Sends only the SCRAM verifier, so the password reaches no log.
-
-    The agent, the mover and a copy's load may set the same password at once. Without the lock, PostgreSQL fails one of them with
-    "tuple concurrently updated". It blocks no login."""
+    """Sends only the SCRAM verifier, so the password reaches no log."""
     verifier = extensions.encrypt_password(password, role, cursor.connection, "scram-sha-256")
-    cursor.execute(sql.SQL("LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {} LOGIN PASSWORD {}").format(
-        sql.Identifier(role), sql.Literal(verifier)))
+    cursor.execute(sql.SQL(LOCK_ROLES + "ALTER ROLE {} LOGIN PASSWORD {}").format(sql.Identifier(role), sql.Literal(verifier)))

@@ -186,8 +186,8 @@ def load() -> dict[str, Any]:
             for role in found.roles:
                 if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", role):
                     sql.run(cursor, "CREATE ROLE {}", role)
-            for command in found.role_commands:  # the lock is that of sql.set_password
-                cursor.execute("LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; " + command)
+            for command in found.role_commands:
+                cursor.execute(sql.LOCK_ROLES + command)
             for database in found.databases:
                 take_locale(cursor, database.name, found.locales.get(database.name, {}))
                 load_database(database, found, sys.stdin.buffer)
