@@ -78,10 +78,8 @@ PodLimit databaseLimit(const ScalableApp& app, const api::Database& database) {
     const auto each = databaseConnectionsOf(app);
     const auto& pooler = database.pooler;
     if (!pooler) {
-        return connectionLimit(
-            app, maxConnections(database) - kOwnDatabaseConnections, each, "database connections",
-            "add `database.pooler` with `mode: Transaction`, or raise `max_connections` in "
-            "`database.parameters`");
+        return connectionLimit(app, maxConnections(database) - kOwnDatabaseConnections, each,
+                               "database connections", kMoreConnectionsRemedy);
     }
     // There a client keeps its server connection.
     if (pooler->mode != api::kTransactionMode && pooler->poolSize < pooler->maxClientConnections) {

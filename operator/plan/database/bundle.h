@@ -121,4 +121,9 @@ bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& obser
 
 int64_t maxConnections(const api::Database& database);
 
+// The remedy for a database that has too few connection slots and no pooler.
+inline constexpr const char* kMoreConnectionsRemedy =
+    "add `database.pooler` with `mode: Transaction`, or raise `max_connections` in "
+    "`database.parameters`";
+
 }  // namespace plan

@@ -7,6 +7,7 @@
 #include "plan/common/rollout.h"
 #include "plan/database/age.h"
 #include "plan/database/architecture.h"
+#include "plan/database/bundle.h"
 #include "plan/database/causes.h"
 #include "plan/database/changes.h"
 #include "plan/database/declared.h"
@@ -273,9 +274,7 @@ Tier databaseTier() {
             {"DatabaseMissing", "run the command in the message to create an empty database"},
             {"LoginFailed", "correct the Secret, or run the command in the message"},
             {"ReadOnly", "reset `default_transaction_read_only` for the role or the database"},
-            {kTooManyConnections,
-             "add `database.pooler` with `mode: Transaction`, or raise `max_connections` in "
-             "`database.parameters`"},
+            {kTooManyConnections, kMoreConnectionsRemedy},
             {"NoSafeStandby",
              "bring the former primary back: kubectl -n $NS get pods -l $PODS -o wide; the message "
              "says how to promote a standby instead"},

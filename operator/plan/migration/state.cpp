@@ -8,6 +8,7 @@
 #include "plan/common/log_excerpt.h"
 #include "plan/common/maintenance.h"
 #include "plan/common/region.h"
+#include "plan/database/bundle.h"
 #include "plan/database/sharding/bindings.h"
 #include "plan/migration/guard_state.h"
 #include "plan/migration/retry.h"
@@ -57,9 +58,7 @@ void tellFailure(const ScalableApp& app, const Json& job, const Observed& observ
     }
     end += lines.empty() ? "" : ": " + mostTellingLine(lines);
     if (std::ranges::any_of(lines, lacksConnectionSlot)) {
-        end +=
-            "; the database had no free connection slot: add `database.pooler` with `mode: "
-            "Transaction`, or raise `max_connections` in `database.parameters`";
+        end += std::string("; the database had no free connection slot: ") + kMoreConnectionsRemedy;
     }
     const auto guard = guardRecordOf(app);
     if (guard.awaitsVerdict(job)) {

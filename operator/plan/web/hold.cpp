@@ -95,9 +95,9 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     }
     // A pooler keeps the connections that it has, however many pods there are.
     if (databaseSlotsAreFull(app, observed) && !app.database->pooler) {
-        return ScalingHold{kDatabaseTier, "TooManyConnections",
-                           "every connection slot is taken; add `database.pooler` with `mode: "
-                           "Transaction`, or raise `max_connections` in `database.parameters`"};
+        return ScalingHold{
+            kDatabaseTier, "TooManyConnections",
+            std::string("every connection slot is taken; ") + kMoreConnectionsRemedy};
     }
     const auto advise = "`kubectl scalableapp advise " + app.name + " -n " + app.namespace_ + "`";
     // A few sessions of background work must not keep a large tier from growing.
