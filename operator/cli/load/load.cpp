@@ -7,6 +7,7 @@
 
 #include "api/labels.h"
 #include "api/pod.h"
+#include "api/pooler.h"
 #include "base/quantity.h"
 #include "cli/common/pod_state.h"
 #include "plan/cache/sets.h"
@@ -86,7 +87,7 @@ std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json&
 // In `Transaction` mode, the pooler follows each transaction with a reset, which PostgreSQL counts too.
 int countsPerTransaction(const base::Json& status) {
     const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
-                         base::viewAt(status, "/pooler/mode") == "Transaction";
+                         base::viewAt(status, "/pooler/mode") == api::kTransactionMode;
     return doubled ? 2 : 1;
 }
 
