@@ -300,29 +300,34 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
+// Returns the notes of both checks of a swap. `session`: null if there is no cluster.
+base::Result<std::vector<std::string>> checkSwapAndConfigMaps(const Session* session,
+                                                              const api::ScalableApp& original,
+                                                              Json& manifest, bool keepsName) {
+    auto* client = session == nullptr ? nullptr : session->client.get();
+    auto notes =
+        keepsName ? std::vector<std::string>() : checkConfigMaps(client, original, manifest);
+    if (!notes || session == nullptr) {
+        return notes;
+    }
+    auto all = checkSwap(*session, manifest, keepsName);
+    if (all) {
+        all->insert(all->end(), notes->begin(), notes->end());
+    }
+    return all;
+}
+
 // With -f, the cluster may have the restored application, or may not be there at all.
 base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const NamedApp* named,
                                                    const api::ScalableApp& original,
                                                    Json& manifest) {
     const bool keepsName = textAt(manifest, "/metadata/name") == original.name;
-    const auto checkIn = [&](const Session* session) -> base::Result<std::vector<std::string>> {
-        auto* client = session == nullptr ? nullptr : session->client.get();
-        auto notes =
-            keepsName ? std::vector<std::string>() : checkConfigMaps(client, original, manifest);
-        if (!notes || session == nullptr) {
-            return notes;
-        }
-        auto all = checkSwap(*session, manifest, keepsName);
-        if (all) {
-            all->insert(all->end(), notes->begin(), notes->end());
-        }
-        return all;
-    };
     if (named != nullptr) {
-        return keepsName ? std::vector<std::string>() : checkIn(&named->session);
+        return keepsName ? std::vector<std::string>()
+                         : checkSwapAndConfigMaps(&named->session, original, manifest, false);
     }
     const auto session = connect(globals);
-    return checkIn(session ? &*session : nullptr);
+    return checkSwapAndConfigMaps(session ? &*session : nullptr, original, manifest, keepsName);
 }
 
 // Empty if no such tool deploys the application.
