@@ -31,7 +31,7 @@ bool hasOddSpace(const std::string& text) {
 constexpr const char* kOddSpace =
     "a non-breaking space or the like, as copied from a web page: write a plain space";
 
-// Why a line cannot be read, where it shows; empty: it does not.
+// Returns the odd space or tab that may make a line invalid, as a message. Empty: it has none.
 std::string oddityIn(const std::string& text, int line) {
     size_t begin = 0;
     for (int i = 0; i < line && begin != std::string::npos; ++i) {
@@ -49,7 +49,7 @@ std::string oddityIn(const std::string& text, int line) {
     return !content.substr(0, first).contains('\t') ? "" : "a tab: YAML is indented by spaces only";
 }
 
-// The parser's line is where it noticed, at times the one after.
+// The parser can report a line next to the faulty one, so its neighbors are searched too.
 std::string whyInvalid(const std::string& text, const YAML::Exception& error) {
     for (const int line : {error.mark.line, error.mark.line - 1, error.mark.line + 1}) {
         if (const auto found = line < 0 ? "" : oddityIn(text, line); !found.empty()) {

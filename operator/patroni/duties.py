@@ -172,7 +172,7 @@ class Duties:
         self._held_jobs.follow(settings.hold_jobs or not settings.protocol, is_primary(ha))
 
     def find_rotation(self, ha: Any, _: contract.MemberSettings) -> None:
-        """Looks once: the operator sees a later rotation on the pods."""
+        """Checks once whether the password was rotated. The operator sees a later rotation on the pods."""
         if self._was_rotated is None and is_primary(ha):
             self._was_rotated = logins.was_rotated(login_check.BINDING, restore.record_in(self._data) is not None)
 

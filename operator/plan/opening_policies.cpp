@@ -40,7 +40,7 @@ bool allowsUnacceptedEgress(const Json& policy, const std::string& copy) {
                                [&](const Json& rule) { return leadsOutOfCopy(rule, copy); });
 }
 
-// From the planned pod templates, which have the labels of overrides and patches too.
+// Returns the pod labels of each program. The planned templates also have those of overrides and patches.
 std::vector<Json> labelsOfPrograms(const api::ScalableApp& app) {
     std::vector<Json> out;
     const auto planned = objectsOf(app);

@@ -78,7 +78,7 @@ class SafetyRestart {
 
     SafetyRestartStep step() {
         const auto requested = requestedWorkloads();
-        // A StatefulSet that is replaced during the restart takes the request along.
+        // A StatefulSet that is replaced during the restart loses the request's annotation.
         const bool isUnderWay = was(kSafetyRestartFailed) || !requested.empty() ||
                                 (was(kSafetyRestartRunning) && unfixedTiers().empty());
         if (isUnderWay && !hasRecovered(requested)) {

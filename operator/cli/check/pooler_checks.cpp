@@ -27,8 +27,8 @@ Check poolingCheck(const load::Statements& statements) {
 
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
-    // In that mode the status names such state. The status of 0.8 has no mode, so before the upgrade
-    // this check names what the pooler will erase.
+    // In `Transaction` mode, the status already names the erased session state. The status of 0.8 has
+    // no mode, so before the upgrade this check names what the pooler will erase.
     if (!app.database || base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
         return {};
     }

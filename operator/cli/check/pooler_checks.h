@@ -16,7 +16,7 @@ namespace cli {
 
 Check poolingCheck(const load::Statements& statements);
 
-// Empty if no member is ready, or if the pooler is in that mode already: then the status tells.
+// Returns no check if no member is ready, or if the pooler is already in `Transaction` mode.
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app);
 

@@ -217,7 +217,7 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
 base::Status addLife(const Flags& flags, base::WallTime now, Json& spec) {
     spec["deletionPolicy"] = "Delete";
     spec["copy"] = Json::object();
-    // Also the default is written, because an operator before 0.9 isolates only on request.
+    // The default is written too, because an operator before 0.9 isolates only on request.
     spec["copy"]["isolated"] = !flags.allowEgress;
     if (flags.mask) {
         const auto command = maskCommand(*flags.mask);

@@ -154,7 +154,7 @@ class Separation {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
-        // Such a value, or the host in it, is that of other variables, which are judged themselves.
+        // Matches a value, or a URL's host, that comes from other variables. Those are checked too.
         static const std::regex kDerived(
             R"((\$\([-.\w]+\))+|[-+.:\w]+://([^/@]*@)?\$\([-.\w]+\)(:[^/@]*)?([/?].*)?)");
         if (const auto own = ofCopy(value, name); own != value) {

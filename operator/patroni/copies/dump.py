@@ -39,7 +39,7 @@ def create_reader(cursor: Any, databases: list[str]) -> None:
 
 
 def settings_of(cursor: Any, database: str, role: str | None, left_out: list[str]) -> environment.Settings:
-    """Of a role, only those that differ from the database's."""
+    """Returns the settings that the copy gets. For a role, these are only the ones that differ from the database's."""
     shared = environment.stored(cursor, database, None) if role else {}
     found = {key: value for key, value in environment.stored(cursor, database, role).items() if shared.get(key) != value}
     keys = [key for key in found if "." in key]  # applications keep their keys in such settings, under any name

@@ -53,7 +53,7 @@ def read_tables(database: str, transaction: int, before: dict[str, Table]) -> di
                            coalesce(sum(hashtextextended(ROW({", ".join(names[number] for number in columns)})::text, 0)), 0)::text
                     FROM ONLY {table}""")[0]
             except psycopg2.Error as error:
-                if scrub.is_passing(error):
+                if scrub.is_transient(error):
                     raise
             out[oid] = Table(name=name, columns=columns, rows=rows, digest=digest)
     return out
@@ -90,7 +90,7 @@ def changes_in(database: str, before: dict[str, Table], after: dict[str, Table],
 
 
 def conclude(before: dict[str, Any]) -> dict[str, Any]:
-    """Returns the result for the plugin, or raises the Problem because of which the data must not be released."""
+    """Returns the result for the plugin, or raises a Problem if the data must not be released."""
     scrub.end_older_transactions()
     tables, warnings = [], list(before["warnings"])
     unchanged: dict[str, set[str]] = collections.defaultdict(set)

@@ -53,7 +53,7 @@ Entries = list[tuple[int, str, bool]]  # grantee, privilege, and whether it may 
 
 
 class Reader:
-    """For all databases of one server, because they share their roles."""
+    """One instance reads all databases of a server, because they share their roles."""
 
     def __init__(self, cursor: Any) -> None:
         self._cursor = cursor

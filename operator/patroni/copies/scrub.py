@@ -34,7 +34,7 @@ class Relation(NamedTuple):
     settings: environment.Settings  # of the owner's own sessions, on which the result of a function can depend
 
 
-def is_passing(error: psycopg2.Error) -> bool:
+def is_transient(error: psycopg2.Error) -> bool:
     """Whether another attempt can succeed: after a lost connection, a shutdown, a demotion or a deadlock."""
     return error.pgcode is None or error.pgcode.startswith(("08", "25006", "40", "57"))
 
@@ -95,7 +95,7 @@ def failing_as(what: str, remedy: str) -> Iterator[None]:
     except errors.DiskFull:
         raise Problem(f"the volume has no room to {what}: raise `database.storage.sizeGiB`, and try again") from None
     except psycopg2.Error as error:
-        if is_passing(error):
+        if is_transient(error):
             raise
         raise Problem(f"the database cannot {what} ({type(error).__name__}; its log has the details): {remedy}") from None
 

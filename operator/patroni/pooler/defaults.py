@@ -21,7 +21,7 @@ logger = logging.getLogger("pooler")
 
 
 def clients() -> list[dict[str, Any]]:
-    """Without this pod's own."""
+    """Returns the rows of SHOW CLIENTS, without this pod's own connections."""
     return [one for one in pgbouncer.show("CLIENTS") if one["addr"] != "unix"]
 
 
@@ -44,21 +44,23 @@ class Defaults:
         self._outdated: set[int] = set()
 
     def sessions(self) -> set[int]:
-        """The clients that have a server connection for good."""
+        """Returns the IDs of the clients that keep their server connection until they disconnect."""
         return {one["id"] for one in clients() if one["link"]} if self._keeps_sessions else set()
 
     def note_unchanged(self, sessions: set[int]) -> None:
-        """These got their server connection while the pool's values were right. They follow the server as a direct client does."""
+        """Notes the sessions that began while the pool's values were current. They follow the server's defaults as direct clients do."""
         self._following = sessions
 
     def note_first(self, database: str) -> bool:
-        """Before the first RECONNECT, because a stop of writes may have begun or ended since the pool's first login. False: no answer."""
+        """Records the pool's defaults, and returns whether they are known. Call it before the first RECONNECT, because a stop of writes
+        may have begun or ended since the pool's first login."""
         if database not in self._known and (found := self._ask(database, DEFAULTS)) and (given := read_only_at_login(database)):
             self._known[database] = {**found[0], READ_ONLY: given}
         return database in self._known
 
     def compare(self, database: str) -> bool:
-        """After RECONNECT, because only a new connection has the settings of its role and database. False: no answer."""
+        """Marks the clients as outdated if a default has changed, and returns whether the server answered. Call it after RECONNECT,
+        because only a new connection has the settings of its role and database."""
         if not (found := self._ask(database, DEFAULTS)):
             return False
         changed = {name for name, value in found[0].items() if self._known[database].get(name, value) != value}
@@ -70,7 +72,7 @@ class Defaults:
         return True
 
     def disconnect_outdated(self) -> None:
-        """In `Transaction` mode, between two transactions."""
+        """Disconnects the marked clients. In `Transaction` mode, it does so only between two transactions."""
         for _ in range(jdbc.ATTEMPTS):
             if not self._outdated or not (everybody := pgbouncer.show("CLIENTS")):  # the console lists itself
                 return

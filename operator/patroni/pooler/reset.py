@@ -1,7 +1,8 @@
 """The SQL that erases a client's session state before the next client gets the server connection.
 
 PgBouncer ignores an error of its reset query, so `exit_on_error` makes PostgreSQL close the connection instead. PgBouncer also limits that
-query to 506 bytes. It therefore has only what keeps clients apart, and the members store the rest in two settings of the poolers' roles."""
+query to 506 bytes. The query therefore has only the statements that isolate clients, and the members store the rest in two settings of
+the poolers' roles."""
 # PgBouncer keeps these for each client, and sets them on each server connection that the client gets.
 TRACKED = ("application_name", "client_encoding", "DateStyle", "default_transaction_read_only", "IntervalStyle", "scram_iterations",
            "search_path", "standard_conforming_strings", "TimeZone")
@@ -9,7 +10,9 @@ TRACKED = ("application_name", "client_encoding", "DateStyle", "default_transact
 UNREPORTED = ("client_min_messages", "extra_float_digits", "exit_on_error")
 LOG_PREFIX = "pooled state: "
 CUSTOM_SETTINGS = "scalableapp.custom"  # of a server connection: the application's own settings, with hashes of their defaults
-SECONDS_PER_LOOK, SAVED_SECONDS = 0.1, 30  # a look takes about a millisecond, so a busy connection looks only ten times a second
+# A scan for session state takes about a millisecond, so a busy connection scans only ten times a second. An idle connection saves up
+# its unused scans for at most SAVED_SECONDS.
+SECONDS_PER_SCAN, SAVED_SECONDS = 0.1, 30
 REPORTS_SEARCH_PATH = "current_setting('server_version_num')::int >= 180000"
 
 # Starting PL/pgSQL for an expression costs more than running a plain statement, so one query writes the statements.
@@ -32,12 +35,12 @@ _STATEMENTS = f"""format('%s;{_RESET_ALL};{"".join(f"SET {name}=%L;" for name in
     {", ".join(f"coalesce(current_setting('{name}', true), '')" for name in _KEPT)}, {_CLOSE_LISTENER}, {_SEARCH_PATH})"""
 
 # Logs each kind of state once for each server connection. PostgreSQL lists neither the role nor custom settings in pg_settings.
-_LOOK = f"""DO $$DECLARE
+_SCAN = f"""DO $$DECLARE
     known text[] := string_to_array(current_setting('scalableapp.logged', true), ',');
     state text;
 BEGIN
     PERFORM set_config('scalableapp.look_after', (greatest(nullif(current_setting('scalableapp.look_after', true), '')::float8,
-        date_part('epoch', clock_timestamp()) - {SAVED_SECONDS}) + {SECONDS_PER_LOOK})::text, false);
+        date_part('epoch', clock_timestamp()) - {SAVED_SECONDS}) + {SECONDS_PER_SCAN})::text, false);
     FOR state IN
         SELECT 'SET ' || name FROM pg_settings
             WHERE source = 'session' AND setting <> reset_val AND name <> ALL ('{{{",".join(TRACKED + UNREPORTED)}}}')
@@ -59,7 +62,7 @@ BEGIN
 END$$"""
 _WRITER = f"""SELECT CASE WHEN nullif(current_setting('scalableapp.look_after', true), '')::float8 > date_part('epoch', now())
     THEN {_STATEMENTS} ELSE current_setting('scalableapp.look') END {_PREPARED}"""
-ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _LOOK))]
+ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _SCAN))]
 
 # For a primary that has not stored those settings, as in another region that still runs 0.8. It reports nothing.
 _PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L AND NOT {_LISTENS})::int',{_DEALLOCATIONS},"

@@ -11,7 +11,7 @@ from .records import Record
 
 
 def create(target: Cluster, name: str, epoch: int, origin: Cluster, original: str) -> Record:
-    """With the locale of the database `original`. Only the mover can connect until it is active."""
+    """Creates a database with the locale of `original`. Only the mover can connect until it is active."""
     if sql.rows(target.cursor, "SELECT FROM pg_database WHERE datname = %s", name):
         raise Problem(f"cluster {target.number} already has a database {name} that is not in the map: rename or drop it")
     record = Record(target.number, name, epoch, records.COPYING, origin.number)
@@ -89,7 +89,7 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
 
 
 def copy_settings(origin: Cluster, database: str, target: Cluster, name: str) -> None:
-    """Those of the database and of its owner, such as search_path."""
+    """Copies the settings of the database and of its owner, such as search_path."""
     environment.store(target.cursor, name, environment.stored(origin.cursor, database, owner_of(database)))
 
 

@@ -25,7 +25,7 @@ using base::textAt;
 // On the members' StatefulSet. On the ScalableApp it would get into Git, and hide the next loss.
 constexpr const char* kEarlierBackupsAnnotation = "scalableapp.dev/earlier-backups";
 
-// "true" on the PVCs while the first release waits. They outlive an application that is deleted then.
+// "true" on the PVCs while the first release waits. PVCs outlive a deleted application.
 constexpr const char* kUnusedAnnotation = "scalableapp.dev/awaits-first-release";
 
 bool isMarkedUnused(const Json* claim) {

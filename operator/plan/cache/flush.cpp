@@ -12,7 +12,7 @@ constexpr const char* kFlushPoll = "cache/flushed";
 constexpr const char* kFlushedKey = "scalableapp:flushed-for-term";
 constexpr const char* kFlushedAnnotation = "scalableapp.dev/flushed-for-term";
 
-// Returns the term of a forced failover that the cache has not been dealt with for. Empty: none.
+// Returns the term of the last forced failover, or "" if the set needs no flush or has recorded it.
 std::string unflushedTerm(const api::ScalableApp& app, const CacheSet& set,
                           const Observed& observed) {
     const auto* there = statefulSetOf(set, observed);
@@ -48,7 +48,7 @@ void flushAfterForcedFailover(const api::ScalableApp& app, const CacheSet& set,
         return;
     }
     const auto record = annotationPatch(*statefulSetOf(set, observed), kFlushedAnnotation, term);
-    // A later change of the spec must not make up for the flush.
+    // The term is recorded anyway, so that a later change of the spec causes no flush.
     if (!mayBeFlushed(app, set)) {
         out.annotations.push_back(record);
         return;

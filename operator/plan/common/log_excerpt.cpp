@@ -78,12 +78,12 @@ SecretVariables secretVariablesOf(const api::ScalableApp& app) {
 
 // The operator's own Secrets are below /bindings. Their passwords are masked by their form.
 bool mountsUsersSecret(const base::Json& pod, const base::Json& mount) {
-    const auto isIt = [&](const base::Json& volume) {
+    const auto isMountedSecret = [&](const base::Json& volume) {
         return base::viewAt(volume, "/name") == base::viewAt(mount, "/name") &&
                volume.contains("secret");
     };
     return !base::viewAt(mount, "/mountPath").starts_with("/bindings/") &&
-           std::ranges::any_of(base::arrayAt(pod, "/spec/volumes"), isIt);
+           std::ranges::any_of(base::arrayAt(pod, "/spec/volumes"), isMountedSecret);
 }
 
 SecretVariables secretVariablesOfPod(const base::Json& pod) {

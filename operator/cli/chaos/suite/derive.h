@@ -63,7 +63,8 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load);
 // Fails if the burst options do not fit the application.
 base::Status checkBurst(const Subject& subject, const Load& load);
 
-// Those that `names` lists, in the suite's order. Without names: all that need none.
+// Returns the experiments that `names` lists, in the suite's order. Without names, it returns all
+// except those with `onlyByName`.
 base::Result<std::vector<Experiment>> selectExperiments(std::vector<Experiment> all,
                                                         const std::vector<std::string>& names);
 
