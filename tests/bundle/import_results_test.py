@@ -88,6 +88,23 @@ class Kept(TwoLogins):
                                          "SELECT count(*) FROM invoices", user="app"), "1000")
         self.assertIn("must be owner", answer(self.target, "DROP SCHEMA scalableapp_policies CASCADE", "app", "app"))
 
+    def test_an_ordinary_schema_whose_login_owns_one_table(self) -> None:
+        self.at_source("DROP TABLE invoices", """
+            CREATE TABLE changes (id int PRIMARY KEY, who name); CREATE VIEW recent AS SELECT id FROM changes;
+            CREATE FUNCTION changes() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.who := session_user; RETURN NEW; END';
+            CREATE TRIGGER changes BEFORE INSERT ON changes FOR EACH ROW EXECUTE FUNCTION changes();
+            CREATE FUNCTION twice(uid int) RETURNS int LANGUAGE sql AS '
+                -- uid is the ID of the current_user of Rails
+                SELECT uid * 2'""")
+        self.at_source("CREATE TABLE cached (id int PRIMARY KEY)", "ALTER TABLE cached OWNER TO web", "GRANT ALL ON cached TO shop",
+                       "GRANT web TO shop", "CREATE ROLE readers ROLE web", "CREATE ROLE writers ROLE web",
+                       "CREATE POLICY reads ON changes FOR SELECT TO readers USING (true)",
+                       "CREATE POLICY writes ON changes FOR INSERT TO writers WITH CHECK (true)", user="postgres")
+        self.assertEqual(self.follow()["problem"], "")
+        self.until_following()
+        self.assertEqual(self.follow("Cutover 1")["step"], "Done")
+        self.assertEqual(self.target.sql(LATER_TABLE, user="app"), "1")
+
 
 class AfterAFailure(TwoLogins):
     def test_the_source_is_lost(self) -> None:
@@ -131,6 +148,9 @@ class Refused(TwoLogins):
                 ("CREATE VIEW mine AS SELECT FROM orders WHERE id::text = USER", "the view public.mine depends", "DROP VIEW mine"),
                 ("CREATE FUNCTION is_mine(who name) RETURNS bool LANGUAGE sql AS 'SELECT who = current_user'",
                  "the function public.is_mine(name) depends", "REVOKE ALL ON FUNCTION is_mine FROM PUBLIC"),
+                ("CREATE FUNCTION claim() RETURNS int LANGUAGE sql AS "
+                 "'SELECT id FROM orders WHERE id::text = current_user FOR UPDATE SKIP LOCKED'",
+                 "the function public.claim() depends", "DROP FUNCTION claim"),
                 ("RESET ROLE; CREATE ROLE t1 ROLE web; CREATE ROLE t2 ROLE web; CREATE POLICY a ON log TO t1 USING (day = 1); "
                  "CREATE POLICY b ON log TO t2 USING (day = 2)", "the policies of public.log tell t1, t2 apart", "REVOKE t2 FROM web"),
                 ('CREATE TABLE "a b".log (id int PRIMARY KEY); GRANT SELECT ON "a b".log TO t1; GRANT SELECT ON log TO tenants',

@@ -40,8 +40,8 @@ def are_forced(cursor: Any) -> bool:
 
 
 def would_bind(origin: Any, login: str) -> bool:
-    """Whether a policy on a new table would bind `login`: it owns no table, or not one that has row-level security."""
+    """Whether a policy on a new table would bind `login`: other roles own most tables, or one that has row-level security."""
     return bool(sql.rows(origin, f"""
-        SELECT bool_and(is_foreign) OR bool_or(is_foreign AND relrowsecurity) FROM (
+        SELECT avg(is_foreign::int) > 0.5 OR bool_or(is_foreign AND relrowsecurity) FROM (
             SELECT relrowsecurity, NOT pg_has_role(r.oid, relowner, 'USAGE') AS is_foreign FROM pg_roles r, {catalog.RELATIONS} AND
             relkind IN ('r', 'p') AND rolname = %s AND NOT rolbypassrls) AS tables""", login)[0][0])

@@ -13,9 +13,13 @@ from .. import sql
 from . import Unfit, catalog, restrictions, some
 
 WRITTEN = "written "  # before a table's name, it stands for the table's triggers and rules
+# Only a trigger can call a trigger function, which often has the name of a table or of a column.
+ROUTINE_NAME = "CASE prorettype WHEN 'trigger'::regtype THEN 'trigger_' || p.oid ELSE proname::text END"
 NAME = r'(?:"(?:[^"]|"")+"|\w+)'
-USES = re.compile(rf"\b(insert\s+into|update|delete\s+from|truncate(?:\s+table)?|from|join)\s+(?:only\s+)?(?:{NAME}\.)?({NAME})")
+USES = re.compile(r"\b(insert\s+into|(?<!\bfor )update|delete\s+from|truncate(?:\s+table)?|from|join)"
+                  rf"\s+(?:only\s+)?(?:{NAME}\.)?({NAME})")
 NAMES_OF_THE_USER = {"current_user", "session_user", "current_role", "pg_has_role"}
+COMMENT_LINE = re.compile(r"(?m)^[ \t]*--.*")
 SETTING_OF_THAT_NAME = re.compile(r"(?<=\w\.)(current_user|session_user|current_role)\b")  # such as app.current_user
 # The role is null for code that acts as its caller, and for code that the application cannot reach directly.
 CODE = f"""
@@ -27,33 +31,35 @@ CODE = f"""
            CASE WHEN concat(reloptions) !~* 'security_invoker=(t|on|y|1)' AND
                      has_any_column_privilege(%(login)s, c.oid, 'SELECT, INSERT, UPDATE') THEN pg_get_userbyid(relowner) END
     FROM {catalog.RELATIONS} AND relkind IN ('v', 'm')
-    UNION ALL SELECT 'function', p.oid::regprocedure::text, proname, regexp_replace(pg_get_functiondef(p.oid), '^.*?\\n', ''),
+    UNION ALL SELECT 'function', p.oid::regprocedure::text, {ROUTINE_NAME}, regexp_replace(pg_get_functiondef(p.oid), '^.*?\\n', ''),
            CASE WHEN prosecdef AND (prorettype = 'trigger'::regtype OR has_function_privilege(%(login)s, p.oid, 'EXECUTE'))
                 THEN pg_get_userbyid(proowner) END
     FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND prokind IN ('f', 'p')
     UNION ALL SELECT 'rule', rulename || ' of ' || c.oid::regclass, '{WRITTEN}' || relname,
            regexp_replace(pg_get_ruledef(w.oid), '^.*? DO ', ''), pg_get_userbyid(relowner)
     FROM pg_rewrite w JOIN pg_class c ON c.oid = ev_class WHERE w.oid >= 16384 AND rulename <> '_RETURN'
-    UNION ALL SELECT 'trigger', tgname, '{WRITTEN}' || relname, quote_ident(proname), NULL
+    UNION ALL SELECT 'trigger', tgname, '{WRITTEN}' || relname, quote_ident({ROUTINE_NAME}), NULL
     FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid JOIN pg_proc p ON p.oid = tgfoid WHERE NOT tgisinternal"""
 # The views, and the functions that the login can run. The last column says whether the application gets their result.
 ANSWERING_CODE = f"""
     SELECT 'view', c.oid::regclass::text, pg_get_viewdef(c.oid), true FROM {catalog.RELATIONS} AND relkind = 'v'
-    UNION ALL SELECT 'function', p.oid::regprocedure::text, quote_ident(proname), prorettype <> 'trigger'::regtype
+    UNION ALL SELECT 'function', p.oid::regprocedure::text, quote_ident({ROUTINE_NAME}), prorettype <> 'trigger'::regtype
     FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND CASE prorettype WHEN 'trigger'::regtype
         THEN p.oid IN (SELECT tgfoid FROM pg_trigger) ELSE has_function_privilege(%s, p.oid, 'EXECUTE') END ORDER BY 1 DESC, 2"""
-# The signs of a role for each tenant: the policies of one table, or the tables of one name, are for different roles of the login.
+# The signs of a role for each tenant: the policies of one table and command, or the tables of one name, are for different roles of
+# the login.
 TENANTS_ROLES = f"""
     WITH own AS (SELECT r.oid, r.rolname FROM pg_roles r, pg_roles l
                  WHERE l.rolname = %s AND r.oid <> l.oid AND NOT l.rolsuper AND pg_has_role(l.oid, r.oid, %s)),
-         named (subject, object, role) AS (
-             SELECT 'the policies of ' || polrelid::regclass, oid, unnest(polroles) FROM pg_policy
+         named (subject, object, role, command) AS (
+             SELECT 'the policies of ' || polrelid::regclass, oid, unnest(polroles), polcmd FROM pg_policy
              UNION SELECT 'the privileges on the tables named ' || relname, c.oid,
-                          (aclexplode(coalesce(relacl, acldefault('r', relowner)))).grantee
+                          (aclexplode(coalesce(relacl, acldefault('r', relowner)))).grantee, '*'
                    FROM {catalog.RELATIONS} AND relkind IN ('r', 'p')),
-         sets AS (SELECT subject, array_agg(rolname::text ORDER BY rolname) AS roles FROM named JOIN own ON own.oid = role
-                  GROUP BY subject, object)
-    SELECT subject, array_agg(DISTINCT role) FROM sets, unnest(roles) AS role GROUP BY 1 HAVING count(DISTINCT roles) > 1 ORDER BY 1"""
+         sets AS (SELECT subject, command, array_agg(rolname::text ORDER BY rolname) AS roles FROM named JOIN own ON own.oid = role
+                  GROUP BY subject, command, object)
+    SELECT subject, array_agg(DISTINCT role) FROM sets, unnest(roles) AS role GROUP BY 1, command
+    HAVING count(DISTINCT roles) > 1 ORDER BY 1"""
 FOREIGN_KEYS = """
     SELECT conname, conrelid, confrelid, confdeltype, confupdtype,
            ARRAY(SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = conrelid AND attnum = ANY(conkey)),
@@ -92,7 +98,7 @@ class Code:
     def reach(self, text: str | None) -> Reach:
         found, unread = Reach(), [text or ""]
         while unread:
-            text = SETTING_OF_THAT_NAME.sub("", unread.pop().lower())
+            text = SETTING_OF_THAT_NAME.sub("", COMMENT_LINE.sub("", unread.pop().lower()))
             uses = {("SELECT" if verb in ("from", "join") else verb.split()[0].upper(), plain(name)) for verb, name in USES.findall(text)}
             # The second pattern finds the words between two quotation marks that do not belong together.
             names = {*map(plain, re.findall(NAME, text)), *re.findall(r"\w+", text),
