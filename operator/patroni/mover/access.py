@@ -47,7 +47,7 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
     if not found:
         sql.run(cursor, f"CREATE ROLE {{0}} BYPASSRLS {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
     elif not found[0][1]:  # the lock is that of sql.set_password
-        sql.run(cursor, "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; ALTER ROLE {} BYPASSRLS", user)
+        sql.run(cursor, sql.LOCK_ROLES + "ALTER ROLE {} BYPASSRLS", user)
     if not (found and logins.matches(found[0][0], logins.movers_password())):
         sql.set_password(cursor, user, logins.movers_password())
 

@@ -24,7 +24,7 @@ SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "Cut
 POLL_SECONDS = 3
 RETRY_SECONDS = 10
 RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and creates a database
-APPLICATION_SECONDS = 60  # between two looks at its settings and restrictions
+APPLICATION_SECONDS = 60  # between two checks of its settings and restrictions
 KEPT = "app-copy-"  # and its number: the name of a complete copy that may have rows which the source lacks
 CONSENT = " accept-loss"  # at the end of a request
 APPLICATION = declared_objects.APPLICATION
@@ -92,7 +92,7 @@ class Importer:
         self._kept: list[str] = []
         self._problem = ""
         self._next = 0.0
-        self._next_look = 0.0  # at the application
+        self._next_check = 0.0  # at the application
         self._pause = RETRY_SECONDS  # after a failure of what is being tried
         self._request = ""
 
@@ -257,10 +257,10 @@ class Importer:
         except schema.Changed as change:
             self._begin_again(mover, str(change), now is None)
             return
-        if time.monotonic() >= self._next_look:
+        if time.monotonic() >= self._next_check:
             if (commands := mover.follow_application()) != self._state.get("restrictions"):
                 self._record(restrictions=commands)
-            self._next_look = time.monotonic() + APPLICATION_SECONDS
+            self._next_check = time.monotonic() + APPLICATION_SECONDS
         if now.copied == now.tables and self._state["step"] == "Copying":
             mover.prepare_for_queries(self._unreplicated)
             self._record(step="Following")
@@ -275,7 +275,7 @@ class Importer:
             self._record(request=request, refusal=source.text_of(error))
             if isinstance(error, schema.Changed):
                 self._begin_again(mover, str(error), slot_is_lost=False)
-            self._next_look = 0.0
+            self._next_check = 0.0
             return
         self._record(step="Fencing", pending=request, restrictions=commands, restricted=True)
         try:
