@@ -9,6 +9,7 @@
 #include "plan/database/busy.h"
 #include "plan/database/names.h"
 #include "plan/database/sets.h"
+#include "plan/stateful/kept_template.h"
 
 namespace plan {
 namespace {
@@ -168,6 +169,13 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                               .startedAt = second,
                               .deadline = second + kCutoverTimeout,
                               .parameters = {{"request", request}}};
+    // The restart for safety fixes waits for the end of an import, so the user has to request it.
+    if (kind == kCutover && view.statefulSet != nullptr &&
+        templatePredates(*view.statefulSet, "0.9")) {
+        const auto refusal = "members of 0.8 can switch row-level security off: first run " +
+                             restartAdvice(db.app, kDatabaseTier);
+        return advance(recorded, requested.at(kFailed, refusal), now);
+    }
     // It is refused, not queued: the user chose this moment for the downtime.
     const auto busy = kind == kCutover ? busyWith(db, observed, Work::Cutover) : std::nullopt;
     return advance(

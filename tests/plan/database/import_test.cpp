@@ -40,6 +40,7 @@ class Import : public testing::Test {
         auto seen = running(spec_, {{"leader", {.tags = R"({"import":)" + tag + "}"}}});
         auto& annotations = (*find(seen, "StatefulSet", "shop-pg"))["metadata"]["annotations"];
         annotations["scalableapp.dev/import-request"] = request_;
+        annotations.update(furtherAnnotations_);
         if (tag == "null") {
             seen.answers.clear();
         }
@@ -58,6 +59,7 @@ class Import : public testing::Test {
 
     api::ScalableApp spec_ = app(R"({"replicas":0,"import":{"secretName":"rds"}})");
     std::string request_;
+    Json furtherAnnotations_ = Json::object();  // of the members' StatefulSet
 };
 
 TEST_F(Import, SwitchesTheBindingOnlyAfterTheCutover) {
@@ -78,6 +80,21 @@ TEST_F(Import, SwitchesTheBindingOnlyAfterTheCutover) {
     reconcile("null");
     EXPECT_EQ(secretOf(reconcile("null"), "DATABASE_URL"), "shop-database") << "in a failover";
     EXPECT_EQ(request_, "");
+}
+
+TEST_F(Import, MembersOfThePreviousReleaseMayCancelButNotCutOver) {
+    const std::string following = R"({"step":"Following","slot":"s"})";
+    furtherAnnotations_["scalableapp.dev/template-hash"] = "0.8.0/earlier";
+    request_ = "Cutover 1";
+    reconcile(following);
+    const auto plan = reconcile(following);
+    EXPECT_EQ(textAt(plan.status, "/operations/0/step"), "Failed");
+    EXPECT_THAT(textAt(plan.status, "/operations/0/message"), HasSubstr("--tier database"));
+    EXPECT_EQ(requestSent(plan), "");
+
+    request_ = "CancelImport 2";
+    reconcile(following);
+    EXPECT_THAT(requestSent(reconcile(following)), testing::EndsWith(" 2"));
 }
 
 TEST_F(Import, ARefusedCutoverIsNotRepeated) {
