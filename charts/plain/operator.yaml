@@ -764,8 +764,7 @@ spec:
         + (size(variables.domains) == 0 ? "it has none" : variables.domains.join(", "))
         + " (its annotation scalableapp.dev/hosts)"
 ---
-# The source of an import keeps its WAL for the import's slot until its disk is full. A namespace that is being deleted is exempt:
-# its pods are gone, so nothing could drop the slot, and a refusal would only keep the namespace.
+# The source of an import keeps its WAL for the import's slot until its disk is full.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -782,14 +781,53 @@ spec:
     resourceRules:
       - {apiGroups: [scalableapp.dev], apiVersions: [v1alpha1], operations: [DELETE], resources: [scalableapps]}
   variables:
+    - name: app
+      expression: dyn(oldObject)
     - name: slot
-      expression: "string(dyn(oldObject).?status.?database[?'import'].?slot.orValue(''))"
+      expression: "string(variables.app.?status.?database[?'import'].?slot.orValue(''))"
+    - name: terminating  # the pods are gone then, so nothing could drop the slot
+      expression: "namespaceObject.?status.?phase.orValue('') == 'Terminating'"
   validations:
     - expression: >-
-        variables.slot == '' || namespaceObject.?status.?phase.orValue('') == 'Terminating'
-        || oldObject.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
+        variables.slot == '' || variables.terminating
+        || variables.app.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
       messageExpression: >-
-        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel " + oldObject.metadata.name
+        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel "
+        + string(variables.app.metadata.name) + " -n " + string(variables.app.metadata['namespace'])
+        + "` first, with --accept-loss if the source is gone. If that cannot run, drop the source's replication slot yourself, and "
+        + "annotate the application with scalableapp.dev/dropped-slot=" + variables.slot
+---
+# The source of an import keeps its WAL for the import's slot until its disk is full.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: scalableapp-imports-of-namespaces
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  failurePolicy: Ignore  # without the CRD, no namespace could be deleted
+  paramKind: {apiVersion: scalableapp.dev/v1alpha1, kind: ScalableApp}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [namespaces]}
+  variables:
+    - name: app
+      expression: dyn(params)
+    - name: slot
+      expression: "string(variables.app.?status.?database[?'import'].?slot.orValue(''))"
+    - name: terminating  # the pods are gone then, so nothing could drop the slot
+      expression: "oldObject.?status.?phase.orValue('') == 'Terminating'"
+  validations:
+    - expression: >-
+        variables.slot == '' || variables.terminating
+        || variables.app.metadata.?annotations['scalableapp.dev/dropped-slot'].orValue('') == variables.slot
+      messageExpression: >-
+        "the source of `database.import` would keep its WAL forever: run `kubectl scalableapp import cancel "
+        + string(variables.app.metadata.name) + " -n " + string(variables.app.metadata['namespace'])
         + "` first, with --accept-loss if the source is gone. If that cannot run, drop the source's replication slot yourself, and "
         + "annotate the application with scalableapp.dev/dropped-slot=" + variables.slot
 ---
@@ -939,6 +977,21 @@ metadata:
 spec:
   policyName: scalableapp-imports
   validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: scalableapp-imports-of-namespaces
+  labels:
+    app.kubernetes.io/name: scalableapp
+    app.kubernetes.io/instance: scalableapp
+    app.kubernetes.io/component: access
+    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/part-of: scalableapp
+spec:
+  policyName: scalableapp-imports-of-namespaces
+  validationActions: [Deny]
+  paramRef: {selector: {}, parameterNotFoundAction: Allow}  # each application of that namespace
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
