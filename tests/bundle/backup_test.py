@@ -301,6 +301,18 @@ class BehindAFailure(VolumeBackups):
         os.kill(checkpointer, signal.SIGCONT)
         self.assertEqual(second.wait(120), 0)
 
+    def test_a_backup_does_not_wait_for_a_silent_pod_that_was_replaced(self) -> None:
+        checkpointer = int(self.primary.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'"))
+        os.kill(checkpointer, signal.SIGSTOP)
+        request = self.backup.start(self.python, "-I", "-m", "backup.request", "backup", "full")
+        eventually("the backup waits", lambda: self.primary.sql("SELECT pid FROM pg_stat_activity WHERE wait_event LIKE 'Checkpoint%' "
+                                                                "AND backend_type = 'client backend'"))
+        self.primary.write("duties.json.replaced", "")
+        request.wait(30)
+        self.assertIn("pg-0 was replaced during a backup", get("backup", "/status")["problem"]["message"])
+        os.kill(checkpointer, signal.SIGCONT)
+        eventually("the backup is repeated", lambda: get("backup", "/status")["count"] == 2)
+
 
 class Stalled(VolumeBackups):
     def waiting(self) -> int:

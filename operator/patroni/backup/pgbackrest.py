@@ -1,17 +1,22 @@
 """Configures and runs pgBackRest. Secrets go into a private file, never into arguments, and are removed from its messages."""
+import contextlib
 import os
 import re
 import select
 import signal
 import subprocess
 import tempfile
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
+
+import psutil
 
 from .. import certificates, network, paths
 
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
 STANZA = "app"
 PORT = 8432
+WATCH_SECONDS = 2
 PROCESSES = int(os.environ.get("SCALABLEAPP_BACKUP_PROCESSES", "2"))  # the operator derives it from the resources
 SPOOL = os.path.join(paths.WORK, "spool")
 # stanza-create and an upload of WAL each take the archive's lock in both pods. In one folder, the upload would fail the other command,
@@ -57,6 +62,23 @@ def one_line(text: str, secrets: list[str]) -> str:
     return re.sub(r"[^ -~]", "?", line)[:LONGEST_MESSAGE]
 
 
+def outputs_within(process: "subprocess.Popen[bytes]", seconds: float) -> tuple[bytes, bytes] | None:
+    """Returns stdout and stderr, or None if the process still runs."""
+    try:
+        return process.communicate(timeout=seconds)
+    except subprocess.TimeoutExpired:
+        return None
+
+
+def kill_with_workers(process: "subprocess.Popen[bytes]") -> None:
+    """A worker that waits for a silent peer would outlive its parent."""
+    if process.poll() is None:
+        for worker in psutil.Process(process.pid).children(recursive=True):
+            with contextlib.suppress(psutil.NoSuchProcess):
+                worker.kill()
+        process.kill()
+
+
 class Configuration:
     def __init__(self, name: str) -> None:
         self.name = name
@@ -76,17 +98,23 @@ class Configuration:
     def command(self, *arguments: str) -> list[str]:
         return [PROGRAM, "--config=" + self.path, "--stanza=" + STANZA, *arguments]
 
-    def _output_of(self, *arguments: str, timeout: float | None = 300) -> bytes:
-        try:
-            result = subprocess.run(self.command(*arguments), capture_output=True, timeout=timeout, check=False)
-        except subprocess.TimeoutExpired:
-            raise Problem("RepositoryUnavailable", f"pgbackrest {arguments[0]} did not finish in {timeout} s") from None
-        if result.returncode != 0:
-            raise self.problem(result.stderr.decode(errors="replace"), result.returncode)
-        return result.stdout
+    def _output_of(self, *arguments: str, timeout: float | None = 300, watch: Callable[[], None] = lambda: None) -> bytes:
+        started = time.monotonic()
+        with subprocess.Popen(self.command(*arguments), stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+            try:
+                while (outputs := outputs_within(process, WATCH_SECONDS)) is None:
+                    if timeout is not None and time.monotonic() - started >= timeout:
+                        raise Problem("RepositoryUnavailable", f"pgbackrest {arguments[0]} did not finish in {timeout} s")
+                    watch()
+            finally:
+                kill_with_workers(process)
+        if process.returncode != 0:
+            raise self.problem(outputs[1].decode(errors="replace"), process.returncode)
+        return outputs[0]
 
-    def run(self, *arguments: str, timeout: float | None = 300) -> str:
-        return self._output_of(*arguments, timeout=timeout).decode(errors="replace")
+    def run(self, *arguments: str, timeout: float | None = 300, watch: Callable[[], None] = lambda: None) -> str:
+        """watch: is called while the command runs, and ends the command by raising a Problem."""
+        return self._output_of(*arguments, timeout=timeout, watch=watch).decode(errors="replace")
 
     def read_file(self, path: str) -> bytes:
         """Decrypted and decompressed; empty if it is damaged."""

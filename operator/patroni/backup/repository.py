@@ -39,6 +39,7 @@ class Repository:
         self.in_bucket = bool(stores.kind_of(self.repository))
         self.neighbors = neighbors.Search(self.configuration, stores.bucket_of(self.repository).path if self.in_bucket else "")
         self.primary = ""
+        self.primary_address: str | None = None
         self.members: list[dict[str, Any]] = []
         self.former_primary, self.replaced_at = "", 0.0
         self.awaited_wal = False
@@ -90,14 +91,19 @@ class Repository:
             self.full_requested, self.requested = True, time.time()
         return next((member for member in members if member["role"] == "leader" and member["state"] == "running"), {})
 
+    def check_primary_is_the_same(self) -> None:
+        """A pod that is replaced or lost may close no connection, and pgBackRest would wait half an hour for its answer."""
+        if (now := self.find_primary()) and (now["name"], now.get("host")) != (self.primary, self.primary_address):
+            raise pgbackrest.Problem("BackupFailed", f"the primary {self.primary} was replaced during a backup")
+
     def prepare_stanza(self) -> None:
         try:
-            self.configuration.run("stanza-create")
+            self.configuration.run("stanza-create", watch=self.check_primary_is_the_same)
         except pgbackrest.Problem as problem:
             if problem.code != STANZA_MISMATCH:
                 raise
             # The database was recreated or upgraded. The backups of the previous one stay: see expire().
-            self.configuration.run("stanza-upgrade")
+            self.configuration.run("stanza-upgrade", watch=self.check_primary_is_the_same)
         self.writable = True
 
     def ask_primary(self) -> dict[str, Any]:
@@ -241,7 +247,8 @@ class Repository:
                 self.configuration.run("backup", "--type=" + kind, "--no-expire-auto", "--no-checksum-page-error",
                                        f"--annotation={catalog.LINEAGE}={self.next_lineage()}",
                                        f"--annotation={catalog.MEMBER}={self.primary}",
-                                       *([f"--annotation={catalog.CHECKED}={checks}"] if checks else []), timeout=LONGEST_BACKUP_SECONDS)
+                                       *([f"--annotation={catalog.CHECKED}={checks}"] if checks else []), timeout=LONGEST_BACKUP_SECONDS,
+                                       watch=self.check_primary_is_the_same)
                 self.expire()
             time.sleep(1 - time.time() % 1)  # so that an idle primary vouches for the first whole second after the backup
             newest = self.list_backups()[-1]
@@ -255,7 +262,7 @@ class Repository:
 
     def step(self) -> None:
         primary = self.find_primary()
-        self.primary = primary.get("name", "")
+        self.primary, self.primary_address = primary.get("name", ""), primary.get("host")
         self.configure()
         if self.backups is None or time.monotonic() >= self.next_list:
             self.list_backups()
