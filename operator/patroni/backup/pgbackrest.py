@@ -9,8 +9,6 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator
 
-import psutil
-
 from .. import certificates, network, paths
 
 PROGRAM = os.path.join(paths.BIN, "pgbackrest")
@@ -73,6 +71,7 @@ def outputs_within(process: "subprocess.Popen[bytes]", seconds: float) -> tuple[
 def kill_with_workers(process: "subprocess.Popen[bytes]") -> None:
     """A worker that waits for a silent peer would outlive its parent."""
     if process.poll() is None:
+        import psutil  # every member's program imports this module, and few ever get here
         for worker in psutil.Process(process.pid).children(recursive=True):
             with contextlib.suppress(psutil.NoSuchProcess):
                 worker.kill()
