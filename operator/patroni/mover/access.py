@@ -46,7 +46,7 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
     found = sql.rows(cursor, "SELECT rolpassword, rolbypassrls FROM pg_authid WHERE rolname = %s", user)
     if not found:
         sql.run(cursor, f"CREATE ROLE {{0}} BYPASSRLS {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
-    elif not found[0][1]:  # the lock is that of sql.set_password
+    elif not found[0][1]:
         sql.run(cursor, sql.LOCK_ROLES + "ALTER ROLE {} BYPASSRLS", user)
     if not (found and logins.matches(found[0][0], logins.movers_password())):
         sql.set_password(cursor, user, logins.movers_password())
