@@ -110,6 +110,21 @@ TEST(LogExcerpt, MasksTheValueWhateverItsKeyLooksLike) {
                 ElementsAre("sh: 1: bin/migrate:*** not found"));
 }
 
+TEST(LogExcerpt, MasksAKeyThatIsNamedLikeTheFieldOfALog) {
+    api::ScalableApp app;
+    app.envFrom.emplace_back().secret = "keys";
+    for (const std::string key : {"error", "err", "msg", "level", "time", "SQLSTATE", "DEBUG"}) {
+        for (const auto& line : {key + "=ge heim", "{'" + key + "': 'ge heim'}",
+                                 "{\"" + key + "\":\"ge heim\"}", "{ " + key + ": ge heim }",
+                                 "  " + key + ": 'ge heim',", "map[" + key + ":ge heim]"}) {
+            EXPECT_THAT(plan::logExcerpt(app, line), ElementsAre(testing::EndsWith("***"))) << line;
+        }
+    }
+    EXPECT_THAT(
+        plan::logExcerpt(app, "time=2027-01-08T20:42:09Z level=error msg=db: connection refused"),
+        ElementsAre("time=2027-01-08T20:42:09Z level=error msg=*** connection refused"));
+}
+
 TEST(LogExcerpt, MasksTheLinesOfAPemKey) {
     EXPECT_THAT(excerptOf("  abcdefgh1/ABCDEFGH2+abcdefgh3/ABCDEFGH4+abcdefgh5/ABCDEFGH6+abcd"),
                 ElementsAre("***"));

@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 #include <ranges>
+#include <regex>
 #include <sstream>
 #include <string_view>
 
@@ -125,17 +126,33 @@ bool namesError(std::string_view name) {
            std::ranges::any_of(kEndings, [&](const char* one) { return name.ends_with(one); });
 }
 
+// Whether the value of a structured log's field is a level, a time or an SQLSTATE, and so no secret.
+bool isPlainLogField(std::string_view name, std::string_view after) {
+    static const std::regex kField(
+        R"(level["']?[=:] ?"?(trace|debug|info|warn|warning|error|fatal|panic)"?([ ,}].*)?|)"
+        R"(time["']?[=:] ?"?\d{4}-\d\d-\d\dt[\d:.z+-]+"?([ ,}].*)?|sqlstate=\w{5}( .*)?)");
+constexpr size_t kLongestField = 64;  // std::regex recurses for each character
+return std::regex_match(base::lowerCase(std::string(name).append(after.substr(0, kLongestField))),
+                        kField);
+}
+
+// Whether the name is the first key of a printed map, or its value is a quoted string.
+bool looksLikeMapEntry(std::string_view before, std::string_view after) {
+    return before.ends_with("map[") || before.ends_with('{') || before.ends_with("{ ") ||
+           after.starts_with(": '") || after.starts_with(": \"");
+}
+
 // Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
 // have any case, so only what is known to be something else is exempt.
 bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
-    const bool isLogField =
-        std::ranges::contains(std::array{"level", "time", "msg", "err", "error", "SQLSTATE"}, name);
-    if (introducesMessage(name) && !before.ends_with('.') &&
-        (!after.starts_with('=') || isLogField)) {
+    if (introducesMessage(name) && isPlainLogField(name, after)) {
         return false;
     }
     if (!after.starts_with(':') && !after.starts_with("]:")) {
         return true;
+    }
+    if (introducesMessage(name)) {
+        return before.ends_with('.') || looksLikeMapEntry(before, after);
     }
     const bool isScopeOrUrl =
         before.ends_with("::") || after.starts_with("::") || after.starts_with("://");
