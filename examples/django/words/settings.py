@@ -35,13 +35,6 @@ DATABASES["default"].setdefault("OPTIONS", {}).update(
     connect_timeout=3, tcp_user_timeout=10_000, keepalives_idle=5, keepalives_interval=2
 )
 
-SHARDS = int(os.environ.get("DATABASE_SHARDS", "0"))
-for shard in range(SHARDS):
-    url = os.environ["DATABASE_SHARD_URL"].replace("{shard}", str(shard))
-    DATABASES[f"shard_{shard}"] = {**dj_database_url.parse(url, conn_max_age=60, conn_health_checks=True),
-                                   "OPTIONS": DATABASES["default"]["OPTIONS"], "DISABLE_SERVER_SIDE_CURSORS": True}
-DATABASE_ROUTERS = ["words.shards.Router"]
-
 CELERY_BROKER_URL = os.environ["QUEUE_URL"]
 CELERY_BROKER_TRANSPORT_OPTIONS = {"confirm_publish": True, "read_timeout": 15, "write_timeout": 15}
 CELERY_BROKER_HEARTBEAT = 10

@@ -6,7 +6,6 @@ from django.views.decorators.csrf import csrf_exempt
 
 from words.models import Document, Total
 from words.orders import new_order, receipt
-from words.shards import in_each_shard, new_key
 from words.tasks import count_words
 
 
@@ -18,12 +17,10 @@ def health(request: HttpRequest) -> HttpResponse:
 @csrf_exempt  # for programs, and it uses no session
 def documents(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
-        document = Document(id=new_key(Document), text=request.body.decode(errors="replace"))
-        document.save(force_insert=True)
+        document = Document.objects.create(text=request.body.decode(errors="replace"))
         count_words.delay(document.id)
         return JsonResponse({"id": document.id}, status=202)
-    latest = [row for shard in in_each_shard(Document) for row in shard.order_by("-id").values("id", "words", "runs")[:1000]]
-    return JsonResponse({"documents": sorted(latest, key=lambda row: -int(row["id"]))[:1000]})
+    return JsonResponse({"documents": list(Document.objects.order_by("-id").values("id", "words", "runs")[:1000])})
 
 
 def total(request: HttpRequest) -> HttpResponse:

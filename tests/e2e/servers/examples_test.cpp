@@ -47,8 +47,6 @@ class ExampleApplication : public ClusterTest {
 
     void usePooler() { database_ = "database: {pooler: {mode: Transaction}, "; }
 
-    void useShards() { database_ = "database: {sharding: {logicalShards: 3}, "; }
-
     // A job whose commit is cut off is retried, so those of this phase may run twice.
     void switchOver() {
         const auto before = primary();
@@ -227,24 +225,6 @@ TEST_F(DjangoExample, FailsNoRequestInASwitchoverThroughThePooler) {
     usePooler();
     ASSERT_NO_FATAL_FAILURE(start());
     ASSERT_NO_FATAL_FAILURE(switchOver());
-}
-
-TEST_F(DjangoExample, MigratesAndUsesEveryShard) {
-    ASSERT_TRUE(
-        kubectl({"create", "secret", "generic", "words-keys", "--from-literal=SECRET_KEY=test"})
-            .ok());
-    useShards();
-    ASSERT_NO_FATAL_FAILURE(start());
-    ASSERT_NO_FATAL_FAILURE(rollOut("words_document", [] {}));
-    const auto found =
-        plugin({"sql", kApp, "--all-shards",
-                "select count(*) > 0, count(title) from words_document", "-o", "json"});
-    ASSERT_TRUE(found.ok()) << found.err;
-    const auto answer = base::parseJson(found.out).value();
-    for (const char* shard : {"0", "1", "2"}) {
-        EXPECT_EQ(base::textAt(answer, std::string("/results/") + shard + "/rows/0/0"), "t")
-            << found.out;
-    }
 }
 
 class NodeExample : public ExampleApplication {
