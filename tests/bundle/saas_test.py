@@ -8,7 +8,7 @@ from pathlib import Path
 
 from lab import eventually
 from scalableapp import contract
-from shard_lab import SmallShardLab
+from shard_lab import SERVER, SmallShardLab
 
 sys.path.append(str(Path(__file__).parents[1] / "e2e/examples"))
 import saas_client  # noqa: E402
@@ -102,6 +102,8 @@ class Saas(SmallShardLab):
                 self.assertIn(words, error)
 
     def test_customers_get_right_answers_at_every_stage(self) -> None:
+        self.first.stop_postgres()
+        self.first.start_postgres(*SERVER, "shared_preload_libraries=pg_stat_statements")
         self.start("redis-server", "--bind", "127.0.0.1", "--save", "", "--dir", self.folder, stdout=subprocess.DEVNULL)
         self.processes: list[subprocess.Popen[bytes]] = []
         address = self.release(1)
@@ -111,10 +113,13 @@ class Saas(SmallShardLab):
             self.start_mover(tables=contract.Tables(TABLES, SHARED))
             self.await_idle(*[-1] * self.shards)
             customers.verify("the first release")
-            self.assertIn("saas_ticket has no column organization_id", str(self.request("check")["objections"]))
+            found = self.request("check")
+            self.assertIn("saas_ticket has no column organization_id", str(found["objections"]))
+            self.assertIn("saas_organization_members, which stays in `app`", str(found["statements"]))
 
             self.roll_out(customers, self.release(2))
             customers.is_routed = True
+            self.assertEqual(self.request("check", "forget")["statements"], [])
             self.assertIn("choose a tenant", customers.admin.ask("/admin/saas/ticket/", status=400))
             self.assert_errors(IN_THE_MODULE)
             self.first.sql(REFUSE_ONE_TASK, user="app")
@@ -127,7 +132,8 @@ class Saas(SmallShardLab):
             self.assert_errors(IN_THE_DATABASE)
 
             comments = contract.ShardedTable("saas_comment", "organization_id")
-            self.ask(tables=replace(self.settings.tables, sharded=(*TABLES, comments)), hold="Migration")
+            self.ask(tables=replace(self.settings.tables, sharded=(*TABLES, comments)), hold="migration")
+            self.await_tag("the migration may begin", lambda tag: tag.get("held") == "migration")
             address = self.release(3, *(f"shard_{number}" for number in range(self.shards)))
             self.ask(hold="")
             self.roll_out(customers, address)

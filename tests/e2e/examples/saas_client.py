@@ -312,7 +312,7 @@ class Customers:
         tenant.look(self.ids)
         if self.is_routed:
             self.admin.submit("/admin/saas/organization/", action="choose", _selected_action=tenant.id)
-            listed = re.findall(r'/admin/saas/ticket/(\d+)/change/"', self.admin.ask("/admin/saas/ticket/?all").partition("result_list")[2])
+            listed = re.findall(r'/admin/saas/ticket/(\d+)/change/', self.admin.ask("/admin/saas/ticket/?all").partition("result_list")[2])
             expect(set(map(int, listed)), {one["id"] for one in tenant.page["tickets"]})
         name = tenant.name()
         self.admin.submit("/admin/saas/project/add/", organization=tenant.id, name=name)
