@@ -22,10 +22,14 @@ void readTables(Fields& from, Sharding& out) {
                               "name the column that decides a row's shard",
                               "Column that decides a row's shard. It must be NOT NULL, and of "
                               "an integer type, text, varchar or uuid.");
+            item.texts("uniqueWithinShard", table.uniqueWithinShard, 32, 63,
+                       "Names of the table's unique indexes and constraints that do not include "
+                       "the key, and may hold only within each shard. `kubectl scalableapp shards "
+                       "check` objects to any other.");
         });
     from.texts("copiedTables", out.copiedTables, 64, kLongestTable,
-               "Tables that the split copies whole to every shard, in addition to the migration "
-               "tables of common frameworks. Later changes are not copied.");
+               "Tables that are written in the database `app` and replicated to every shard, where "
+               "they are read-only. Sharded tables can join them and refer to them.");
 }
 
 void readPlacement(Fields& from, Sharding& out) {

@@ -23,6 +23,7 @@ enum class ShardStrategy { ConsistentHashing, Modulo };
 struct ShardedTable {
     std::string name;
     std::string key;
+    std::vector<std::string> uniqueWithinShard = {};  // names of indexes
     bool operator==(const ShardedTable&) const = default;
 };
 

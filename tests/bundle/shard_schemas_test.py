@@ -2,8 +2,9 @@
 import time
 import unittest
 
-from lab import eventually
-from shard_lab import TABLES, SmallShardLab, tables
+from lab import eventually, get
+from scalableapp import contract
+from shard_lab import SERVER, TABLES, SmallShardLab, tables
 
 TICKETS = """
     CREATE TABLE tickets (id bigserial PRIMARY KEY, code text, state text CONSTRAINT known CHECK (state IN ('open')), owner text);
@@ -112,11 +113,11 @@ class InASplit(SmallShardLab):
             self.must("app", commands)
             self.assertIn(words, self.objections())
             self.must("app", remedy)
-        self.must("app", "CREATE TABLE notes (customer varchar(9) PRIMARY KEY)", "CREATE SEQUENCE loose")
+        self.must("app", "CREATE TABLE notes (customer varchar(9) PRIMARY KEY)")
         self.ask(tables=tables({**TABLES, "notes": "customer"}))
         self.await_idle(-1, -1)
         found = self.request("check")
-        self.assertRegex(" ".join(found["warnings"]), "public.loose will give the same values.*'42' of notes are in different shards")
+        self.assertRegex(" ".join(found["warnings"]), "'42' of notes are in different shards")
         self.assertEqual((found["objections"], self.leftovers()), ([], []))
         self.assertRegex(found["estimate"], f"reads 1 MiB {2 * self.shards + 1} times .* about 1 min")
 
@@ -186,17 +187,132 @@ class Rules(SmallShardLab):
         self.assertNotIn("findings", self.await_idle(1, 0))
         self.assert_distinct("reviews", "id")
         self.assertIn("scalableapp_shard", self.through_pooler("shard_0", "INSERT INTO reviews (customer_id) VALUES (7)"))
-        self.assertIn("a shard that has moved", self.through_pooler("app", "INSERT INTO reviews (customer_id) VALUES (7)"))
+        self.assertIn("DATABASE_SHARD_URL", self.through_pooler("app", "INSERT INTO reviews (customer_id) VALUES (7)"))
         self.migrate("SELECT setval('reviews_id_seq', 5000)")
         self.assert_distinct("reviews", "id")
 
         self.clusters[1].sql("ALTER TABLE orders ADD note text", database="shard_0", user="app")
         self.await_finding("SchemasDiffer", "shard_0 has public.orders.note text, and shard_1 does not")
-        self.clusters[1].sql("DROP FUNCTION scalableapp.refuse_unsharded CASCADE", "INSERT INTO products VALUES (2)", database="shard_0")
+        self.clusters[1].sql("DROP FUNCTION scalableapp.refuse_read, scalableapp.refuse_write CASCADE; INSERT INTO products VALUES (2)",
+                             database="shard_0")
         self.await_finding("UnshardedTableWritten", "shard_0 has rows in public.products")  # as in a shard of an earlier release
         self.must("shard_0", "INSERT INTO products VALUES (3)")
         self.ask(tables=tables({**sharded, "products": "id"}))
         self.await_finding("RowsInWrongDatabase", "products is in `sharding.tables`, but has rows in `app`")
+
+
+def trigger(name: str, table: str, body: str) -> str:
+    return (f"CREATE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN {body}; RETURN NULL; END'; "
+            f"CREATE TRIGGER {name} AFTER UPDATE ON {table} FOR EACH ROW EXECUTE FUNCTION {name}()")
+
+
+class LaterReleases(SmallShardLab):
+    def release(self, command: str, *databases: str, **changes: object) -> str:
+        """Returns the status's warning about the rules."""
+        self.ask(hold="a migration", **changes)
+        self.await_idle(0, 0)
+        for database in databases or ("shard_0", "shard_1", "app"):
+            self.first.sql(command, database=database, user="app")
+        self.ask(hold="", migration_is_due=False)
+        return self.warning()
+
+    def warning(self) -> str:
+        found = {one["reason"]: one["message"] for one in self.await_idle(0, 0).get("findings", ())}
+        self.assertNotIn("ShardNotChecked", found)
+        return str(found.get("ShardRuleBroken", ""))
+
+    def test_each_broken_rule_is_reported_until_its_remedy(self) -> None:
+        self.create_empty_shards(0, 0)
+        self.assertEqual((self.warning(), self.request("check")["objections"][0][:26]), ("", "`sharding.tables` is empty"))
+        self.ask(tables=tables(TABLES, "plans"), migration_is_due=True)
+        self.assertEqual(self.warning(), "")
+        self.assertEqual(self.release("""
+            CREATE TABLE plans (id int PRIMARY KEY); CREATE TABLE products (id int PRIMARY KEY);
+            CREATE TABLE customers (id serial PRIMARY KEY, products int, plan int REFERENCES plans);
+            CREATE TABLE orders (id bigserial PRIMARY KEY, customer_id int NOT NULL, token uuid UNIQUE DEFAULT gen_random_uuid(),
+                                 replaces bigint UNIQUE REFERENCES orders, code text, EXCLUDE (customer_id WITH =, code WITH =));
+            """ + trigger("harmless", "customers", "PERFORM FROM plans WHERE id IS DISTINCT FROM NEW.products")), "")
+        earlier_remedy = ""
+        for command, words, remedy in (
+                ("ALTER TABLE orders RENAME customer_id TO c", "orders has no column customer_id",
+                 "ALTER TABLE orders RENAME c TO customer_id"),
+                ("ALTER TABLE orders RENAME TO gone", "the table orders does not exist", "ALTER TABLE gone RENAME TO orders"),
+                ("ALTER TABLE orders ADD product int REFERENCES products", "orders refers to public.products",
+                 "ALTER TABLE orders DROP product"),
+                ("ALTER TABLE orders ADD n serial UNIQUE", "orders.n would get the same values",
+                 "ALTER TABLE orders ALTER n TYPE bigint; ALTER SEQUENCE orders_n_seq AS bigint"),
+                ("CREATE UNIQUE INDEX one ON orders (lower(code)) INCLUDE (customer_id)", "one holds only within each shard",
+                 "DROP INDEX one"),
+                (trigger("reads", "orders", "PERFORM FROM products"), "reads public.products", "DROP FUNCTION reads CASCADE"),
+                (trigger("writes", "orders", "DELETE FROM plans"), "plans, which is read-only", "DROP FUNCTION writes CASCADE"),
+                (trigger("back", "plans", "DELETE FROM orders"), "uses the sharded table public.orders", "DROP FUNCTION back CASCADE")):
+            self.assertRegex(self.release(f"{earlier_remedy}; {command}"), words + "(?!.* more$)")
+            earlier_remedy = remedy
+        self.assertEqual(self.release(earlier_remedy), "")
+
+        self.assertIn("notes refers to the sharded table", self.release("CREATE TABLE notes (n bigint REFERENCES orders)", "app"))
+        self.assertRegex(self.release("ALTER TABLE orders ADD UNIQUE (code)"), "^orders_code_key holds only .* lists 1 more$")
+        found = self.request("check")
+        self.assertEqual((len(found["objections"]), found["isSplit"]), (2, True))
+        accepted = (contract.ShardedTable("customers", "id"), contract.ShardedTable("orders", "customer_id", ("orders_code_key",)))
+        self.ask(tables=contract.Tables(accepted, ("plans",)))
+        self.assertRegex(self.warning(), "^public.notes refers .* constraint$")
+        self.assertEqual((self.release("DROP TABLE notes", "app"), self.request("check")["objections"]), ("", []))
+        self.assertIn("nothing to split", self.request("split"))
+
+
+# Patroni's list of members, and a member's list of statements.
+MEMBER = """
+import time
+from scalableapp import contract, http_api
+from scalableapp.guard import statements
+members = [{"name": name, "role": "leader" if name == "pg" else "replica", "api_url": f"http://{name}:8008/patroni"}
+           for name in ("pg", "pg-s1", "source")]
+http_api.serve({"GET /cluster": lambda _: (200, {"members": members}),
+                "POST /statements": lambda _: (200, contract.encode(statements.Recorder("none").seen()))})
+time.sleep(600)"""
+JOIN = "SELECT count(*) FROM orders JOIN products ON products.id = orders.id"
+
+
+class Statements(SmallShardLab):
+    def listed(self, *words: str) -> list[str]:
+        found = self.request(*words)
+        self.assertEqual(found["objections"], [])
+        return list(found["statements"])
+
+    def test_those_that_would_fail_stop_the_split_while_they_run(self) -> None:
+        self.name_shards("CREATE TABLE plans (id int PRIMARY KEY)", "CREATE VIEW offers AS TABLE products")
+        self.ask(tables=tables(TABLES, "plans"))
+        self.await_idle(-1, -1)
+        self.assertIn("PostgreSQL does not collect them", self.request("check")["unchecked"][0])
+        for pod in self.clusters:
+            pod.stop_postgres()
+            pod.start_postgres(*SERVER, "shared_preload_libraries=pg_stat_statements")
+            pod.start(self.python, "-I", "-c", MEMBER)
+        eventually("the members answer", lambda: get("pg", "/cluster") and get("pg-s1", "/cluster"))
+        self.clusters[1].sql("CREATE TABLE orders (id int)", "CREATE TABLE products (id int)",
+                             "SELECT id FROM orders UNION SELECT id FROM products", user="app")
+        self.first.sql("SELECT FROM orders, plans, customers", "INSERT INTO customers VALUES (nextval('customers_id_seq'))",
+                       "WITH products AS (SELECT 1) SELECT FROM orders, products", "UPDATE products SET id = 2 FROM plans",
+                       JOIN, JOIN, "SELECT FROM orders, offers", "UPDATE plans SET id = 1 FROM orders",
+                       "INSERT INTO customers (orders) VALUES (1)",
+                       "DO $$BEGIN PERFORM FROM orders, products WHERE token = 'private'; END$$", user="app")
+        found = self.request("split")
+        self.assertEqual((found["objections"], found["isSplit"], self.request("check")["isSplit"]), ([], False, False))
+        for text, words in zip(found["statements"], (
+                r"\(2 calls\): it uses the sharded orders with public.products", r"^DO .* token = '\.\.\.'",
+                "^INSERT .* leaves the key customers.id to its sequence", "offers .* with public.products", "^SELECT id FROM orders UNION",
+                "^UPDATE plans .* read-only in the shards", "--forget-statements"), strict=True):
+            self.assertRegex(text, words)
+        self.assertRegex(found["unchecked"][0], "sent to source, because it did not list them")
+
+        self.assertEqual(self.listed("check", "forget"), [])
+        self.first.sql(JOIN, user="app")
+        self.assertEqual([text.partition(":")[0] for text in self.listed("split")[:-1]], [JOIN + " (1 call)"])
+        self.first.evaluate("from scalableapp.guard import member\nguard = member.Guard(values[0])\n"
+                            "guard.recorder.follow('first')\nguard.recorder.follow('second')", self.first.folder)
+        self.assertEqual([text[:14] for text in self.listed("check")[:-1]], ["SELECT id FROM"])  # the other member knows of no release
+        self.assertEqual((self.listed("check", "forget"), self.listed("split"), self.request("check")["isSplit"]), ([], [], True))
 
 
 if __name__ == "__main__":

@@ -24,12 +24,12 @@ class Seen:
     lost: bool = False  # the period is shorter than the release has run
     peer_lost: bool = False  # the statistics of another member are gone
 
-    def gaps(self) -> list[str]:
+    def gaps(self, before: str = "a migration") -> list[str]:
         return [text for applies, text in (
             (self.lost, "a crash or a reset has emptied a member's statistics, so earlier statements are not checked: let the release "
-                        "run its jobs again before a migration"),
+                        f"run its jobs again before {before}"),
             (self.peer_lost, "a member is down, was removed or has lost its volume, so the statements that it got are not checked: let "
-                             "the release run its jobs again before a migration"),
+                             f"the release run its jobs again before {before}"),
             (self.evicted, "PostgreSQL has evicted rare statements from pg_stat_statements, so they are not checked: raise "
                            "`pg_stat_statements.max` in `database.parameters`"),
             (self.left_out, "the longest statements are not checked, because their texts are too large or lost: send smaller batches"),
@@ -139,6 +139,12 @@ class Recorder:
             json.dump(noted, file)
         os.replace(self._path + ".new", self._path)
         self._noted = noted
+
+    def period(self) -> list[float]:
+        """Returns a value that changes whenever the counts of `seen` begin again."""
+        with sql.superuser() as cursor:
+            schema = extension_schema(cursor)
+            return [reset_now_and_evictions(cursor, schema)[0], (self._noted or {}).get("at", 0)] if schema else []
 
     def seen(self) -> Seen | None:
         """None: this server collects no statements."""

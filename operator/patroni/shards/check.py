@@ -1,15 +1,17 @@
-"""`shards check`: what the schema of `app` has to change before the split, and what will be different afterwards."""
+"""The rules of a sharded schema, for `shards check`, the split and the mover's pass after each migration."""
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from .. import contract, estimates, sql
 from ..mover import Problem, catalog, single_owner, some
-from . import APPLICATION, sequences, tables
+from . import APPLICATION, sequences, tables, unique
 from .tables import Table
 
 TEXTS = ("text", "character varying")
 WRITES = r"insert\s+into|merge\s+into|update|delete\s+from"
+READS = r"(?<!distinct )(?<!delete )from|join"
+SHARD_IT = "give that table the key and add it to `sharding.tables`"
 FOREIGN_KEYS = """
     SELECT conname, conrelid, conrelid::regclass::text, confrelid, confrelid::regclass::text,
            ARRAY(SELECT ARRAY[quote_ident(a.attname), quote_ident(b.attname)] FROM unnest(conkey, confkey) AS k (own, other)
@@ -60,49 +62,83 @@ def of_foreign_keys(cursor: Any, sharded: list[Table], copied: list[Table], coun
             yield (f"{child_name} refers to the sharded table {parent.name} by {name}: give it the key and add it to "
                    "`sharding.tables`, or drop the constraint")
         elif not parent and parent_oid not in everywhere and (child or child_oid in everywhere):
-            yield (f"{child_name} refers to {parent_name}, which stays in `app`, by {name}: drop the constraint, or add that table "
-                   "to `sharding.copiedTables` if it never changes")
+            yield (f"{child_name} refers to {parent_name}, which stays in `app`, by {name}: add that table to `sharding.copiedTables`, "
+                   f"{SHARD_IT}, or drop the constraint")
         elif child and parent and reads_rows and [child.quoted_key, parent.quoted_key] not in columns and \
                 crosses_shards(cursor, child, parent, columns, count):
             yield f"rows of {child.name} refer to rows of {parent.name} in other shards by {name}: correct the keys, or drop the constraint"
 
 
-def uses_of_unsharded(cursor: Any, sharded: list[Table], copied: list[Table], verbs: str) -> Iterator[tuple[str, str]]:
-    """The trigger or rule, and the table that it names after one of `verbs`. It cannot see names in dynamic SQL."""
-    unsharded = {name.rpartition(".")[2].strip('"').lower(): name for name in tables.others(cursor, [*sharded, *copied]).values()}
-    for table in (*sharded, *copied):  # of the same name in another schema
-        unsharded.pop(table.name.rpartition(".")[2].lower(), None)
-    cursor.execute(CODE_OF_WRITES, {"oids": [oid for table in sharded for oid in (table.oid, *table.leaves)]})
+def names_of(found: list[Table]) -> dict[int, str]:
+    """Returns their quoted names and those of their partitions."""
+    return {oid: name for table in found for oid, name in ((table.oid, table.quoted), *table.leaves.items())}
+
+
+def by_plain_name(wanted: Mapping[int, str], known: Mapping[int, str]) -> dict[str, str]:
+    """Returns the tables of `wanted` as code names them. It leaves out a name that another of `known` has in another schema."""
+    def plain(name: str) -> str:
+        return name.rpartition(".")[2].strip('"').lower()
+
+    ambiguous = {plain(name) for oid, name in known.items() if oid not in wanted}
+    return {plain(name): name for name in wanted.values() if plain(name) not in ambiguous}
+
+
+def uses_in_triggers(cursor: Any, oids: list[int], avoided: Mapping[str, str], verbs: str) -> Iterator[tuple[str, str]]:
+    """Yields each trigger or rule of `oids` with the table of `avoided` that it names after one of `verbs`. It cannot see computed
+    names."""
+    cursor.execute(CODE_OF_WRITES, {"oids": oids})
     for table, trigger, code in cursor.fetchall():
-        named = re.findall(rf'\b(?:{verbs})\s+(?:only\s+)?(?:"?\w+"?\.)?"?(\w+)', re.sub("--.*", "", code).lower())
-        for name in sorted(unsharded.keys() & set(named)):
-            yield f"{trigger} of {table}", unsharded[name]
+        code = " ".join(re.sub("--.*", "", code).lower().split())
+        named = re.findall(rf'\b(?:{verbs}) (?:only )?(?!new\.|old\.)(?:"?\w+"?\.)?"?(\w+)', code)
+        for name in sorted(avoided.keys() & set(named)):
+            yield f"{trigger} of {table}", avoided[name]
 
 
-def of_policies(cursor: Any, moved: list[Table], oids: list[int]) -> Iterator[str]:
-    """A policy that reads an empty table would hide rows without an error, or show too many."""
-    unsharded = {name.rpartition(".")[2].strip('"').lower(): name for name in tables.others(cursor, moved).values()}
-    for table in moved:  # of the same name in another schema
-        unsharded.pop(table.name.rpartition(".")[2].lower(), None)
+def uses_in_policies(cursor: Any, oids: list[int], avoided: Mapping[str, str]) -> Iterator[tuple[str, str]]:
     for policy, reach in single_owner.reach_of_policies(cursor, APPLICATION, catalog.among(oids)):
-        for name in sorted(unsharded.keys() & {name for _, name in reach.privileges}):
-            yield (f"the policy {policy} reads {unsharded[name]}, which will be empty in the shards: give that table the key and add it "
-                   "to `sharding.tables`, or add it to `sharding.copiedTables` if it never changes")
+        for name in sorted(avoided.keys() & {name for _, name in reach.privileges}):
+            yield f"the policy {policy}", avoided[name]
+
+
+def of_code(cursor: Any, wanted: contract.Tables, sharded: list[Table], copied: list[Table]) -> Iterator[str]:
+    """Yields the triggers, rules and policies that use a table which is empty or read-only in the database where they run."""
+    split, everywhere, in_app = names_of(sharded), names_of(copied), tables.others(cursor, [*sharded, *copied])
+    known = {**split, **everywhere, **in_app}
+    of_shards, of_app = by_plain_name(split, known), by_plain_name(in_app, known)
+    read_only = by_plain_name(names_of([table for table in copied if table.name in wanted.copied]), known)
+    for code, table in uses_in_triggers(cursor, list(split), of_app, WRITES):
+        yield f"{code} writes to {table}, which stays in `app`: {SHARD_IT}, or do that write in the application"
+    for code, table in uses_in_triggers(cursor, list(split), read_only, WRITES):
+        yield f"{code} writes to {table}, which is read-only in the shards: do that write in the application"
+    for code, table in (*uses_in_triggers(cursor, list(split), of_app, READS), *uses_in_policies(cursor, [*split, *everywhere], of_app)):
+        yield f"{code} reads {table}, which stays in `app`: add that table to `sharding.copiedTables`, or {SHARD_IT}"
+    others = [oid for oid in known if oid not in split]
+    for code, table in (*uses_in_triggers(cursor, others, of_shards, f"{WRITES}|{READS}"), *uses_in_policies(cursor, others, of_shards)):
+        yield f"{code} uses the sharded table {table}, whose rows leave `app`: shard both tables, or do that in the application"
+
+
+def of_unique_rules(cursor: Any, wanted: contract.Tables, sharded: list[Table]) -> Iterator[str]:
+    accepted = {one.name: one.unique_within_shard or () for one in wanted.sharded}
+    for table in (table for table in sharded if table.key_type):
+        for index in unique.within_shard(cursor, table, sharded):
+            if index not in accepted[table.name]:
+                yield (f"{index} holds only within each shard, because it does not include {table.name}.{table.key}: add that column to "
+                       "it, or accept this by naming it in the table's `uniqueWithinShard` in `sharding.tables`")
 
 
 def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
     for column, in sql.rows(cursor, "SELECT attrelid::regclass || '.' || attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid "
                                     "WHERE attrelid = ANY(%s::oid[]) AND attnum > 0 AND 'oid'::regtype IN (t.oid, typbasetype, typelem) "
                                     "AND EXISTS (SELECT FROM pg_largeobject_metadata) ORDER BY 1", oids):
-        yield f"{column} can refer to large objects, which would stay in `app`: store them as bytea, with lo_get()"
+        yield f"{column} can refer to large objects, which no split or move copies: store them as bytea, with lo_get()"
 
 
-def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: bool) -> list[str]:
-    """Changes nothing."""
-    if cursor.connection.server_version < 150000:
+def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: bool, in_shard: bool = False) -> list[str]:
+    """Changes nothing. cursor: in `app` before the split, and in a shard afterwards."""
+    if not in_shard and cursor.connection.server_version < 150000:
         return ["a split needs PostgreSQL 15 or later: upgrade with `database.upgradeTo` first"]
     if not wanted.sharded:
-        return ["`sharding.tables` is empty: name the tables to split, each with its key"]
+        return ["`sharding.tables` is empty: name the sharded tables, each with its key"]
     named = [("tables", one.name) for one in wanted.sharded] + [("copiedTables", name) for name in wanted.copied]
     found = [f"the table {name} does not exist: correct `sharding.{field}`, or run the migration that creates it"
              for field, name in named if tables.find(cursor, name) is None]
@@ -112,11 +148,11 @@ def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: boo
               if oids.count(table.oid) > 1]
     of_keys = [text for table in sharded for text in of_key(cursor, table)]
     found += [*of_keys, *of_foreign_keys(cursor, sharded, copied, count, reads_rows and not of_keys)]
-    found += [f"{trigger} writes to {table}, which stays in `app`: give that table the key and add it to `sharding.tables`, or do that "
-              "write in the application" for trigger, table in uses_of_unsharded(cursor, sharded, copied, WRITES)]
+    found += of_code(cursor, wanted, sharded, copied)
+    found += sequences.repeating(cursor, sharded, count)
+    found += of_unique_rules(cursor, wanted, sharded)
     found += of_large_objects(cursor, oids)
     leaves = [oid for table in (*sharded, *copied) for oid in table.leaves]
-    found += of_policies(cursor, [*sharded, *copied], [*oids, *leaves])
     try:
         catalog.check_tables(cursor, [*oids, *leaves], cursor.connection.server_version)
         single_owner.check_materialized_views(cursor, APPLICATION, catalog.among([*oids, *leaves]))
@@ -126,37 +162,23 @@ def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: boo
     return found
 
 
-def of_unique_indexes(cursor: Any, table: Table, distinct: list[str]) -> Iterator[str]:
-    for index, in sql.rows(cursor, "SELECT indexrelid::regclass::text FROM pg_index WHERE indrelid = %s AND "
-                                   "(indisunique OR indisexclusion) AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = indrelid "
-                                   "AND attnum = ANY((indkey::int2[])[0:indnkeyatts - 1]) AND attname = ANY(%s::name[])) ORDER BY 1",
-                           table.oid, [table.key, *distinct]):
-        yield f"{index} will be unique only within a shard, because it does not include {table.name}.{table.key}"
+def after_split(shard: Any, app: Any, wanted: contract.Tables, count: int) -> list[str]:
+    """Returns the objections without reading rows. A migration may create each table only in the databases that have its rows."""
+    sharded, copied = tables.sharded(app, wanted.sharded), tables.copied(app, wanted)
+    return list(dict.fromkeys([*objections(shard, wanted, count, reads_rows=False, in_shard=True),
+                               *of_foreign_keys(app, sharded, copied, count, reads_rows=False), *of_code(app, wanted, sharded, copied)]))
 
 
-def warnings(cursor: Any, wanted: contract.Tables, count: int) -> Iterator[str]:
+def warnings(cursor: Any, wanted: contract.Tables) -> Iterator[str]:
     sharded = tables.sharded(cursor, wanted.sharded)
-    for table in sharded:
-        distinct = []
-        for sequence in sequences.of_tables(cursor, [table]).values():
-            if sequence.is_key:
-                yield (f"{table.name}.{sequence.column} is the key, so a shard cannot generate it: take new keys from its sequence in "
-                       "`app`, and name them in the INSERT")
-            elif sequence.is_interleaved(count) or sequence.has_ranges(count):
-                distinct.append(sequence.column)
-            else:
-                yield (f"{table.name}.{sequence.column} will get the same values in several shards: make it and its sequence bigint, "
-                       "rising and without MAXVALUE, if that matters")
-        yield from of_unique_indexes(cursor, table, distinct)
-    if loose := sequences.without_column(cursor):
-        yield (f"{some(loose)} will give the same values in several shards: call it in `app`, or run ALTER SEQUENCE ... OWNED BY the "
-               "bigint column of a sharded table")
+    for sequence in sequences.of_tables(cursor, sharded).values():
+        if sequence.is_key:
+            yield (f"{sequence.table}.{sequence.column} is the key, so a shard cannot generate it: take new keys from its sequence in "
+                   "`app`, and name them in the INSERT")
     by_number = [table.name for table in sharded if table.key_type in tables.INTEGERS]
     if by_number and (by_text := [table.name for table in sharded if table.key_type in TEXTS]):
         yield (f"the key 42 of {some(by_number)} and the key '42' of {some(by_text)} are in different shards: give the columns one "
                "type if they mean the same")
-    for trigger, name in uses_of_unsharded(cursor, sharded, tables.copied(cursor, wanted), "from|join"):
-        yield f"{trigger} reads {name}, which will be empty in the shards: add it to `sharding.copiedTables` if it never changes"
 
 
 def estimate(cursor: Any, wanted: contract.Tables, count: int) -> str:

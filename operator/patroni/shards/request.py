@@ -1,20 +1,15 @@
-"""python3 -m shards.request check|split|discard|sql [QUERY]: the kubectl plugin's verbs, on the primary of cluster 0. Prints JSON."""
-import concurrent.futures
-import contextlib
+"""python3 -m shards.request check|split|discard|overwrite TABLE|sql QUERY: the plugin's verbs, on cluster 0's primary. Prints JSON."""
 import json
 import sys
 from typing import Any
 
 import psycopg2
-from psycopg2 import extensions
 
-from .. import contract, logins, sql
+from .. import contract, sql
 from ..mover import Problem, source
-from . import APPLICATION, check, number_of, records, rehearsal, repair
+from . import APPLICATION, check, number_of, query, records, rehearsal, repair, split, workload
 from .clusters import Clusters
-
-MOST_ROWS = 10000  # of each shard
-QUERY_SECONDS = 60
+from .shared import protection
 
 
 def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
@@ -26,14 +21,31 @@ def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
     return {**found[0], "hosts": records.hosts_in(found[0], "")}, found[1]
 
 
-def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_split: bool) -> dict[str, Any]:
+def check_shards(clusters: Clusters, count: int, tables: contract.Tables) -> dict[str, Any]:
+    """The first shard that answers stands for all, because the mover reports schemas that differ."""
+    serving = [record for name, record in records.locate(clusters.records).items()
+               if number_of(name) is not None and record.state == records.ACTIVE]
+    if not serving:
+        raise Problem("no shard can be read yet: see the condition ShardsPlaced")
+    first = min(serving, key=lambda record: number_of(record.name) or 0)
+    with clusters[first.cluster].connect(first.name) as shard, clusters[0].connect(APPLICATION) as app:
+        return {"objections": check.after_split(shard, app, tables, count), "statements": [], "unchecked": [],
+                "warnings": list(check.warnings(shard, tables)), "estimate": "", "isSplit": True}
+
+
+def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_split: bool, forget: bool) -> dict[str, Any]:
     if not any(record.state == records.UNSPLIT for record in clusters.records):
-        raise Problem("no shard is in the database `app`, so there is nothing to split")
+        if then_split:
+            raise Problem("no shard is in the database `app`, so there is nothing to split")
+        return check_shards(clusters, count, tables)
+    has_begun = split.requested(clusters[0]) is not None
     with clusters[0].connect(APPLICATION) as cursor:
         objections = check.objections(cursor, tables, count, reads_rows=True) or rehearsal.objections(clusters[0], cursor, tables, count)
-        found = {"objections": objections, "warnings": list(check.warnings(cursor, tables, count)),
-                 "estimate": "" if objections else check.estimate(cursor, tables, count)}
-    if then_split and not found["objections"]:
+        seen = workload.Report() if has_begun else workload.check(cursor, tables, forget)
+        found = {"objections": objections, "statements": seen.failing, "unchecked": seen.unchecked,
+                 "warnings": list(check.warnings(cursor, tables)), "estimate": "" if objections else check.estimate(cursor, tables, count),
+                 "isSplit": has_begun}
+    if then_split and not objections and not seen.failing:
         clusters[0].cursor.execute("SET synchronous_commit = on; UPDATE public.scalableapp_sharding SET split = coalesce(split, tables)")
     return found
 
@@ -50,49 +62,20 @@ def discard(clusters: Clusters) -> dict[str, Any]:
     return {"discarded": [{"name": record.name, "cluster": record.cluster} for record in kept]}
 
 
-def query_one(host: str, database: str, query: str) -> dict[str, Any]:
-    """With the application's rights. A cursor takes a single query, so the text cannot end the read-only transaction."""
-    try:
-        connection = psycopg2.connect(host=host, dbname=database, user=logins.POOLER, password=logins.poolers_password(),
-                                      connect_timeout=5, application_name="scalableapp-sql", client_encoding="UTF8")
-        with contextlib.closing(connection):
-            connection.set_session(readonly=True)
-            as_text = extensions.new_type(tuple(extensions.string_types), "TEXT", lambda value, _: value)
-            extensions.register_type(as_text, connection)
-            cursor = connection.cursor()
-            cursor.execute(f"SET statement_timeout = '{QUERY_SECONDS}s'")
-            cursor.execute("DO " + cursor.mogrify("%s", ("DECLARE answer refcursor := 'answer'; BEGIN OPEN answer FOR EXECUTE " +
-                                                         cursor.mogrify("%s", (query,)).decode() + "; END",)).decode())
-            rows = sql.rows(cursor, f"FETCH {MOST_ROWS + 1} FROM answer")
-            if len(rows) > MOST_ROWS:
-                return {"error": f"more than {MOST_ROWS} rows: add a LIMIT"}
-            return {"columns": [column.name for column in cursor.description], "rows": rows}
-    except psycopg2.Error as error:
-        return {"error": source.text_of(error)}
-
-
-def query_all(clusters: Clusters, routing: dict[str, Any], query: str) -> dict[str, Any]:
-    """Names that still lead to `app` count once."""
-    located = records.locate(clusters.records)
-    databases = {}
-    for name in sorted((name for name in located if number_of(name) is not None), key=lambda name: number_of(name) or 0):
-        databases[located[name].database] = routing["hosts"][str(located[name].cluster)]["write"]
-    with concurrent.futures.ThreadPoolExecutor(4) as pool:
-        answers = pool.map(lambda database: {"database": database, **query_one(databases[database], database, query)}, databases)
-    return {"results": list(answers)}
-
-
 def answer(verb: str, *words: str) -> dict[str, Any]:
     routing, tables = read_settings()
     clusters = Clusters(exclusive=False)
     clusters.refresh({number: contract.parse(contract.Hosts, hosts) for number, hosts in routing["hosts"].items()})
     if verb == "sql":
-        return query_all(clusters, routing, words[0])
+        return query.query_all(clusters, routing, words[0])
     if clusters[0].value("SELECT pg_is_in_recovery()"):
         raise Problem("this region follows the other one: run this in the primary region")
     if verb == "discard":
         return discard(clusters)
-    return {**check_schema(clusters, routing["logicalShards"], contract.parse(contract.Tables, tables), verb == "split"), "tables": tables}
+    if verb == "overwrite":
+        return protection.overwrite(clusters, contract.parse(contract.Tables, tables), words[0])
+    found = check_schema(clusters, routing["logicalShards"], contract.parse(contract.Tables, tables), verb == "split", "forget" in words)
+    return {**found, "tables": tables}
 
 
 def main() -> None:

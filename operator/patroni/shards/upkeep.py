@@ -5,15 +5,16 @@ from typing import Any
 
 import psycopg2
 
-from .. import contract, sql
+from .. import contract
 from ..mover import Problem, catalog, some, source
-from . import APPLICATION, guards, number_of, records, sequences, shard_name, split, tables
+from . import APPLICATION, check, empty, guards, number_of, records, sequences, shard_name, split, tables
 from .clusters import Clusters
+from .shared import protection
 
 EVERY_SECONDS = 60
 RETRY_SECONDS = 5
 MOST_SHARE_OF_TIME = 0.05  # with hundreds of shards, a pass takes seconds
-INCOMPLETE = "ShardNotChecked"
+INCOMPLETE, BROKEN = "ShardNotChecked", "ShardRuleBroken"
 # By names and types. Partitions are left out, because each shard creates them at its own time.
 OUTLINE = f"""
     WITH r AS (SELECT c.oid, c.oid::regclass::text AS name, relkind FROM {catalog.RELATIONS} AND NOT relispartition AND relname !~ %(own)s)
@@ -23,13 +24,6 @@ OUTLINE = f"""
               WHERE indisvalid AND indexrelid::regclass::text !~ '[.]scalableapp_'
     UNION ALL SELECT concat('the constraint ', conname, ' of ', name) FROM r JOIN pg_constraint ON conrelid = r.oid
               WHERE conname !~ %(own)s AND conparentid = 0 AND contype <> 'n'"""
-
-
-def has_rows(cursor: Any, table: str) -> bool:
-    """If the mover may not read the table, its size decides."""
-    is_hidden, size = sql.rows(cursor, "SELECT NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
-                                       "FROM pg_class WHERE oid = %s::regclass", table)[0]
-    return bool(size if is_hidden else sql.rows(cursor, f"SELECT FROM {table} LIMIT 1"))
 
 
 def alter_sequences(cursor: Any, commands: list[str]) -> None:
@@ -65,6 +59,18 @@ class Pass:
         for number, of_shard in commands.items():
             self._visit(self._located[number].cluster, shard_name(number), lambda cursor: alter_sequences(cursor, of_shard))
 
+    def broken_rules(self) -> list[str] | None:
+        """Returns the objections of `shards check` to the first shard and to `app`. None: they could not be read."""
+        if not self._located or not self._wanted.sharded:
+            return []
+        first = self._located[min(self._located)]
+        try:
+            with self._clusters[first.cluster].connect(first.name) as shard, self._clusters[0].connect(APPLICATION) as app:
+                return check.after_split(shard, app, self._wanted, self._count)
+        except (Problem, psycopg2.Error) as error:
+            self.findings.setdefault(INCOMPLETE, f"the schema was not checked against the rules of sharding: {source.text_of(error)}")
+            return None
+
     def _visit(self, cluster: int, database: str, action: Callable[[Any], Any]) -> None:
         try:
             with self._clusters[cluster].connect(database) as cursor:
@@ -89,17 +95,22 @@ class Pass:
             return
         closed = guards.with_trigger(cursor, "scalableapp_new")
         for table in (table for table in sharded if table.oid not in closed):
-            if has_rows(cursor, table.quoted):
+            if tables.has_rows(cursor, table.quoted):
                 self.findings.setdefault("RowsInWrongDatabase", f"{table.name} is in `sharding.tables`, but has rows in `app`, which "
                                                                 "only a split moves: copy them to their shards, and delete them there")
             elif self._may_change:
                 split.adopt_schema(self._clusters[0], cursor)
                 guards.define(cursor, "refuse()", guards.MOVED)
                 tables.alter(cursor, table.name, guards.refuse_inserts(table), attempts=1)
+        if self._may_change:
+            split.adopt_schema(self._clusters[0], cursor)
+            empty.close_in_app(cursor)
 
     def _look_at_shard(self, cursor: Any, number: int) -> None:
         name, checked = shard_name(number), guards.with_key_check(cursor)
         self._compare(cursor, name)
+        if self._may_change:
+            protection.release_others(cursor, self._wanted)
         sharded = tables.with_key(cursor, self._wanted.sharded)
         for table in sharded:
             if self._may_change and table.oid not in checked:
@@ -108,12 +119,9 @@ class Pass:
                 else:
                     self.findings.setdefault("RowsInWrongDatabase", f"{table.name} in {name} has rows of other shards, so its key is "
                                                                     "not checked: move them, or correct its `key` in `sharding.tables`")
-        for sequence in sequences.of_tables(cursor, [table for table in sharded if table.oid in checked]).values():
+        for sequence in sequences.in_shard(cursor, [table for table in sharded if table.oid in checked]).values():
             self._in_shards.setdefault(sequence.name, {})[number] = sequence
-        if guards.refuses_unsharded(cursor):
-            if self._may_change:
-                guards.close_unsharded(cursor, self._wanted)
-        elif self._was_split and (filled := [one for one in guards.unsharded(cursor, self._wanted).values() if has_rows(cursor, one)]):
+        if filled := list(empty.keep_closed(cursor, self._wanted, self._was_split, self._may_change).values()):
             self.findings.setdefault("UnshardedTableWritten", f"{name} has rows in {some(filled)}, which `app` does not see: move them "
                                                               "there, or add the table to `sharding.tables` or `copiedTables`")
 
@@ -121,17 +129,25 @@ class Pass:
 class Upkeep:
     def __init__(self) -> None:
         self.findings: tuple[contract.Finding, ...] = ()
+        self._broken: list[str] = []  # the newest first, because the status has room for one
         self._done_for = ""
         self._next = 0.0
 
     def follow(self, clusters: Clusters, settings: contract.Sharding) -> None:
         """At once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
-        wanted = "" if settings.hold else repr([settings.tables, any(record.is_in_app for record in clusters.records)])
+        wanted = "" if settings.hold else repr([settings.tables, settings.migration_is_due,
+                                                any(record.is_in_app for record in clusters.records)])
         is_due, self._done_for = wanted not in ("", self._done_for) or time.monotonic() >= self._next, wanted
         if not is_due:
             return
         started, one = time.monotonic(), Pass(clusters, settings)
         one.run()
+        # Until its migration has run, a release's `tables` do not fit the schema. The last result stays meanwhile.
+        if not (settings.hold or settings.migration_is_due) and (broken := one.broken_rules()) is not None:
+            self._broken = [text for text in broken if text not in self._broken] + [text for text in self._broken if text in broken]
+        if self._broken:
+            more = f"; `kubectl scalableapp shards check` lists {len(self._broken) - 1} more" if self._broken[1:] else ""
+            one.findings[BROKEN] = self._broken[0][:400 - len(more)] + more
         self.findings = tuple(contract.Finding(reason, message[:400]) for reason, message in sorted(one.findings.items()))
         pause = RETRY_SECONDS if INCOMPLETE in one.findings else EVERY_SECONDS
         self._next = time.monotonic() + max(pause, (time.monotonic() - started) / MOST_SHARE_OF_TIME)
