@@ -55,9 +55,10 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
 def ensure_replicator(cursor: Any, owner: str) -> None:
     """It reads only in a read-only transaction. Its settings are the role's, because a subscriber sends `options` of its own."""
     ensure_login(cursor, replicator_of(owner), owner, "REPLICATION")
-    sql.run(cursor, "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables that the owner may not read
+    sql.run(cursor, sql.LOCK_ROLES + "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables that the owner may not read
     settings = {**OF_REPLICATION, **({"transaction_timeout": "0"} if cursor.connection.server_version >= 170000 else {})}
-    sql.run(cursor, ";".join(f"ALTER ROLE {{0}} SET {name} = '{value}'" for name, value in settings.items()), replicator_of(owner))
+    sql.run(cursor, sql.LOCK_ROLES + ";".join(f"ALTER ROLE {{0}} SET {name} = '{value}'" for name, value in settings.items()),
+            replicator_of(owner))
 
 
 @dataclasses.dataclass(frozen=True)

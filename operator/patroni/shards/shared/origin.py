@@ -1,0 +1,108 @@
+"""The shared tables in `app`: their publication, and the one session in which all couriers read them."""
+import contextlib
+import dataclasses
+import threading
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from ... import sql
+from ...mover import Problem, source
+from .. import identity
+from . import MOST_KEYS, NAME, Key, shapes
+from .shapes import Shape
+
+CHUNK_BYTES = 4 << 20
+MOST_BYTES_WITHOUT_KEY = 16 << 20
+# The position up to which no commit waits for a standby. It is null while a standby is needed and missing.
+ACKNOWLEDGED = """
+    SELECT (CASE WHEN current_setting('synchronous_standby_names') = '' THEN pg_current_wal_flush_lsn() ELSE (
+        SELECT min(flush_lsn) FROM pg_stat_replication WHERE sync_state IN ('sync', 'quorum')) END - '0/0')::int8"""
+
+
+@dataclasses.dataclass(frozen=True)
+class Rows:
+    """The rows that `app` has of some keys."""
+    shape: Shape
+    text: str  # a JSON array, which has the texts of `shape.types` for each row
+
+
+@dataclasses.dataclass(frozen=True)
+class Snapshot:
+    cursor: Any
+    shapes: dict[str, Shape]
+    position: int  # in the WAL, after the commits that the snapshot sees
+    next_xid: int
+    running: frozenset[int]
+
+    def sees(self, xid: int) -> bool:
+        """The slot has a commit before the synchronous standby does, and a snapshot sees it only afterwards. xid: of 32 bits."""
+        return (xid - self.next_xid) % (1 << 32) >= 1 << 31 and xid not in self.running
+
+    def read(self, name: str, keys: Iterable[Key]) -> Rows:
+        shape = self.shapes[name]
+        self.cursor.execute(f"SELECT set_config('scalableapp.keys', {shapes.json_literal(keys)}, true) IS NULL")
+        query = f"FROM {shape.rows} AS t WHERE " + shape.has_key_in("current_setting('scalableapp.keys')")
+        if not shape.key and sql.rows(self.cursor, f"SELECT sum(length(ROW(t.*)::text)) > {MOST_BYTES_WITHOUT_KEY} {query}")[0][0]:
+            raise Problem(f"it has no key and more than {MOST_BYTES_WITHOUT_KEY >> 20} MiB: add a primary key")
+        return Rows(shape, sql.rows(self.cursor, f"SELECT coalesce(json_agg({shapes.as_texts(shape.types)}), '[]')::text {query}")[0][0])
+
+
+def describe(cursor: Any, names: Iterable[str]) -> dict[str, Shape]:
+    return {name: shape for name in names if (shape := shapes.describe(cursor, name))}
+
+
+def outline(found: dict[str, Shape]) -> Any:
+    """Returns what a slot's publication and decoder depend on."""
+    return {name: (shape.table.oid, set(shape.table.leaves), shape.key) for name, shape in found.items()}
+
+
+def publish(cursor: Any, names: Iterable[str]) -> dict[str, Shape]:
+    """Returns the tables that exist."""
+    found = describe(cursor, names)
+    leaves = {oid: leaf for shape in found.values() for oid, leaf in shape.table.leaves.items()}
+    identity.ensure_any(cursor, list(leaves))
+    published = sql.rows(cursor, "SELECT ARRAY(SELECT prrelid::int8 FROM pg_publication_rel WHERE prpubid = p.oid ORDER BY 1) "
+                                 "FROM pg_publication p WHERE pubname = %s", NAME)
+    if published != [(sorted(leaves),)]:
+        source.unpublish(cursor, NAME)
+        source.publish(cursor, NAME, dict.fromkeys(leaves.values(), "true"))
+    return found
+
+
+class Origin:
+    def __init__(self, cursor: Any, names: Sequence[str]) -> None:
+        self._cursor, self._names, self._lock = cursor, names, threading.Lock()
+        cursor.execute(shapes.SESSION)
+
+    @property
+    def is_open(self) -> bool:
+        return not self._cursor.connection.closed
+
+    @contextlib.contextmanager
+    def session(self) -> Iterator[Any]:
+        with self._lock:
+            yield self._cursor
+
+    @contextlib.contextmanager
+    def snapshot(self) -> Iterator[Snapshot]:
+        """The locks come first, because a table that is rewritten or truncated looks empty to an older snapshot."""
+        with self.session() as cursor:
+            found = describe(cursor, self._names)
+            try:
+                cursor.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY" +
+                               "".join(f"; LOCK {shape.rows} IN ACCESS SHARE MODE" for shape in found.values()))
+                position, text = sql.rows(cursor, "SELECT (pg_current_wal_flush_lsn() - '0/0')::int8, pg_current_snapshot()::text")[0]
+                _, next_xid, running = text.split(":")
+                yield Snapshot(cursor, found, position, int(next_xid), frozenset(int(xid) % (1 << 32) for xid in running.split(",") if xid))
+            finally:
+                cursor.execute("ROLLBACK")
+
+
+def end_of_chunk(cursor: Any, shape: Shape, low: Key | None) -> Key | None:
+    """Returns the last key of the rows after `low` that one step of a comparison takes. None: it takes all."""
+    found = shape.key and sql.rows(cursor, f"""
+        SELECT key FROM (SELECT {shapes.as_texts(shape.key)} AS key, sum(length(ROW(t.*)::text) + {CHUNK_BYTES // MOST_KEYS}) OVER (
+                             ORDER BY {shapes.quoted(shape.key, 't.')} ROWS UNBOUNDED PRECEDING) AS bytes
+                         FROM {shape.rows} AS t WHERE {shape.between(low, None)} ORDER BY {shapes.quoted(shape.key, 't.')}) AS sums
+        WHERE bytes > {CHUNK_BYTES} LIMIT 1""")
+    return tuple(found[0][0]) if found else None

@@ -1,0 +1,54 @@
+"""The trigger that makes a shard's copy of a shared table read-only. It also marks the copy as one that the mover may overwrite."""
+from collections.abc import Iterable
+from typing import Any
+
+from ... import contract, sql
+from ...mover import Problem
+from .. import APPLICATION, empty, guards, number_of, records, tables
+from ..clusters import Clusters
+from . import NAME, listed
+
+# Migrations may write to a copy, because they run in every database. The comparison after them brings back the rows of `app`.
+REFUSE = f"""RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$ BEGIN
+    IF coalesce(current_setting('{empty.SETTING}', true), '') <> 'on' AND
+       (current_setting('{empty.SETTING}', true) = 'off' OR {empty.IS_EXEMPT}) THEN RETURN NULL; END IF;
+    RAISE object_not_in_prerequisite_state USING
+        MESSAGE = TG_TABLE_NAME || ' is a copy of the table in the database app: write to it with DATABASE_URL';
+END $$"""
+
+
+def protect(cursor: Any, found: Iterable[tables.Table]) -> None:
+    """The trigger fires for each statement, because an UPDATE of no row is a lost write too."""
+    for table in found:
+        guards.define(cursor, "refuse_shared()", REFUSE)
+        tables.alter(cursor, table.name, ";".join(
+            f"CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON {name} "
+            f"EXECUTE FUNCTION {guards.SCHEMA}.refuse_shared()"
+            for name in {table.quoted, *table.leaves.values()}), attempts=1)
+
+
+def shared(cursor: Any, wanted: contract.Tables) -> list[tables.Table]:
+    return [table for name in listed(wanted) if (table := tables.find(cursor, name))]
+
+
+def release_others(cursor: Any, wanted: contract.Tables) -> None:
+    """Removes the trigger from the tables that have left `copiedTables`. Their rows stay."""
+    for name, in sql.rows(cursor, "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = %s AND tgrelid <> ALL(%s::oid[])",
+                          NAME, [oid for table in shared(cursor, wanted) for oid in (table.oid, *table.leaves)]):
+        tables.alter(cursor, name, f"DROP TRIGGER {NAME} ON {name}", attempts=1)
+
+
+def overwrite(clusters: Clusters, wanted: contract.Tables, name: str) -> dict[str, Any]:
+    """Answers `shards overwrite`: marks every copy of the table, and asks the mover to compare."""
+    if name.removeprefix("public.") not in listed(wanted):
+        raise Problem(f"{name} is not replicated: name a table of `sharding.copiedTables`")
+    shards = [record for record in records.locate(clusters.records).values()
+              if number_of(record.name) is not None and not record.is_in_app]
+    try:
+        for record in shards:
+            with clusters[record.cluster].connect(record.name) as cursor:
+                protect(cursor, filter(None, [tables.find(cursor, name)]))
+    finally:
+        with clusters[0].connect(APPLICATION) as cursor:
+            cursor.execute("SELECT pg_logical_emit_message(true, %s, '')", (NAME,))
+    return {"table": name, "shards": len(shards)}

@@ -1,0 +1,165 @@
+"""Makes some rows of a shard's copy equal to those in `app`.
+
+The session has the role `replica`, like a subscription's, so the application's triggers do not fire a second time. PostgreSQL's
+foreign keys are triggers too, so this module enforces those of the shard's own tables."""
+import contextlib
+import dataclasses
+import json
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+import psycopg2
+from psycopg2 import errors
+
+from ... import sql
+from ...mover import Problem
+from .. import sequences
+from . import NAME, Key, Keys
+from .origin import Rows
+from .shapes import Shape, as_texts, quoted
+
+COLUMNS = ("ARRAY(SELECT attname::text FROM unnest({1}) WITH ORDINALITY AS k (attnum, place) "
+           "JOIN pg_attribute a ON attrelid = {0} AND a.attnum = k.attnum ORDER BY place)")
+REFERENCES = f"""
+    SELECT conrelid::regclass::text, confdeltype, {COLUMNS.format('conrelid', 'conkey')}, {COLUMNS.format('confrelid', 'confkey')},
+           {COLUMNS.format('conrelid', 'coalesce(confdelsetcols, conkey)')}
+    FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 AND confrelid = ANY(%s::oid[]) AND
+                             NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = conrelid AND tgname = '{NAME}') ORDER BY 1, conname"""
+UNIQUE_INDEXES = """
+    SELECT ARRAY(SELECT pg_get_indexdef(indexrelid, n, false) FROM generate_series(1, indnkeyatts) AS n),
+           coalesce(pg_get_expr(indpred, indrelid), 'true') FROM pg_index WHERE indrelid = %s AND indisunique"""
+
+
+@dataclasses.dataclass(frozen=True)
+class Reference:
+    """A foreign key of one of the shard's own tables."""
+    table: str
+    on_delete: str
+    columns: list[str]
+    referred: list[str]
+    cleared: list[str]  # by ON DELETE SET NULL or SET DEFAULT
+
+    @property
+    def action(self) -> str:
+        """The statement for ON DELETE, up to its condition. Empty: none."""
+        value = {"n": "NULL", "d": "DEFAULT"}.get(self.on_delete)
+        if value:
+            return f"UPDATE {self.table} SET " + ", ".join(f"{quoted([name])} = {value}" for name in self.cleared)
+        return f"DELETE FROM {self.table}" if self.on_delete == "c" else ""
+
+
+@contextlib.contextmanager
+def savepoint(cursor: Any) -> Iterator[None]:
+    cursor.execute("SAVEPOINT attempt")
+    try:
+        yield
+    except (Problem, psycopg2.Error):
+        cursor.execute("ROLLBACK TO attempt; RELEASE attempt")
+        raise
+    cursor.execute("RELEASE attempt")
+
+
+def paired(in_app: Shape, in_shard: Shape) -> tuple[Shape, list[str]]:
+    """Returns the shard's table with the key of `app`, and the columns that both have. They differ in the middle of a migration."""
+    if missing := [name for name in in_app.key if name not in in_shard.types]:
+        raise Problem(f"the copy has no column {missing[0]}: run the migration in every database")
+    return dataclasses.replace(in_shard, key=in_app.key), [name for name in in_app.types if name in in_shard.types]
+
+
+def advance_counters(cursor: Any, in_app: Shape, in_shard: Shape) -> None:
+    """A migration that inserts a row in each database must not take the ID of an existing one."""
+    for column, (name, last) in in_shard.counters.items():
+        if (wanted := in_app.counters.get(column, ("", None))[1]) is not None and (last is None or last < wanted):
+            cursor.execute("SELECT setval(%s, %s)", (name, wanted))
+
+
+def equal(columns: Sequence[str]) -> str:
+    return f"({quoted(columns, 's.')}) = ({quoted(columns, 't.')})" if columns else "false"
+
+
+class Writer:
+    """Works in the caller's transaction. In its statements, `t` is the shard's row and `s` that of `app`."""
+
+    def __init__(self, cursor: Any, in_shard: Shape, keys: Keys, rows: Rows) -> None:
+        self._cursor, self._keys = cursor, keys
+        self._shape, self._columns = paired(rows.shape, in_shard)
+        self.left: set[Key] = set()  # the rows to try again
+        self.kept_for = ""  # a table that refers to one of them
+        places = [place for place, name in enumerate(rows.shape.types) if name in in_shard.types]
+        self._new = self._shape.relation(self._columns, self._parameter("rows", [
+            [row[place] for place in places] for row in json.loads(rows.text)]))
+        self._is_wanted = self._shape.has_key_in(self._parameter("keys", list(keys)))
+
+    def _parameter(self, name: str, value: list[Any]) -> str:
+        """Returns SQL for the value as JSON. The server logs a statement that fails, so no other statement contains the rows."""
+        self._cursor.execute(f"SELECT set_config('scalableapp.{name}', {sequences.literal(json.dumps(value, ensure_ascii=False))}, true) "
+                             "IS NULL")
+        return f"current_setting('scalableapp.{name}')"
+
+    def _is_gone(self, columns: Sequence[str]) -> str:
+        return f"NOT EXISTS (SELECT FROM {self._new} AS s WHERE {equal(columns)})"
+
+    def write(self) -> None:
+        for row in sql.rows(self._cursor, REFERENCES, [self._shape.table.oid, *self._shape.table.leaves]):
+            self._honor(Reference(*row))
+        while () not in self.left:
+            scope = self._is_wanted
+            if self.left:
+                scope += " AND NOT " + self._shape.has_key_in(self._parameter("left", list(self.left)))
+            try:
+                self._write(scope)
+                return
+            except errors.UniqueViolation:
+                if not (blocked := self._collisions(scope) - self.left):
+                    raise
+                self.left |= blocked
+
+    def _honor(self, reference: Reference) -> None:
+        """Leaves the rows as they are whose change would break the foreign key. Their locks keep new references out."""
+        shape, cursor = self._shape, self._cursor
+        vanishing = (f"FROM {shape.rows} AS t WHERE {self._is_wanted} AND " +
+                     self._is_gone(reference.referred if set(reference.referred) <= set(self._columns) else shape.key))
+        if not sql.rows(cursor, f"SELECT {vanishing} FOR UPDATE OF t"):
+            return
+        # Only for a DELETE. A row that a comparison misses in `app` may have been lost in a failover, and takes no others with it.
+        if reference.action and shape.key and (deleted := [key for key, is_deleted in self._keys.items() if is_deleted]):
+            was_deleted = shape.has_key_in(self._parameter("deleted", deleted))
+            with contextlib.suppress(psycopg2.IntegrityError, errors.RaiseException), savepoint(cursor):
+                cursor.execute("SET LOCAL session_replication_role = origin; "
+                               f"{reference.action} WHERE ({quoted(reference.columns)}) IN (SELECT {quoted(reference.referred, 't.')} "
+                               f"{vanishing} AND {was_deleted} AND {self._is_gone(shape.key)}); "
+                               "SET CONSTRAINTS ALL IMMEDIATE; SET LOCAL session_replication_role = replica")
+        if kept := sql.rows(cursor, f"SELECT {as_texts(shape.key, 't.')} {vanishing} AND EXISTS (SELECT FROM {reference.table} AS c "
+                                    f"WHERE ({quoted(reference.columns, 'c.')}) = ({quoted(reference.referred, 't.')}))"):
+            self.left |= {tuple(key) for key, in kept}
+            self.kept_for = reference.table
+
+    def _write(self, scope: str) -> None:
+        """Updates rows in place if it can. Rows that trade unique values have to be deleted and inserted, and the table's lock then
+        keeps a concurrent check of a foreign key from missing them."""
+        shape, columns = self._shape, self._columns
+        insert = (f"INSERT INTO {shape.table.quoted} ({quoted(columns)}) OVERRIDING SYSTEM VALUE SELECT * FROM {self._new} AS t "
+                  f"WHERE {scope} AND NOT EXISTS (SELECT FROM {shape.rows} AS s WHERE {equal(shape.key)})")
+        if shape.key and shape.generated_always.intersection(columns) <= set(shape.key):
+            assigned = [name for name in columns if name not in shape.generated_always]
+            update = (f"UPDATE {shape.rows} AS t SET ({quoted(assigned)}) = ROW({quoted(assigned, 's.')}) FROM {self._new} AS s "
+                      f"WHERE {scope} AND {equal(shape.key)} AND "
+                      f"ROW({quoted(assigned, 's.')})::text <> ROW({quoted(assigned, 't.')})::text; " if assigned else "")
+            with contextlib.suppress(errors.UniqueViolation, errors.ExclusionViolation), savepoint(self._cursor):
+                self._cursor.execute(f"DELETE FROM {shape.rows} AS t WHERE {scope} AND {self._is_gone(shape.key)}; {update}{insert}")
+                return
+        with savepoint(self._cursor):
+            self._cursor.execute(f"LOCK {shape.rows} IN EXCLUSIVE MODE; DELETE FROM {shape.rows} AS t WHERE {scope}; {insert}")
+
+    def _collisions(self, scope: str) -> set[Key]:
+        """Returns the new rows that need a unique value of a row outside the scope, and those rows. They can only change together."""
+        found: set[Key] = set()
+        for expressions, condition in sql.rows(self._cursor, UNIQUE_INDEXES, self._shape.table.oid):
+            names = [f"value_{place}" for place in range(len(expressions))]
+            values = f"SELECT {as_texts(self._shape.key)} AS key, " + ", ".join(map(" AS ".join, zip(expressions, names)))
+            with contextlib.suppress(errors.UndefinedColumn), savepoint(self._cursor):  # a column that `app` lacks, or a generated one
+                found |= {tuple(key) for pair in sql.rows(
+                    self._cursor, f"SELECT a.key, b.key FROM ({values} FROM {self._shape.rows} AS t WHERE NOT ({scope}) AND {condition}) "
+                                  f"AS a JOIN ({values} FROM {self._new} AS t WHERE {scope} AND {condition}) AS b "
+                                  f"USING ({', '.join(names)})") for key in pair}
+        return found
