@@ -147,8 +147,9 @@ class ShardLab(Lab):
 
     def leftovers(self) -> list[str]:
         return [found for pod in self.clusters if (found := pod.sql(
-            "SELECT slot_name FROM pg_replication_slots UNION ALL SELECT subname FROM pg_subscription UNION ALL "
-            "SELECT pubname FROM pg_publication UNION ALL SELECT datname FROM pg_database WHERE NOT datistemplate AND "
+            "SELECT slot_name FROM pg_replication_slots WHERE NOT temporary UNION ALL SELECT subname FROM pg_subscription UNION ALL "
+            "SELECT pubname FROM pg_publication WHERE pubname <> 'scalableapp_shared' UNION ALL "
+            "SELECT datname FROM pg_database WHERE NOT datistemplate AND "
             "(NOT datallowconn OR datconnlimit = 0 OR NOT has_database_privilege(datdba, oid, 'CONNECT'))"))]
 
     @contextlib.contextmanager

@@ -39,10 +39,11 @@ class Moves(ShardLab):
 
         self.assertEqual(self.through_pooler(f"shard_{shard_of(UUID, 6)}_ro", 'SELECT day FROM "Vi sits"'), "1")
         self.assertEqual(self.through_pooler(f"shard_{shard_of('Zoë', 6)}", "TABLE notes"), "Zoë")
-        self.assertEqual(self.through_pooler("shard_5", "SELECT id FROM customers WHERE id < 0", "TABLE schema_migrations", "SHOW work_mem",
-                                             "TABLE products"), "-7\n1\n7MB")
-        self.assertEqual(self.through_pooler("app", "SELECT count(*) FROM customers", "TABLE products"), "0\n1")
-        self.assertIn("a shard that has moved", self.through_pooler("app", "INSERT INTO customers VALUES (100000)"))
+        self.assertEqual(self.through_pooler("shard_5", "SELECT id FROM customers WHERE id < 0", "TABLE schema_migrations",
+                                             "SHOW work_mem"), "-7\n1\n7MB")
+        self.assertEqual(self.first.sql("SELECT count(*) FROM customers", "TABLE products"), "0\n1")
+        self.assertIn("DATABASE_SHARD_URL", self.through_pooler("app", "INSERT INTO customers VALUES (100000)"))
+        self.assertIn("DATABASE_URL", self.through_pooler("shard_5", "TABLE products"))
         self.assertIn("scalableapp_shard", self.through_pooler("shard_1", "INSERT INTO customers VALUES (600000)"))
         self.assertIn("reached maximum value", self.through_pooler("shard_1", "INSERT INTO customers DEFAULT VALUES"))
 
@@ -65,9 +66,10 @@ class Refusals(ShardLab):
         found = self.request("split")
         for words in ("absent does not exist", "lines refers to the sharded table orders", "orders refers to public.products, which stays",
                       "notes.customer may be null", "prices.key has the type numeric", "SET LOGGED for public.prices",
-                      "schema_migrations has no column nothing", "schema_migrations is named twice"):
+                      "schema_migrations has no column nothing", "schema_migrations is named twice",
+                      "notes_code_key holds only within each shard"):
             self.assertIn(words, "\n".join(found["objections"]))
-        self.assertEqual([text.split()[0] for text in found["warnings"]], ["customers.id", "public.notes_code_key"])
+        self.assertEqual([text.split()[0] for text in found["warnings"]], ["customers.id"])
         self.ask(tables=tables({**TABLES, "gifts": "giver"}, "products"))
         self.assertFalse(self.await_idle(-1, -1)["split"])
         self.assertIn("rows of gifts refer to rows of customers in other shards", self.request("check")["objections"][0])

@@ -79,7 +79,8 @@ FEATURES = [
           changes=("ALTER TABLE audited DISABLE TRIGGER audit",)),
     table("viewed", "seen int", "0", "seen = {n}", after="CREATE VIEW recent AS SELECT id FROM viewed WHERE seen > 0; "
                                                          "CREATE MATERIALIZED VIEW known AS SELECT id FROM customers",
-          changes=("CREATE OR REPLACE VIEW recent AS SELECT id FROM viewed WHERE seen > 9", "REFRESH MATERIALIZED VIEW known")),
+          changes=("CREATE OR REPLACE VIEW recent AS SELECT id FROM viewed WHERE seen > 9",
+                   "SET LOCAL scalableapp.guards = off; REFRESH MATERIALIZED VIEW known")),
     table("indexed", "title text", "'Title {n}'", "title = upper(title)", changes=("ALTER TABLE indexed SET (fillfactor = 70)",),
           after="CREATE UNIQUE INDEX ON indexed (customer, lower(title)) INCLUDE (id) WHERE id > 0"),
     table("checked", "code text CHECK (is_code(code))", "'c{n}'", "code = code || 'x'",

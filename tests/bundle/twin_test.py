@@ -18,7 +18,8 @@ import unittest
 from collections.abc import Callable, Iterator
 
 from lab import Pod, eventually
-from shard_lab import SmallShardLab, tables
+from scalableapp import contract
+from shard_lab import SmallShardLab
 from twin_features import BASE, CUSTOMERS, FEATURES, SECOND_LOGIN, Feature
 
 FEATURES_OF_A_SCHEMA = 10
@@ -185,7 +186,8 @@ class Twin(SmallShardLab):
         self.other.sql("DROP DATABASE source")
 
     def split_it(self) -> None:
-        self.start_mover(tables=tables(self.sharded, *self.copied))
+        sharded = (contract.ShardedTable(name, key, (name.rpartition(".")[2] + "_pkey",)) for name, key in self.sharded.items())
+        self.start_mover(tables=contract.Tables(tuple(sharded), tuple(self.copied)))
         self.await_idle(-1, -1)
         while objections := self.request("split")["objections"]:
             self.remedy(objections[0], self.first, "app")

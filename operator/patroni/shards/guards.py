@@ -1,14 +1,12 @@
-"""What keeps a row out of the wrong database: a check of the key in each shard, and triggers on the copies that have to stay empty."""
+"""What keeps a row out of the wrong database: a check of the key in each shard, and the trigger for rows that have left `app`."""
 from typing import Any
 
-from .. import contract, logins, sql
-from ..mover import catalog
-from . import APPLICATION, sequences, tables
+from .. import contract, sql
+from . import APPLICATION, tables
 from .tables import Table
 
 SCHEMA = "scalableapp"
 KEY_CHECK = "scalableapp_shard"
-UNSHARDED = "scalableapp_unsharded"  # a trigger in a shard
 MOVED = """RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     RAISE object_not_in_prerequisite_state USING MESSAGE = 'this row of ' || TG_TABLE_NAME || ' belongs to a shard that has moved',
                                                  HINT = 'Connect with DATABASE_SHARD_URL.';
@@ -43,27 +41,6 @@ def unsharded(cursor: Any, wanted: contract.Tables) -> dict[int, str]:
     """A table with a key check stays sharded, even if the spec no longer names it."""
     named, checked = [*tables.sharded(cursor, wanted.sharded), *tables.copied(cursor, wanted)], with_key_check(cursor)
     return {oid: name for oid, name in tables.others(cursor, named).items() if oid not in checked}
-
-
-def refuses_unsharded(cursor: Any) -> bool:
-    return bool(sql.rows(cursor, f"SELECT to_regproc('{SCHEMA}.refuse_unsharded') IS NOT NULL")[0][0])
-
-
-def close_unsharded(cursor: Any, wanted: contract.Tables) -> None:
-    """For each statement, because an UPDATE of no row is a lost write too. Migrations connect directly, and may fill every copy.
-    The function knows the spec's names, so that a table which is renamed to one of them takes writes at once."""
-    names = sorted(name if "." in name else "public." + name for name in (*(one.name for one in wanted.sharded), *wanted.copied))
-    body = (f"BEGIN IF TG_TABLE_SCHEMA || '.' || TG_TABLE_NAME = ANY(ARRAY[{', '.join(map(sequences.literal, names))}]::text[]) THEN "
-            "RETURN NULL; END IF; RAISE object_not_in_prerequisite_state USING MESSAGE = TG_TABLE_NAME || ' is not sharded, so its rows "
-            "are in the database app', HINT = 'Connect with DATABASE_URL, or add it to sharding.tables or sharding.copiedTables.'; END")
-    if not sql.rows(cursor, f"SELECT FROM pg_proc WHERE oid = to_regproc('{SCHEMA}.refuse_unsharded') AND prosrc = %s", body):
-        define(cursor, "refuse_unsharded()", "RETURNS trigger LANGUAGE plpgsql AS " + sequences.literal(body))
-    closed, found = with_trigger(cursor, UNSHARDED), unsharded(cursor, wanted)
-    for oid, name in sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {catalog.RELATIONS} AND pg_has_role(relowner, 'USAGE') "
-                                      "AND c.oid = ANY(%s::oid[])", list(closed ^ found.keys())):
-        tables.alter(cursor, name, f"DROP TRIGGER {UNSHARDED} ON {name}" if oid in closed else
-                     f"CREATE OR REPLACE TRIGGER {UNSHARDED} BEFORE INSERT OR UPDATE OR DELETE ON {name} "
-                     f"WHEN (session_user = '{logins.POOLER}') EXECUTE FUNCTION {SCHEMA}.refuse_unsharded()", attempts=1)
 
 
 def refuse_inserts(table: Table) -> str:

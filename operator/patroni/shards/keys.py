@@ -11,6 +11,7 @@ from .. import contract, sql
 from ..mover import Problem, source
 from . import APPLICATION, number_of, records, sequences, tables, upkeep
 from .clusters import Cluster, Clusters
+from .shared import shapes
 
 # These count values of the sequence.
 HEADROOM = 10_000  # for keys that were issued and are not inserted yet
@@ -34,7 +35,9 @@ class Key:
 
 
 def of_app(app: Any, wanted: contract.Tables) -> list[Key]:
-    return [Key(table, sequence) for table in tables.with_key(app, wanted.sharded) if table.key_type in tables.INTEGERS
+    """With the keys of shared tables: a shard's rows may refer to one that `app` has lost, which must not go to a new row."""
+    found = [*tables.with_key(app, wanted.sharded), *shapes.with_one_key(app, wanted)]
+    return [Key(table, sequence) for table in found if table.key_type in tables.INTEGERS
             for sequence in sequences.of_tables(app, [table]).values() if sequence.column == table.key]
 
 

@@ -2,14 +2,17 @@
 
 A bigint sequence with the step 1 is interleaved: `app` and every shard count in steps of their number, each with a remainder of its
 own. Any other step has to stay, because Hibernate and others take it for the size of a block, so there each shard gets a range.
+So does a loose sequence, which belongs to no column: `app` may use it too, and keeps its step.
 The sequence of a key is exhausted, because a key from it would mostly belong to another shard."""
 import collections
 import dataclasses
+from collections.abc import Iterator
 from typing import Any
 
 from .. import sql
-from ..mover import catalog
-from .tables import Table
+from ..mover import catalog, some
+from . import APPLICATION
+from .tables import OF_OPERATOR, Table
 
 RANGE = 1 << 44  # those of 256 shards stay below 2^53, which JavaScript can count to
 HEADROOM = 1000  # values that a shard may issue between the look at all of them and its own change
@@ -18,7 +21,7 @@ HEADROOM = 1000  # values that a shard may issue between the look at all of them
 @dataclasses.dataclass(frozen=True)
 class Sequence:
     name: str  # quoted
-    table: str
+    table: str  # empty: it is loose
     column: str
     is_key: bool
     is_bigint: bool  # and so are its columns
@@ -28,10 +31,10 @@ class Sequence:
     was_called: bool
 
     def is_interleaved(self, count: int) -> bool:
-        return self.is_bigint and not self.is_key and self.step in (1, count + 1) and self.end >= RANGE
+        return self.is_bigint and not self.is_key and bool(self.table) and self.step in (1, count + 1) and self.end >= RANGE
 
     def has_ranges(self, count: int) -> bool:
-        return self.is_bigint and not self.is_key and self.step not in (1, count + 1) and self.step > 0 and self.end > RANGE * (count + 1)
+        return self.is_bigint and not self.is_key and not self.is_interleaved(count) and self.step > 0 and self.end > RANGE * (count + 1)
 
 
 def of_tables(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
@@ -51,9 +54,53 @@ def of_tables(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
     return found
 
 
-def without_column(cursor: Any) -> list[str]:
-    return [name for name, in sql.rows(cursor, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind = 'S' AND "
-                                               f"c.oid NOT IN (SELECT seqrelid FROM ({catalog.SEQUENCE_COLUMNS}) AS uses) ORDER BY 1")]
+def narrow_ids(cursor: Any, tables: list[Table]) -> list[str]:
+    """The integer columns that look like IDs from a loose sequence: unique alone or with the key, and without another source."""
+    return [f"{table.name}.{column}" for table in tables for column, in sql.rows(cursor, """
+        SELECT DISTINCT attname FROM pg_index JOIN pg_attribute a ON attrelid = indrelid AND attname <> %s
+        WHERE indrelid = %s AND indisunique AND atttypid IN ('int2'::regtype, 'int4'::regtype) AND NOT atthasdef AND attidentity = ''
+          AND ARRAY[attnum] = ARRAY(SELECT unnest((indkey::int2[])[0:indnkeyatts - 1])
+                                    EXCEPT SELECT k.attnum FROM pg_attribute k WHERE k.attrelid = indrelid AND k.attname = %s)
+          AND NOT EXISTS (SELECT FROM pg_constraint WHERE conrelid = indrelid AND contype = 'f' AND a.attnum = ANY(conkey))
+        ORDER BY 1""", table.key, table.oid, table.key)]
+
+
+def loose(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
+    """Those without a column. Beside a narrow ID none counts as bigint, because a range would make that table's inserts fail."""
+    found = sql.rows(cursor, f"""
+        SELECT seqrelid::regclass::text, seqincrement, CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END
+        FROM pg_sequence, {catalog.RELATIONS} AND c.oid = seqrelid AND relname !~ %s AND pg_has_role(relowner, 'USAGE')
+         AND c.oid NOT IN (SELECT uses.seqrelid FROM ({catalog.SEQUENCE_COLUMNS}) AS uses) ORDER BY 1""", OF_OPERATOR) if tables else []
+    if not found:
+        return {}
+    is_bigint = not narrow_ids(cursor, tables)
+    values = sorted(sql.rows(cursor, " UNION ALL ".join(f"SELECT {number}, last_value, is_called FROM {name}"
+                                                        for number, (name, _, _) in enumerate(found))))
+    return {name: Sequence(name, "", "", False, is_bigint, step, end, last, was_called)
+            for (name, step, end), (_, last, was_called) in zip(found, values)}
+
+
+def in_shard(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
+    """All that may give IDs to rows of the sharded `tables`."""
+    return of_tables(cursor, tables) | loose(cursor, tables)
+
+
+def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
+    """An objection for each sequence whose values cannot be made distinct. cursor: in `app` or in a shard."""
+    is_app = cursor.connection.info.dbname == APPLICATION
+    for one in in_shard(cursor, tables).values():
+        has_ranges = one.has_ranges(count)
+        if one.is_key or one.is_interleaved(count) or (has_ranges and not (is_app and one.last >= RANGE)):
+            continue
+        if has_ranges:
+            remedy = f"restart it below {RANGE}, where the shards' ranges begin, or use UUIDs"
+        elif one.table or one.is_bigint:
+            remedy = f"make {'the column and its sequence' if one.table else 'it'} bigint, rising and without MAXVALUE"
+        else:
+            remedy = f"make {some(narrow_ids(cursor, tables))} bigint, so that each shard's range fits"
+        yield (f"{one.table}.{one.column} would get the same values in several shards: {remedy}" if one.table else
+               f"{one.name} would give the same values in several shards: {remedy}. If only `app` uses it, run ALTER SEQUENCE ... "
+               "OWNED BY a column of an unsharded table")
 
 
 def outside_interleaving(sequence: Sequence, shard: int, count: int) -> str:
@@ -61,7 +108,8 @@ def outside_interleaving(sequence: Sequence, shard: int, count: int) -> str:
     if sequence.is_key and not (sequence.last == sequence.end and sequence.was_called):
         return f"ALTER SEQUENCE {sequence.name} NO CYCLE RESTART WITH {sequence.end}; SELECT nextval({literal(sequence.name)})"
     if sequence.has_ranges(count) and sequence.last < RANGE:
-        return f"ALTER SEQUENCE {sequence.name} RESTART WITH {RANGE * (shard + 1) + 1}"
+        # Unlike ALTER SEQUENCE, setval waits for no transaction and holds up no insert.
+        return f"SELECT setval({literal(sequence.name)}, {RANGE * (shard + 1) + 1}, false)"
     return ""
 
 

@@ -7,9 +7,10 @@ from typing import Any
 
 from .. import contract, sql
 from ..mover import Problem, Unfit, catalog
-from . import APPLICATION, check, guards, identity, number_of, records, sequences, tables
+from . import APPLICATION, check, empty, guards, identity, number_of, records, sequences, tables
 from .clusters import Cluster
 from .guards import SCHEMA
+from .shared import protection
 from .tables import Table
 
 WRITERS_SECONDS = 1
@@ -88,17 +89,19 @@ class Split:
             if sequence.is_interleaved(self._count) and sequence.step == 1:
                 tables.alter(self._cursor, sequence.table, f"ALTER SEQUENCE {sequence.name} INCREMENT BY {self._count + 1}")
         self.fence(departed(self._first))
+        empty.close_in_app(self._cursor, serves_shards=True)
 
     def prepare_target(self, target: Any, shard: int) -> None:
         for table in strip_copy(target, self._wanted):
             guards.add_key_check(target, table, shard, self._count)
-        guards.close_unsharded(target, self._wanted)
+        empty.close_in_shard(target, self._wanted)
+        protection.protect(target, protection.shared(target, self._wanted))
 
     def separate_sequences(self, target: Any, shard: int) -> None:
         """After they were copied."""
-        for sequence in sequences.of_tables(target, tables.with_key(target, self._wanted.sharded)).values():
-            if command := sequences.after_split(sequence, shard, self._count):
-                target.execute(command)
+        found = sequences.in_shard(target, tables.with_key(target, self._wanted.sharded)).values()
+        if commands := [command for sequence in found if (command := sequences.after_split(sequence, shard, self._count))]:
+            target.execute("; ".join(commands))
 
     def fence(self, shards: set[int]) -> None:
         """Makes `app` refuse the writes of these shards, in every transaction that has not written to the table yet. The triggers
@@ -106,6 +109,7 @@ class Split:
         adopt_schema(self._first, self._cursor)
         guards.define(self._cursor, "has_left(bigint)",
                       f"RETURNS boolean LANGUAGE sql STABLE AS $$SELECT $1 = ANY('{array(sorted(shards))}'::pg_catalog.int8[])$$")
+        empty.define_in_app(self._cursor, serves_shards=len(shards) < self._count)
         for table in self.sharded:
             if len(sql.rows(self._cursor, "SELECT FROM pg_trigger t WHERE tgrelid = %s AND tgenabled <> 'D' AND "
                                           "pg_get_triggerdef(t.oid) LIKE '%%scalableapp.has_left(%%'", table.oid)) < 2:
@@ -143,7 +147,7 @@ class Split:
                 for shard, rows in sql.rows(self._cursor, f"SELECT {table.shard_of(self._count)}, count(*) FROM ONLY {leaf} GROUP BY 1"):
                     if shard is None or (shard in moved and rows > moved[shard].get(str(oid), 0)):
                         raise Unfit(f"{leaf} in `app` has rows that no shard has taken, so the split does not empty it: copy those to "
-                                    f"their shards, and run TRUNCATE {leaf} in `app`")
+                                    f"their shards, and run SET {empty.SETTING} = off; TRUNCATE {leaf} in `app`")
 
     def finish(self) -> None:
         """Empties the tables without a cascade, and without the application's TRUNCATE triggers."""
@@ -151,6 +155,7 @@ class Split:
             return
         adopt_schema(self._first, self._cursor)
         self._check_all_moved()
+        empty.close_in_app(self._cursor)
         triggers = sql.rows(self._cursor, "SELECT tgrelid::regclass::text, quote_ident(tgname), CASE tgenabled WHEN 'A' THEN 'ALWAYS' "
                                           "ELSE '' END FROM pg_trigger WHERE tgtype & 32 > 0 AND tgenabled IN ('O', 'A') AND "
                                           "coalesce(pg_partition_root(tgrelid), tgrelid) = ANY(%s::oid[])", [one.oid for one in sharded])

@@ -82,6 +82,22 @@ def others(cursor: Any, known: list[Table]) -> dict[int, str]:
                          OF_OPERATOR, [table.oid for table in known]))
 
 
+def materialized_views(cursor: Any, oids: Iterable[int]) -> set[int]:
+    """Those that read one of the tables, also through other views."""
+    return {oid for oid, in sql.rows(cursor, """
+        WITH RECURSIVE readers (oid) AS (
+            SELECT unnest(%s::oid[]) UNION SELECT ev_class FROM readers JOIN pg_depend ON refobjid = readers.oid AND
+                refclassid = 'pg_class'::regclass AND classid = 'pg_rewrite'::regclass JOIN pg_rewrite r ON r.oid = objid AND ev_type = '1')
+        SELECT oid FROM readers JOIN pg_class USING (oid) WHERE relkind = 'm'""", list(oids))}
+
+
+def has_rows(cursor: Any, table: str) -> bool:
+    """If the mover may not read the table, its size decides."""
+    is_hidden, size = sql.rows(cursor, "SELECT NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
+                                       "FROM pg_class WHERE oid = %s::regclass", table)[0]
+    return bool(size if is_hidden else sql.rows(cursor, f"SELECT FROM {table} LIMIT 1"))
+
+
 def alter(cursor: Any, table: str, command: str, attempts: int = 3) -> None:
     """Writers queue behind a statement that waits for its lock. Autovacuum gives way after a second."""
     try:
