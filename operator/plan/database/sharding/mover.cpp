@@ -13,6 +13,7 @@
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/map.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/database/upgrade_order.h"
 #include "plan/diff.h"
 #include "plan/pooler/binding.h"
@@ -81,6 +82,9 @@ contract::Tables tablesOf(const api::Sharding& sharding) {
     contract::Tables out{.copied = sharding.copiedTables};
     for (const auto& table : sharding.tables) {
         out.sharded.push_back({.name = table.name, .column = table.key});
+        if (!table.uniqueWithinShard.empty()) {
+            out.sharded.back().uniqueWithinShard = table.uniqueWithinShard;
+        }
     }
     return out;
 }
@@ -134,10 +138,6 @@ bool splitGoesFirst(const ScalableApp& app, const Observed& observed) {
            (isSplitting(app) && releaseHasFailedJob(app, observed));
 }
 
-int64_t connectionsPerPooler(const api::Database& database) {
-    return (maxConnections(database) - kReservedConnections) / database.pooler->replicas;
-}
-
 contract::Sharding moverSettings(const ScalableApp& app, const Observed& observed) {
     const auto& database = *app.database;
     contract::Sharding out{.logicalShards = database.sharding->logicalShards,
@@ -152,6 +152,9 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            .connections = connectionsPerPooler(database)};
     if (hasShardsInTwoRegions(app)) {
         out.twoRegions = true;
+    }
+    if (!mayRollOut(app, observed)) {
+        out.migrationIsDue = true;
     }
     auto clusters = furtherClusters(app, observed);
     clusters.insert(0);
@@ -168,6 +171,12 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
         }
     }
     out.id = intentHash(contract::toJson(out));
+    // Not part of the ID, because they follow the moves. They depend on where the shards are.
+    if (const auto& map = app.remembered.sharding.map; !map.empty()) {
+        const auto pools = shardPools(database, map);
+        out.pools = pools.byCluster;
+        out.appPool = pools.app;
+    }
     return out;
 }
 

@@ -24,9 +24,6 @@ contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& ob
 // split is paused or needs a change of the schema.
 bool splitGoesFirst(const api::ScalableApp& app, const Observed& observed);
 
-// Of each cluster, for each pooler pod.
-int64_t connectionsPerPooler(const api::Database& database);
-
 // Besides migrations and the work of busy.h; empty: nothing. It may last for days, so it pauses the
 // mover: under a hold, new tables would get no key checks.
 std::string whatElseHoldsMoves(const api::ScalableApp& app, const Observed& observed);

@@ -194,9 +194,9 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
         return whileWaiting(app, report, pending, left);
     }
     if (awaitsSplit) {
-        return notPlaced(
-            "AwaitingSplit",
-            "every name leads to `app`; when all processes route by key: " + verb("split"));
+        return notPlaced("AwaitingSplit",
+                         "every name leads to `app`; when all processes route by key: " +
+                             verb("split") + " --yes");
     }
     if (summary.contains("keptCopies")) {
         return notPlaced("CopyKept",
@@ -211,6 +211,14 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
             .value = true,
             .reason = "Placed",
             .message = "every shard is on its cluster"};
+}
+
+// The mover checks the schema of the shards before it confirms settings without a hold.
+bool awaitsCheck(const MoverReport& report) {
+    const auto& settings = report.settings;
+    return !settings.tables.sharded.empty() && (!report.current || !settings.hold.empty()) &&
+           std::ranges::any_of(report.map,
+                               [](const Shard& one) { return isShard(one.name) && !one.inApp; });
 }
 
 }  // namespace
@@ -251,6 +259,9 @@ void reportShards(const ScalableApp& app, const MoverReport& report, base::WallT
     }
     reportMoves(app, report.tag, out);
     reportMoveAsOperation(app, report.map, now, out);
+    if (const auto lag = report.tag.sharedLagSeconds) {
+        out.summary["copiedTablesLagSeconds"] = std::max<int64_t>(*lag, 0);
+    }
     for (const auto& finding : report.tag.findings) {
         out.warnings.push_back({.reason = lineOf(finding.reason, kLongestItem),
                                 .message = lineOf(finding.message, kLongestMessage)});
@@ -260,6 +271,9 @@ void reportShards(const ScalableApp& app, const MoverReport& report, base::WallT
     });
     if (holdsData || out.summary.contains("move") || report.tag.split) {
         out.summary["holdsData"] = true;
+    }
+    if (awaitsCheck(report)) {
+        out.summary["checking"] = true;
     }
     auto condition = placed(app, report, out.summary, std::move(pending));
     const auto* before = api::findCondition(app.conditions, kPlacedCondition);

@@ -10,6 +10,7 @@
 #include "plan/database/sharding/bindings.h"
 #include "plan/database/sharding/clusters.h"
 #include "plan/database/sharding/mover.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/database/sharding/progress.h"
 #include "plan/database/sharding/type_changes.h"
 #include "plan/database/state.h"
@@ -148,28 +149,15 @@ std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& 
     return unavailable;
 }
 
-// Each name needs one connection from each pooler at least.
-std::optional<Cause> tooFewConnections(const api::Database& database, const ShardMap& map) {
-    std::map<int64_t, int64_t> wanted;
-    for (const auto& [name, cluster] : targetsOf(database, map)) {
-        ++wanted[cluster];
-    }
-    for (const auto& [cluster, count] : wanted) {
-        const int64_t needed = std::max<int64_t>(count, std::ssize(namesOn(map, cluster))) +
-                               (cluster == 0 ? database.pooler->poolSize : 0);
-        if (needed > connectionsPerPooler(database)) {
-            return Cause{.reason = "PoolTooLarge",
-                         .part = clusterLabel(cluster),
-                         .subject = "",
-                         .detail =
-                             "its shards need more connections than it has: set "
-                             "`max_connections` in `database.parameters` to at least " +
-                             to_string(needed * database.pooler->replicas + kReservedConnections),
-                         .since = "",
-                         .needsHelp = true};
+void reportPools(const api::Database& database, const ShardMap& map, TierState& out) {
+    const auto pools = shardPools(database, map);
+    out.summary["appPoolSize"] = pools.app;
+    for (auto& cluster : out.summary["clusters"]) {
+        const auto found = pools.byCluster.find(base::intAt(cluster, "/number").value_or(0));
+        if (found != pools.byCluster.end()) {
+            cluster["poolSize"] = found->second;
         }
     }
-    return std::nullopt;
 }
 
 void reportUnavailable(const std::vector<std::string>& names, TierState& out) {
@@ -236,7 +224,8 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
         out.doing = "CreatingShards";
         out.progress = out.conditions.back().message;
     }
-    if (auto problem = tooFewConnections(*app.database, report.map); problem && out.doing.empty()) {
+    reportPools(*app.database, report.map, out);
+    if (auto problem = crowdedCluster(*app.database, report.map); problem && out.doing.empty()) {
         out.cause = std::move(problem);
         out.doing = "CreatingShards";
     }
