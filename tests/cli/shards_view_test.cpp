@@ -15,6 +15,7 @@ api::ScalableApp withShards(int64_t clusters, const std::vector<int64_t>& rates)
     api::ScalableApp app;
     app.name = "shop";
     auto& sharding = app.database.emplace().sharding.emplace();
+    app.database->pooler.emplace();  // as the parser adds it
     sharding.logicalShards = std::ssize(rates);
     sharding.clusters = clusters;
     for (size_t shard = 0; shard < rates.size(); ++shard) {
@@ -52,6 +53,11 @@ TEST(ShardsView, NamesAHotShardWithTheLinesThatIsolateIt) {
     EXPECT_EQ(cli::hotShard(withShards(1, {0, 4, 0, 0})), "");
 }
 
+TEST(ShardsView, ShowsThePools) {
+    EXPECT_THAT(cli::shardsText(withShards(1, {0, 0, 0, 0})),
+                HasSubstr("20 connections for `app`, and 6 for each shard on cluster 0\n"));
+}
+
 TEST(ShardsView, SaysWhatAFurtherClusterWouldMove) {
     EXPECT_EQ(cli::text("shop", cli::shardMoves(withShards(2, {0, 0, 0, 0}))),
               "shop\n"
@@ -59,6 +65,18 @@ TEST(ShardsView, SaysWhatAFurtherClusterWouldMove) {
               "  ~ change Shard shard_3: moves 103 MiB from cluster 0 to cluster 1\n"
               "  ~ change Shards shop: 2 of 4 move, about 205 MiB in all\n");
     EXPECT_TRUE(cli::shardMoves(withShards(1, {0, 0})).empty());
+}
+
+TEST(ShardsCheck, ListsStatementsAndWhatItCouldNotCheck) {
+    auto answer =
+        base::parseJson(R"({"objections": ["a"], "statements": ["b"], "unchecked": ["c"]})")
+            .value();
+    EXPECT_EQ(cli::checkText(answer),
+              "To change before the split:\n  - a\n"
+              "Statements that would fail after the split:\n  - b\nNot checked:\n  - c\n");
+    answer["isSplit"] = true;
+    EXPECT_EQ(cli::checkText(answer),
+              "To change:\n  - a\nStatements that fail:\n  - b\nNot checked:\n  - c\n");
 }
 
 TEST(ShardsCheck, NamesTheDriversSettingsUntilAProtectedPoolerServes) {

@@ -30,7 +30,9 @@ bool hasTablesOfSpec(const api::Sharding& sharding, const base::Json& answer) {
     return std::ranges::equal(sharding.tables, base::arrayAt(answer, "/tables/sharded"),
                               [](const api::ShardedTable& table, const base::Json& known) {
                                   return table.name == base::textAt(known, "/name") &&
-                                         table.key == base::textAt(known, "/key");
+                                         table.key == base::textAt(known, "/key") &&
+                                         base::Json(table.uniqueWithinShard) ==
+                                             base::arrayAt(known, "/uniqueWithinShard");
                               }) &&
            base::arrayAt(answer, "/tables/copied") == base::Json(sharding.copiedTables);
 }
@@ -57,6 +59,11 @@ int withMoversAnswer(const Globals& globals, const ShardsFlags& flags, const Wor
     });
 }
 
+bool passesCheck(const base::Json& answer) {
+    return base::arrayAt(answer, "/objections").empty() &&
+           base::arrayAt(answer, "/statements").empty();
+}
+
 int reportCheck(const Globals& globals, const Target& target, const base::Json& answer,
                 const std::string& success) {
     if (!hasTablesOfSpec(*target.app.database->sharding, answer)) {
@@ -65,8 +72,8 @@ int reportCheck(const Globals& globals, const Target& target, const base::Json& 
             "a moment",
             kFailed);
     }
-    const bool passed = base::arrayAt(answer, "/objections").empty();
-    std::cout << (globals.output == "text" ? checkText(answer) + (passed ? success + "\n" : "")
+    const bool passed = passesCheck(answer);
+    std::cout << (globals.output == "text" ? checkText(answer) + (passed ? success : "")
                                            : render(answer, globals.output));
     return passed ? kOk : kFailed;
 }
@@ -116,14 +123,18 @@ int shardsCommand(const Globals& globals, const ShardsFlags& flags) {
 int shardsCheckCommand(const Globals& globals, const ShardsFlags& flags) {
     return withTarget(globals, flags.name, [&](const Target& target) {
         std::cerr << driverCaution(target.app);
-        const auto answer = askMover(target, {"check"});
+        const auto answer =
+            askMover(target, flags.forgetStatements ? Words{"check", "forget"} : Words{"check"});
         if (!answer) {
             return failWith(answer.error());
         }
-        return reportCheck(globals, target, *answer,
-                           "The schema can be split. When every process routes by key: kubectl "
-                           "scalableapp shards split " +
-                               flags.name);
+        return reportCheck(
+            globals, target, *answer,
+            base::boolAt(*answer, "/isSplit") == true
+                ? "The schema follows the rules of sharding.\n"
+                : "The schema can be split. When every process routes by key: kubectl "
+                  "scalableapp shards split " +
+                      flags.name + " --yes\n");
     });
 }
 
@@ -141,13 +152,19 @@ int shardsSplitCommand(const Globals& globals, const ShardsFlags& flags) {
         }
         auto answer = askMover(target, {"check"});
         if (answer && hasTablesOfSpec(*target.app.database->sharding, *answer) &&
-            base::arrayAt(*answer, "/objections").empty()) {
+            passesCheck(*answer)) {
+            if (!flags.yes && base::boolAt(*answer, "/isSplit") != true) {
+                reportCheck(globals, target, *answer, "");
+                return complain(
+                    "a split cannot be undone: when every process routes by key, confirm with "
+                    "--yes");
+            }
             answer = askMover(target, {"split"});
         }
         return answer
                    ? reportCheck(globals, target, *answer,
                                  "The split has begun. To follow it: kubectl scalableapp shards " +
-                                     flags.name)
+                                     flags.name + "\n")
                    : failWith(answer.error());
     });
 }
@@ -165,6 +182,17 @@ int shardsDiscardCommand(const Globals& globals, const ShardsFlags& flags) {
                                                : text);
         return kOk;
     });
+}
+
+int shardsOverwriteCommand(const Globals& globals, const ShardsFlags& flags) {
+    return withMoversAnswer(
+        globals, flags, {"overwrite", flags.table}, [&](const Target&, const auto& answer) {
+            std::cout << (globals.output == "text"
+                              ? "the rows of " + flags.table +
+                                    " in `app` now replace those in every shard\n"
+                              : render(answer, globals.output));
+            return kOk;
+        });
 }
 
 int sqlCommand(const Globals& globals, const ShardsFlags& flags) {

@@ -16,12 +16,16 @@ struct ShardsFlags {
     std::optional<std::string> key;
     bool keyIsText = false;
     std::string query;
+    std::string table;              // overwrite
+    bool yes = false;               // split
+    bool forgetStatements = false;  // check
 };
 
 int shardsCommand(const Globals& globals, const ShardsFlags& flags);
 int shardsCheckCommand(const Globals& globals, const ShardsFlags& flags);
 int shardsSplitCommand(const Globals& globals, const ShardsFlags& flags);
 int shardsDiscardCommand(const Globals& globals, const ShardsFlags& flags);
+int shardsOverwriteCommand(const Globals& globals, const ShardsFlags& flags);
 int sqlCommand(const Globals& globals, const ShardsFlags& flags);
 
 }  // namespace cli

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cli/common/table.h"
 #include "plan/database/sharding/map.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/database/sharding/progress.h"
 #include "plan/pooler/binding.h"
 
@@ -141,6 +142,7 @@ std::string shardsText(const api::ScalableApp& app) {
     if (const auto* placed = api::findCondition(app.conditions, plan::kPlacedCondition)) {
         out += placed->reason + ": " + base::oneLine(placed->message) + "\n";
     }
+    out += "Pools: " + plan::poolsText(plan::shardPools(*app.database, map)) + "\n";
     out += "\n" + alignedTable(rows);
     const auto hot = hotShard(app);
     return hot.empty() ? out : out + isolationOf(*app.database->sharding, hot);
@@ -187,8 +189,14 @@ std::string driverCaution(const api::ScalableApp& app) {
 
 std::string checkText(const base::Json& answer) {
     std::string out;
-    for (const auto& [field, title] : {std::pair{"/objections", "To change before the split:\n"},
-                                       std::pair{"/warnings", "After the split:\n"}}) {
+    const bool isSplit = base::boolAt(answer, "/isSplit") == true;
+    for (const auto& [field, before, after] :
+         {std::array{"/objections", "To change before the split:\n", "To change:\n"},
+          std::array{"/statements", "Statements that would fail after the split:\n",
+                     "Statements that fail:\n"},
+          std::array{"/unchecked", "Not checked:\n", "Not checked:\n"},
+          std::array{"/warnings", "After the split:\n", "Keep in mind:\n"}}) {
+        const auto* title = isSplit ? after : before;
         const auto& lines = base::arrayAt(answer, field);
         out += lines.empty() ? "" : title;
         for (const auto& line : lines) {

@@ -16,6 +16,10 @@ constexpr const char* kPsqlSettings =
     R"(PSQL_HISTORY=/dev/null; )";
 // The application can set a search_path for its database in which its own now() comes first.
 constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
+// Tables whose rows are in another database then fail for this session, as for the application
+// (operator/patroni/shards/empty.py).
+constexpr const char* kWithShardGuards =
+    R"(export PGOPTIONS="$PGOPTIONS -c scalableapp.guards=on"; )";
 // The files follow a rotation.
 constexpr const char* kAsApplication = R"sh(export PGUSER="$(cat /bindings/database/username)" )sh"
                                        R"sh(PGPASSWORD="$(cat /bindings/database/password)"; )sh";
@@ -53,11 +57,18 @@ int psqlCommand(const Globals& globals, const ClientFlags& flags) {
                                 flags.name + "`",
                             kFailed);
         }
+        if (shard != nullptr && shard->inApp) {
+            return complain(name +
+                                " is still in the database `app`, with the rows of other shards: "
+                                "omit --shard, or use `kubectl scalableapp sql " +
+                                flags.name + " --all-shards`",
+                            kFailed);
+        }
         auto script = [&](const Endpoint&) {
             return std::string(kPsqlSettings) + (flags.asApp ? kAsApplication : kAsSuperuser) +
                    (plan::writesHere(target.app) ? "" : "PGTARGETSESSIONATTRS=any; ") +
-                   (shard == nullptr || shard->inApp ? "" : "PGDATABASE=" + name + "; ") +
-                   R"(exec psql "$@")";
+                   (map.empty() ? "" : kWithShardGuards) +
+                   (shard == nullptr ? "" : "PGDATABASE=" + name + "; ") + R"(exec psql "$@")";
         };
         const auto cluster =
             atCluster(target, shard == nullptr ? flags.cluster : shard->cluster.value_or(0));
