@@ -54,14 +54,17 @@ int64_t webPodsWithin(const ScalableApp& app, int64_t pods) {
 }
 
 // Pools open their connections on demand, so a low count proves nothing until the pods were busy.
-PodConnections databaseConnectionsOf(const ScalableApp& app) {
+PodConnections databaseConnectionsOf(const ScalableApp& app, const api::Database& database) {
     const auto& scaling = app.remembered.scaling;
     const int64_t web = base::intAt(scaling, "/connections/web").value_or(0);
     const int64_t others = base::intAt(scaling, "/connections/workers").value_or(0);
-    const bool isMeasured = web >= kAssumedPool.web ||
-                            (web > 0 && base::boolAt(scaling, "/connections/underLoad") == true);
-    return {.web = isMeasured ? web : kAssumedPool.web,
-            .others = std::max(others, kAssumedPool.others),
+    // A pod keeps at least one further connection to each shard.
+    const int64_t shards = database.sharding ? database.sharding->logicalShards : 0;
+    const int64_t assumed = kAssumedPool.web + shards;
+    const bool isMeasured =
+        web >= assumed || (web > 0 && base::boolAt(scaling, "/connections/underLoad") == true);
+    return {.web = isMeasured ? web : assumed,
+            .others = std::max(others, kAssumedPool.others + shards),
             .isMeasured = isMeasured};
 }
 
@@ -75,7 +78,7 @@ PodLimit connectionLimit(const ScalableApp& app, int64_t room, const PodConnecti
 }
 
 PodLimit databaseLimit(const ScalableApp& app, const api::Database& database) {
-    const auto each = databaseConnectionsOf(app);
+    const auto each = databaseConnectionsOf(app, database);
     const auto& pooler = database.pooler;
     if (!pooler) {
         return connectionLimit(app, maxConnections(database) - kOwnDatabaseConnections, each,

@@ -6,6 +6,7 @@
 
 #include "cli/common/yaml.h"
 #include "cli/stub_cluster.h"
+#include "plan/database/sharding/pools.h"
 
 namespace advice_test {
 namespace {
@@ -207,6 +208,22 @@ TEST_F(Advise, AddsAPoolerAndEnlargesItOnlyWithinMaxConnections) {
     spec("database: {pooler: {poolSize: 30}}");
     EXPECT_THAT(text(), AllOf(HasSubstr("but first"), HasSubstr("max_connections"),
                               Not(HasSubstr("kubectl patch"))));
+}
+
+TEST_F(Advise, DoublesThePoolOfEveryShard) {
+    spec("database: {sharding: {logicalShards: 4}, parameters: [{name: jit, value: 'off'}]}");
+    primary(0.1, 100, 10);
+    pod("pooler", 0.1).counters.mean[kWaiting] = 12;
+    for (const int64_t factor : {2, 4}) {
+        const auto step = advice().due.at(0);
+        ASSERT_EQ(step.refusal, "");
+        app_ = app_.patch(step.patch);
+        const auto database = api::parseScalableApp(app_).value().database.value();
+        const auto pools = plan::shardPools(database, {});
+        EXPECT_GE(pools.byCluster.at(0), 6 * factor);
+        EXPECT_EQ(pools.app, 20 * factor);
+        EXPECT_EQ(database.parameters.size(), 2U);
+    }
 }
 
 TEST_F(Advise, SaysWhatANewPoolerWouldBreak) {

@@ -48,6 +48,14 @@ TEST(Ceilings, PlanNamesTheFieldOnlyPastOne) {
     }
 }
 
+TEST(Ceilings, AWebPodHasAConnectionToEachShard) {
+    const auto withShards = [](const std::string& count) {
+        return remediesOfPlan(R"("database":{"sharding":{"logicalShards":)" + count + "}}", 60);
+    };
+    EXPECT_EQ(withShards("2"), "");
+    EXPECT_THAT(withShards("24"), HasSubstr("`database.pooler.maxClientConnections`"));
+}
+
 TEST(Ceilings, EveryStageHasRoomForAllOfItsPods) {
     const auto stages = cli::readManifests({PROJECT "/examples/stages"}, "ns");
     EXPECT_GE(stages.apps.size(), 11U);

@@ -3,8 +3,10 @@
 #include "cli/advice/checks.h"
 #include "cli/database/shards_view.h"
 #include "plan/cache/sets.h"
+#include "plan/database/bundle.h"
 #include "plan/database/names.h"
 #include "plan/database/sharding/map.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/pooler/binding.h"
 
 namespace cli::advice {
@@ -177,8 +179,39 @@ void checkDisk(const Cluster& cluster, std::vector<Check>& out) {
              {grows ? "/database/storage/maxSizeGiB" : "/database/storage/sizeGiB", size * 2}}});
 }
 
-void checkPool(const api::Pooler& pooler, const load::Load& load, double busiestCpu,
+// The shards of a cluster share its connections, so `poolSize` alone enlarges none of their pools.
+void adviseLargerShardPools(api::Database database, const plan::ShardMap& map, Check& check) {
+    auto pools = plan::shardPools(database, map);
+    check.evidence += "; " + plan::poolsText(pools);
+    int64_t largest = pools.app *= 2;
+    for (auto& [cluster, size] : pools.byCluster) {
+        size *= 2;
+        largest = std::max(largest, size);
+    }
+    check.step = "double every pool";
+    check.changes.clear();
+    if (auto& poolSize = database.pooler->poolSize; largest > poolSize) {
+        poolSize = largest;
+        check.changes.push_back({"/database/pooler/poolSize", largest});
+    }
+    const int64_t needed = plan::maxConnectionsFor(pools, database, map);
+    if (needed <= plan::maxConnections(database)) {
+        return;
+    }
+    auto parameters = base::Json::array();
+    for (const auto& [name, value] : database.parameters) {
+        if (name != "max_connections") {
+            parameters.push_back({{"name", name}, {"value", value}});
+        }
+    }
+    parameters.push_back({{"name", "max_connections"}, {"value", std::to_string(needed)}});
+    check.step += ", which restarts the database's members one at a time";
+    check.changes.push_back({"/database/parameters", std::move(parameters)});
+}
+
+void checkPool(const api::ScalableApp& app, const load::Load& load, double busiestCpu,
                std::vector<Check>& out) {
+    const auto& pooler = *app.database->pooler;
     const auto waiting = load::meanValue(load.select(plan::kPoolerTier), load::kWaiting);
     // More connections to a server without spare CPU only make each one slower.
     if (!waiting || *waiting < 1 || busiestCpu >= kDue) {
@@ -193,6 +226,8 @@ void checkPool(const api::Pooler& pooler, const load::Load& load, double busiest
     // The default pool of that mode already has all the connections that the database can spare.
     if (pooler.mode == api::kSessionMode && !pooler.namesPoolSize) {
         adviseTransactionMode(check);
+    } else if (app.database->sharding) {
+        adviseLargerShardPools(*app.database, plan::shardMapOf(app.lastStatus), check);
     }
     out.push_back(std::move(check));
 }
@@ -247,7 +282,7 @@ void checkDatabase(const api::ScalableApp& app, const load::Load& load, std::vec
         busiestCpu = std::max(busiestCpu, pod.cpuShare.value_or(0));
     }
     if (database.pooler) {
-        checkPool(*database.pooler, load, busiestCpu, out);
+        checkPool(app, load, busiestCpu, out);
     }
     if (database.sharding) {
         checkHotShard(app, *database.sharding, load, out);

@@ -13,6 +13,7 @@
 #include "cli/plan/steps.h"
 #include "plan/backup/volume.h"
 #include "plan/common/children.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/plan.h"
 #include "plan/release/restored_data.h"
 #include "plan/tier.h"
@@ -218,6 +219,16 @@ void warnOfCeilings(const std::vector<Manifest>& apps) {
     }
 }
 
+void tellOfShardPools(const std::vector<Manifest>& apps) {
+    for (const auto& manifest : apps) {
+        if (const auto& database = manifest.app.database;
+            database && database->sharding && !plan::crowdedCluster(*database, {})) {
+            std::cerr << "note: " << manifest.app.name << ": once the shards are placed, "
+                      << plan::poolsText(plan::shardPools(*database, {})) << "\n";
+        }
+    }
+}
+
 }  // namespace
 
 int checkManifests(const Manifests& manifests) {
@@ -253,6 +264,7 @@ int planCommand(const Globals& globals, const PlanFlags& flags) {
     if (const int code = checkManifests(manifests); code != kOk) {
         return code;
     }
+    tellOfShardPools(manifests.apps);
     if (flags.diff) {
         return printDifferences(globals, manifests, nullptr, flags.showValues);
     }

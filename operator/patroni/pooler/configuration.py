@@ -1,4 +1,5 @@
 """Keeps PgBouncer's configuration in line with the shards' routes, the peers, the logins and the certificate."""
+import dataclasses
 import threading
 
 from .. import contract
@@ -29,6 +30,12 @@ class Configuration:
             if self._must_reload and not pgbouncer.admin("RELOAD", 5):
                 raise OSError("PgBouncer did not confirm RELOAD")
             self._must_reload = False
+
+    def route(self, databases: list[pgbouncer.Database], app_pool: int) -> None:
+        """As `apply`. app_pool: the size of the pools of the application's own database."""
+        with self._lock:
+            self._settings = dataclasses.replace(self._settings, pool_size=app_pool)
+        self.apply(databases)
 
     def pin(self, name: str) -> None:
         """Keeps the route of a paused database: see `pool_commands.reload_and_resume`."""

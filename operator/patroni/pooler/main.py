@@ -79,7 +79,7 @@ def main() -> None:
         state.peers = found
         configuration.apply(others=found)
 
-    shards = routes.Routes(settings, configuration.apply)
+    shards = routes.Routes(settings, configuration.route)
     pauses, moving = pause.Pauses(settings, shards, held), moves.Moves(shards, held, configuration)
     region = forced.ForcedFailover(shards, held)
     shards.after_refresh = region.follow

@@ -64,7 +64,7 @@ class Reader:
 
 
 class Routes:
-    def __init__(self, settings: contract.PoolerSettings, on_change: Callable[[list[pgbouncer.Database]], None]) -> None:
+    def __init__(self, settings: contract.PoolerSettings, on_change: Callable[[list[pgbouncer.Database], int], None]) -> None:
         self._settings, self._on_change = settings, on_change
         self._lock = threading.Lock()
         self._readers = {0: Reader(0, settings.write_host)}
@@ -112,7 +112,7 @@ class Routes:
             located = {**self.located, **records.locate(record for reader in self._readers.values() for record in reader.records)}
             located = {name: record for name, record in located.items() if record.cluster in hosts}
             if (routing, located) != (self.routing, self.located):
-                self._on_change(self._databases(routing, located))
+                self._on_change(self._databases(routing, located), routing.get("appPool", self._settings.pool_size))
                 self.routing, self.located = routing, located  # only now, so that nobody resumes clients on the old routes
         return bool(new)
 
@@ -141,12 +141,14 @@ class Routes:
             time.sleep(POLL_SECONDS)
 
     def _databases(self, routing: dict[str, Any], located: dict[str, Record]) -> list[pgbouncer.Database]:
-        """The shards of a cluster share the connections that it has for this pod."""
+        """The operator computes the pools (plan/database/sharding/pools.h)."""
         sharing = collections.Counter(record.cluster for record in located.values())
         found = []
         for name, record in sorted(located.items()):
-            room = routing["connections"] - (self._settings.pool_size if record.cluster == 0 else 0)
-            size = max(min(room // sharing[record.cluster], self._settings.pool_size), 1)
+            size = routing.get("pools", {}).get(str(record.cluster))
+            if size is None:  # 0.8 stored no pools, and the operator has none until it knows where the shards are
+                room = routing["connections"] - (self._settings.pool_size if record.cluster == 0 else 0)
+                size = max(min(room // sharing[record.cluster], self._settings.pool_size), 1)
             verifier = None if number_of(name) is not None else routing["verifiers"].get(name, "")
             found.append(pgbouncer.Database(name, routing["hosts"][str(record.cluster)], record.database, size, verifier))
         return found

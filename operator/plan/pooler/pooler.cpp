@@ -11,6 +11,7 @@
 #include "plan/common/region.h"
 #include "plan/common/rollout.h"
 #include "plan/database/bundle.h"
+#include "plan/database/sharding/pools.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pooler/binding.h"
 #include "plan/pooler/findings.h"
@@ -34,7 +35,7 @@ bool poolerWanted(const ScalableApp& app) {
 std::optional<Cause> poolProblem(const api::Database& database, const api::Pooler& pooler) {
     const int64_t room = maxConnections(database) - kReservedConnections;
     if (pooler.replicas * pooler.poolSize <= room) {
-        return std::nullopt;
+        return database.sharding ? crowdedCluster(database, {}) : std::nullopt;
     }
     return Cause{
         .reason = "PoolTooLarge",

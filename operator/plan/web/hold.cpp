@@ -108,10 +108,12 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     // A large tier always has a few clients that wait.
     if (const auto waiting = waitingFor("/clientsWaiting", observed);
         waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
+        const bool hasShards = app.database && app.database->sharding;
         return ScalingHold{kDatabaseTier, "ClientsWaitAtPooler",
                            "clients wait at the pooler for a connection; " + advise +
-                               " shows the slowest statements, and whether to change "
-                               "`database.pooler.poolSize` or `mode`"};
+                               " shows the slowest statements, and whether to " +
+                               (hasShards ? "raise `max_connections` for the shards' pools"
+                                          : "change `database.pooler.poolSize` or `mode`")};
     }
     if (anyBreakerIsOpen(observed)) {
         return ScalingHold{kBalancerTier, "CircuitOpen",

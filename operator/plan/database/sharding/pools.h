@@ -1,0 +1,45 @@
+// How a pooler divides its connections to each cluster among the shards. The poolers, the status and
+// the plugin all take the sizes from here.
+//
+//   const auto pools = plan::shardPools(*app.database, app.remembered.sharding.map);
+//   pools.byCluster.at(0);   // of each shard on cluster 0, in each pooler pod
+//
+// An empty map stands for the placement that the spec asks for. Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/scalable_app.h"
+#include "plan/root_cause.h"
+
+namespace plan {
+
+struct ShardPools {
+    int64_t app = 0;  // for the database `app`, which is on cluster 0
+    // For each shard or further database. A cluster without any is missing.
+    std::map<int64_t, int64_t> byCluster = {};
+};
+
+// To one cluster.
+int64_t connectionsPerPooler(const api::Database& database);
+
+// Every size is at least 1, also if `crowdedCluster` finds no room for that.
+ShardPools shardPools(const api::Database& database, const std::vector<api::Shard>& map);
+
+// Returns the lowest `max_connections` that gives every pool at least its size in `wanted`. No size
+// may exceed `poolSize`.
+int64_t maxConnectionsFor(const ShardPools& wanted, const api::Database& database,
+                          const std::vector<api::Shard>& map);
+
+// Returns a cause if a cluster has more shards than connections.
+std::optional<Cause> crowdedCluster(const api::Database& database,
+                                    const std::vector<api::Shard>& map);
+
+// "each pooler has 20 connections for `app`, and 2 for each shard on cluster 0"
+std::string poolsText(const ShardPools& pools);
+
+}  // namespace plan
