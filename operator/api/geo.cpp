@@ -116,9 +116,13 @@ void readRegions(Fields& from, Geo& out) {
                 [&](Fields& primary) { readPrimary(primary, out.primary); });
     from.object("service", "How the database's write Service is exposed to the other region.",
                 [&](Fields& service) { readService(service, out.service); });
-    from.oneOf("forward", out.forwardsAll, {{"Writes", false}, {"All", true}},
-               "Which requests a region that follows forwards to the primary region. `Writes` is "
-               "all but GET and HEAD, and those with a Cookie or Authorization header.");
+    from.oneOf(
+        "forward", out.forward,
+        {{"Writes", Forward::Writes}, {"All", Forward::All}, {"ByMethod", Forward::ByMethod}},
+        "Which requests a standby region forwards to the primary region. `ByMethod` forwards all "
+        "but GET and HEAD, and those with a Cookie or Authorization header. `Writes` forwards the "
+        "same, and every request if the application has a `cache` or a `queue`, because a GET can "
+        "write to those.");
     checkRegions(from, out);
 }
 

@@ -19,6 +19,8 @@ namespace api {
 
 enum class GeoRole { Active, Standby };
 
+enum class Forward { Writes, All, ByMethod };
+
 struct Region {
     std::string name;
     std::string database;  // "host:port"
@@ -51,7 +53,7 @@ struct Geo {
     std::vector<Region> regions = {};
     PrimaryRegion primary = {};  // only with `regions`
     RegionService service = {};
-    bool forwardsAll = false;
+    Forward forward = Forward::Writes;
     bool operator==(const Geo&) const = default;
 };
 

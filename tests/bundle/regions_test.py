@@ -1,5 +1,6 @@
 """Shards in two regions: links fail in the middle of moves and handovers."""
 import time
+from dataclasses import replace
 
 from lab import eventually
 from member_lab import main
@@ -12,6 +13,10 @@ try:
         result = "admitted"
 except Problem as problem:
     result = str(problem)
+"""
+POOLS = """
+from scalableapp.pooler import pgbouncer
+result = [one["pool_size"] for one in pgbouncer.show("DATABASES") if one["name"] in ("app", "shard_0")]
 """
 
 
@@ -48,6 +53,10 @@ class InASplit(Failovers):
     def test_the_last_shard_returns_to_app_and_the_old_region_is_fenced_as_a_whole(self) -> None:
         east, west = self.east, self.west
         self.assertEqual(east.first.evaluate(MOVER_LOGIN, east.clusters[1].address), "admitted")
+        east.sharding = replace(east.sharding, pools={"0": 3, "1": 4}, app_pool=7)
+        east.place()
+        for region in (east, west):
+            eventually("the pooler has the operator's pools", lambda: region.pooler.evaluate(POOLS) == [7, 3])
         self.assertRegex(west.first.evaluate(MOVER_LOGIN, east.clusters[1].address), "certificate|unknown ca|SSL")
         self.lose_link_in_move("activate", 1, in_split=True)
         only_in_east = east.add_customers((1,))
@@ -90,16 +99,23 @@ class Handover(RegionLab):
         west.await_map(0, 1)
         with east.clusters[1].stopping_before("demote"):
             for region in (west, east):
-                region.ask(primary="west", term=2, drained=True)
+                region.ask(primary="west", term=2, drained=True, flushed=0, jobs={region.name: 7})
             east.clusters[1].await_stop()
             self.cut(1)
             east.clusters[1].sql("INSERT INTO customers VALUES (1001)", database="shard_1")
         eventually("cluster 0 has its WAL", lambda: '"complete": 2' in west.first.sql("SHOW scalableapp.region"))
         time.sleep(3)
         self.assertEqual(west.said("writable"), [False, False])
+        self.assertEqual((west.said("takeover")[0], west.first.status_of("/alone")), (None, 200))
 
         self.mend()
+        eventually("west asks for the flush", lambda: west.said("takeover")[0] == 2)
+        self.assertEqual((west.said("writable")[0], west.first.status_of("/flushing")), (False, 200))
+        self.assertEqual(west.said("jobs")[0], {"east": 7})
+        west.ask(flushed=2)
         west.await_state("Primary")
+        self.assertEqual(west.first.status_of("/flushing"), 503)
+        eventually("east knows that west writes", lambda: east.first.status_of("/alone") == 503)
         written = self.crossed | {1001} | west.add_customers()
         self.assertEqual(west.customers(), written)
         west.place(1, 1)

@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <future>
 
 #include "plan/balancing.h"
 #include "plan/common/filled.h"
@@ -42,14 +43,20 @@ class BalancingOfRegions : public Balancing {
     std::atomic<bool> reads_ = true;
     std::atomic<bool> fenced_ = false;
     std::atomic<bool> testing_ = false;
+    std::atomic<bool> alone_ = false;
+    std::atomic<bool> flushing_ = false;
+    std::atomic<int> flushChecks_ = 0;
     std::unique_ptr<Pod> east_ = std::make_unique<Pod>("east");
     support::HttpStub member_{
         [this](const support::StubRequest& request, support::StubReply& reply) {
             const auto& path = request.target;
-            reply.send((path == "/writes"    ? writes_
-                        : path == "/reads"   ? reads_
-                        : path == "/testing" ? testing_
-                                             : fenced_)
+            flushChecks_ += path == "/flushing" ? 1 : 0;
+            reply.send((path == "/writes"     ? writes_
+                        : path == "/alone"    ? alone_
+                        : path == "/flushing" ? flushing_
+                        : path == "/reads"    ? reads_
+                        : path == "/testing"  ? testing_
+                                              : fenced_)
                            ? 200
                            : 503,
                        "");
@@ -160,6 +167,38 @@ TEST_F(BalancingOfRegions, ForwardsEverythingOnRequest) {
     writes_ = false;
     const Balancer balancer(forwarding(model(), true), {{"web", pods(1)}});
     EXPECT_TRUE(routesBecome(balancer, "east east east p1 "));
+}
+
+TEST_F(BalancingOfRegions, ForwardsReadsThatCanWriteWhileTheOtherRegionsDatabaseWrites) {
+    writes_ = false;
+    auto spec = forwarding(model());
+    spec.forwarding->readsCanWrite = true;
+    const Balancer balancer(spec, {{"web", pods(1)}});
+    EXPECT_TRUE(routesBecome(balancer, "east east east p1 "));
+    alone_ = true;
+    EXPECT_TRUE(routesBecome(balancer, "p1 east east p1 "));
+    alone_ = false;
+    east_.reset();
+    EXPECT_TRUE(routesBecome(balancer, "p1 p1 p1 p1 "));
+}
+
+TEST_F(BalancingOfRegions, HoldsRequestsUntilRedisIsFlushed) {
+    auto spec = forwarding(model());
+    spec.forwarding->awaitsFlush = true;
+    const Balancer balancer(spec, {{"web", pods(1)}});
+    EXPECT_TRUE(routesBecome(balancer, "p1 p1 p1 p1 "));
+    const auto awaitChecks = [&] {
+        return soon([&, enough = flushChecks_ + 2] { return flushChecks_ >= enough; });
+    };
+    flushing_ = true;
+    ASSERT_TRUE(awaitChecks());
+    auto held = std::async(std::launch::async, [&] {
+        return ask(balancer.port(), {.headers = "X-Scalableapp-Forwarded: east\r\n"}).body;
+    });
+    ASSERT_TRUE(awaitChecks());
+    EXPECT_EQ(held.wait_for(std::chrono::seconds(0)), std::future_status::timeout);
+    flushing_ = false;
+    EXPECT_EQ(held.get(), "p1");
 }
 
 TEST_F(BalancingOfRegions, ForwardsByTlsOnlyToACertificateOfThatName) {

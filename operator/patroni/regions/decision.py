@@ -3,6 +3,7 @@ primary, and every step needs evidence from the other region unless that person 
 
 With shards, each cluster follows its twin. Only cluster 0 begins a term, and the others adopt it. A handover has two barriers: no
 cluster stops until all are `prepared`, and none is promoted until all are `complete`. So one region always has every write."""
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -30,8 +31,9 @@ def low_limit(view: View) -> Problem | None:
     return None
 
 
-def in_term(claim: Claim, primary: str, term: int, forced: int = 0) -> Claim:
-    return replace(claim, primary=primary, term=term, alone=False, end=None, prepared=0, forced=max(forced, claim.forced))
+def in_term(claim: Claim, primary: str, term: int, forced: int = 0, jobs: Mapping[str, int] | None = None) -> Claim:
+    return replace(claim, primary=primary, term=term, alone=False, end=None, prepared=0, forced=max(forced, claim.forced),
+                   takeover=term if primary == claim.name != claim.primary else claim.takeover, jobs=dict(jobs or {}))
 
 
 def forced_in(claim: Claim, term: int) -> Step:
@@ -96,7 +98,7 @@ def hand_over(view: View, claim: Claim) -> Step:
     if wish.cluster:
         return Step(replace(claim, prepared=wish.term if is_ready else 0), view.mode, refusal)
     if view.is_forced or (is_ready and all(one.claim and one.claim.prepared == wish.term for one in view.siblings.values())):
-        return Step(in_term(claim, wish.primary, wish.term), Mode.DETACHED)
+        return Step(in_term(claim, wish.primary, wish.term, jobs=wish.jobs), Mode.DETACHED)
     return Step(claim, view.mode, refusal)
 
 
@@ -152,7 +154,7 @@ def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
         return take_over(view, claim)
     # A handover is taken back before the other region has led.
     if view.mode is Mode.DETACHED and view.all_twins_are_standbys and not view.peer_bytes:
-        return Step(in_term(claim, wish.name, wish.term), view.mode)
+        return Step(replace(in_term(claim, wish.name, wish.term, jobs=claim.jobs), takeover=claim.takeover), view.mode)
     if view.is_forced:
         return Problem("ForceRefused", f"{wish.peer} answers as the primary region")
     if not view.kin:
@@ -175,7 +177,7 @@ def adopt_term(view: View, claim: Claim) -> Step | None:
     if newest is claim:
         return None
     fenced = view.mode is Mode.WRITES and newest.primary != view.wish.name
-    return Step(in_term(claim, newest.primary, newest.term, newest.forced), Mode.DETACHED if fenced else view.mode)
+    return Step(in_term(claim, newest.primary, newest.term, newest.forced, newest.jobs), Mode.DETACHED if fenced else view.mode)
 
 
 def as_standby(view: View, claim: Claim, own: Server) -> Step:

@@ -13,7 +13,7 @@ from typing import Any
 import psycopg2
 
 from .. import agent, contract, programs, sql
-from . import decision, lag, releases, servers, siblings, state
+from . import decision, lag, releases, servers, siblings, state, takeover
 from .state import Mode
 from .view import UPGRADE_PENDING, Problem, View
 
@@ -34,6 +34,7 @@ class Member:
         self.step: decision.Step | None = None
         self.refusal = ""  # of the last promotion
         self.copying = False
+        self.flush = takeover.FlushHold()
         self._note = os.path.join(volume, "region-had-primary")  # its modification time outlives a restart
         self._checks = checks
         self._major = 0
@@ -164,6 +165,8 @@ class Member:
             problem = None  # a failover in the other region
         if writes and self.refusal and not (view.own and not view.own.standby):
             name, writes, problem = "Fenced", False, Problem("PromotionRefused", self.refusal)
+        elif writes and self.flush.holds():
+            name, writes = "HandingOver", False
         elif writes:
             name = "Primary" if claim else "CannotFollow"
             problem = problem or (self._lag.problem(now, wish.peer) if wish.peer else None)
@@ -178,12 +181,15 @@ class Member:
         else:
             problem = problem or self._lag.problem(now, wish.name)
             name = "Following" if self._lag.in_sync(now) or (problem and problem.reason == "CatchingUp") else "CannotFollow"
+        # Only after the promotion, or reads of WAL that is not replayed yet could fill the cache again.
+        took_over = claim.takeover if claim and step.mode is Mode.WRITES and view.own and not view.own.standby else 0
         kin = view.kin
         was_replaced = kin and not kin.standby and kin.claim and view.system in kin.claim.replaced and step.mode is Mode.FOLLOWS
         return dataclasses.replace(
             self._lag.tag(now), state=name, writable=writes, peer_writes=view.any_twin_writes,
             reason=problem and problem.reason, message=problem and problem.message, primary=claim and claim.primary,
             term=claim and claim.term, forced=claim and claim.forced, peer_purge=view.theirs and view.theirs.purge,
+            takeover=took_over or None, flushed=wish.flushed, jobs=(claim.jobs or None) if claim and claim.primary == wish.name else None,
             release=self._release if view.own else None, no_data=self.copying or not view.system or None,
             peer_releases=kin.claim.releases if kin and kin.claim else None, peer_major=kin.major if kin and was_replaced else None)
 
@@ -217,13 +223,17 @@ class Member:
         self.view, self.step = view, step
         if not cluster.is_unlocked() and cluster.leader.name != ha.state_handler.name:
             self.tag = contract.RegionTag()
+            self.flush.follow(view.wish, None, step.mode)
             return STANDBY_SECONDS
+        self.flush.follow(view.wish, step.claim, step.mode)
         self._hold_clients_if_forced(ha, view, step)
         changed = self._store(ha, cluster, config, view, step)
         if not changed:
             self._reload_if_unpublished(ha, view, now)
             self._follow_release(view)
-            self.tag = self._describe(view, step, now)
+            before, self.tag = self.tag, self._describe(view, step, now)
+            if (before.takeover, before.writable) != (self.tag.takeover, self.tag.writable):
+                ha.wakeup()  # publishes the tag, for which the flush and the workers wait
         is_mixed = any(one.has_data and one.mode is not step.mode for one in view.siblings.values())
         self._is_changing = (self._expects_handover(view, step, now) or changed or self.tag.state == "HandingOver" or
                              (is_mixed and step.mode is Mode.WRITES))

@@ -36,4 +36,6 @@ def serve(api_class: Any, member: Member) -> None:
     route("writes", lambda clusters: not member.refusal and writes(clusters))
     route("reads", lambda clusters: not member.refusal and reads(clusters))
     route("fenced", lambda clusters: member.tag.state == "Fenced" or any(one.claim and one.claim.stale == "Fenced" for one in clusters))
+    route("alone", lambda _: member.tag.peer_writes is False)  # only the leader has a tag
+    route("flushing", lambda _: member.flush.holds())
     route("testing", lambda _: "?" in (member.tag.peer_releases or ""))

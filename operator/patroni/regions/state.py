@@ -39,6 +39,8 @@ class Claim:
     releases: str = ""
     replaced: list[str] = dataclasses.field(default_factory=list)  # the system identifiers of its data before major upgrades
     stale: str = ""  # the reason for which its data must serve no reads
+    takeover: int = 0  # the term in which this region last became the primary after the other one
+    jobs: dict[str, int] = dataclasses.field(default_factory=dict)  # Wish.jobs of the region that stopped writing for this term
     # For the clusters of a sharded database.
     cluster: int | None = None  # None in claims that were stored before 0.4, which are of cluster 0
     clusters: list[int] = dataclasses.field(default_factory=list)  # the others of its region

@@ -119,7 +119,7 @@ TierIntents intents(const ScalableApp& app, const Observed& observed) {
         append(nextReplaced(set, object, observed), out.replaced);
         out.objects.push_back(std::move(object));
         growVolumes(members, view, observed, out);
-        flushAfterForcedFailover(app, set, observed, out);
+        flushForRegion(app, set, observed, out);
     }
     // First, so that no member is created when the policy cannot be.
     out.objects.insert(out.objects.begin(),

@@ -1,70 +1,107 @@
 #include "plan/cache/flush.h"
 
+#include <algorithm>
+#include <cstdlib>
+#include <format>
 #include <string>
 
+#include "plan/cache/embedded.h"
+#include "plan/cache/sets.h"
 #include "plan/common/annotations.h"
 #include "plan/common/polls.h"
+#include "plan/common/region.h"
 
 namespace plan {
 namespace {
 
-constexpr const char* kFlushPoll = "cache/flushed";
 constexpr const char* kFlushedKey = "scalableapp:flushed-for-term";
 constexpr const char* kFlushedAnnotation = "scalableapp.dev/flushed-for-term";
+// Requests wait for the flush.
+constexpr std::chrono::milliseconds kFlushPollEvery{250};
 
-// Returns the term of the last forced failover, or "" if the set needs no flush or has recorded it.
-std::string unflushedTerm(const api::ScalableApp& app, const CacheSet& set,
-                          const Observed& observed) {
-    const auto* there = statefulSetOf(set, observed);
-    const int64_t forced = app.remembered.region.forcedTerm;
-    if (forced == 0 || there == nullptr || set.type == kSessions) {
-        return "";
-    }
-    const auto term = std::to_string(forced);
-    return annotationOf(*there, kFlushedAnnotation) == term ? "" : term;
+std::string flushPollOf(const CacheSet& set) {
+    return "cache/flushed/" + set.type;
+}
+
+bool setMayHoldJobs(const api::ScalableApp& app, const CacheSet& set) {
+    return set.type == kSessions ? app.cache->sessionsMayHoldJobs : app.cache->mayHoldJobs;
 }
 
 // Only a cache that may evict any key is known to hold nothing that the application needs.
-bool mayBeFlushed(const api::ScalableApp& app, const CacheSet& set) {
-    return set.eviction.starts_with("AllKeys") && !app.cache->mayHoldJobs;
+bool isDisposable(const api::ScalableApp& app, const CacheSet& set) {
+    return set.eviction.starts_with("AllKeys") && !setMayHoldJobs(app, set);
+}
+
+int64_t flushedTermOf(const base::Json& statefulSet) {
+    return std::strtoll(annotationOf(statefulSet, kFlushedAnnotation).c_str(), nullptr, 10);
+}
+
+// Returns the term for which the set has yet to be flushed, or 0.
+int64_t unflushedTerm(const api::ScalableApp& app, const CacheSet& set, const Observed& observed) {
+    const auto& region = app.remembered.region;
+    const int64_t due =
+        std::max({region.takeoverTerm > region.flushedTerm ? region.takeoverTerm : 0,
+                  // A standby region serves from its own Redis while the primary region is down.
+                  otherRegionLeads(app) ? region.term.value_or(0) : 0,
+                  // The database may have lost rows that the cache has.
+                  isDisposable(app, set) ? region.forcedTerm : 0});
+    const auto* there = statefulSetOf(set, observed);
+    return there != nullptr && due > flushedTermOf(*there) ? due : 0;
+}
+
+std::string flushCommand(const api::ScalableApp& app, const CacheSet& set,
+                         const std::string& term) {
+    if (isDisposable(app, set)) {
+        return std::format("FLUSHALL ASYNC\r\nSET {} {} EX 600\r\n", kFlushedKey, term);
+    }
+    const std::vector<std::string_view> words{
+        "EVAL", kCacheSweepLua, "1", kFlushedKey, term, setMayHoldJobs(app, set) ? "jobs" : "none"};
+    auto out = std::format("*{}\r\n", words.size());
+    for (const auto word : words) {
+        out += std::format("${}\r\n{}\r\n", word.size(), word);
+    }
+    return out;
 }
 
 }  // namespace
 
 std::vector<PodRequest> flushPolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed) {
-    if (unflushedTerm(app, set, observed).empty() || !mayBeFlushed(app, set)) {
+    if (unflushedTerm(app, set, observed) == 0) {
         return {};
     }
-    return askPrimary(
-        app, set, observed,
-        {.id = kFlushPoll, .path = "", .body = std::string("GET ") + kFlushedKey + "\r\n"});
+    return askPrimary(app, set, observed,
+                      {.id = flushPollOf(set),
+                       .path = "",
+                       .body = std::string("GET ") + kFlushedKey + "\r\n",
+                       .every = kFlushPollEvery});
 }
 
-void flushAfterForcedFailover(const api::ScalableApp& app, const CacheSet& set,
-                              const Observed& observed, TierIntents& out) {
-    const auto term = unflushedTerm(app, set, observed);
-    if (term.empty()) {
+void flushForRegion(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
+                    TierIntents& out) {
+    const int64_t due = unflushedTerm(app, set, observed);
+    if (due == 0) {
         return;
     }
-    const auto record = annotationPatch(*statefulSetOf(set, observed), kFlushedAnnotation, term);
-    // The term is recorded anyway, so that a later change of the spec causes no flush.
-    if (!mayBeFlushed(app, set)) {
-        out.annotations.push_back(record);
-        return;
-    }
-    for (const auto& [pod, answer] : answersTo(observed, kFlushPoll)) {
-        if (answer->body.ends_with("\r\n" + term + "\r\n")) {
-            out.annotations.push_back(record);
+    const auto term = std::to_string(due);
+    const auto done = "\r\n" + term + "\r\n";
+    for (const auto& [pod, answer] : answersTo(observed, flushPollOf(set))) {
+        if (answer->body.ends_with(done)) {
+            out.annotations.push_back(
+                annotationPatch(*statefulSetOf(set, observed), kFlushedAnnotation, term));
         } else {
-            out.commands.append_range(
-                askPrimary(app, set, observed,
-                           {.id = "cache/flush",
-                            .path = "",
-                            .body = std::string("FLUSHALL ASYNC\r\nSET ") + kFlushedKey + " " +
-                                    term + " EX 600\r\n"}));
+            out.commands.append_range(askPrimary(
+                app, set, observed,
+                {.id = "cache/flush", .path = "", .body = flushCommand(app, set, term)}));
         }
     }
+}
+
+bool redisIsFlushed(const api::ScalableApp& app, const Observed& observed, int64_t term) {
+    return !app.cache || std::ranges::all_of(cacheSets(app), [&](const CacheSet& set) {
+        const auto* there = statefulSetOf(set, observed);
+        return there != nullptr && flushedTermOf(*there) >= term;
+    });
 }
 
 }  // namespace plan

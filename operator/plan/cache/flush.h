@@ -1,24 +1,31 @@
-// Empties the cache once after each forced failover of regions, because it may have rows that the
-// database has lost. A set that may hold sessions or jobs is never emptied.
+// Removes what Redis has from before a change of the primary region. Each region has its own Redis,
+// which misses the other region's invalidations and logouts.
 //
 //   auto polls = plan::flushPolls(app, set, observed);
-//   plan::flushAfterForcedFailover(app, set, observed, intents);
+//   plan::flushForRegion(app, set, observed, intents);
 //
-// The command leaves a short-lived key with the term. Once a poll has seen that key, an annotation
-// of the StatefulSet records the term. Thread safety: pure functions.
+// A cache that may evict any key is emptied. Another set loses its keys with an expiry, except for
+// jobs (sweep.lua). The command leaves a short-lived key with the term. Once a poll has seen that
+// key, an annotation of the StatefulSet records the term. Thread safety: pure functions.
 #pragma once
 
+#include <cstdint>
 #include <vector>
 
-#include "plan/cache/sets.h"
+#include "plan/tier.h"
 
 namespace plan {
+
+struct CacheSet;
 
 // Returns no poll unless a flush is due.
 std::vector<PodRequest> flushPolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed);
 
-void flushAfterForcedFailover(const api::ScalableApp& app, const CacheSet& set,
-                              const Observed& observed, TierIntents& out);
+void flushForRegion(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
+                    TierIntents& out);
+
+// Whether every set has been flushed in that term or a later one. True without `cache`.
+bool redisIsFlushed(const api::ScalableApp& app, const Observed& observed, int64_t term);
 
 }  // namespace plan

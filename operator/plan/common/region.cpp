@@ -1,6 +1,16 @@
 #include "plan/common/region.h"
 
+#include <format>
+
 namespace plan {
+namespace {
+
+base::WallTime timeOr1970(std::string_view text) {
+    base::WallTime time;
+    return base::parseTime(text, time) ? time : base::WallTime();
+}
+
+}  // namespace
 
 bool writesHere(const api::ScalableApp& app) {
     return !app.geo || app.geo->regions.empty() ||
@@ -9,6 +19,31 @@ bool writesHere(const api::ScalableApp& app) {
 
 bool isDraining(const api::ScalableApp& app) {
     return app.remembered.region.drainingSince.has_value();
+}
+
+bool otherRegionLeads(const api::ScalableApp& app) {
+    const auto& summary = app.remembered.region.summary;
+    return app.geo && !writesHere(app) && base::viewAt(summary, "/primary") != app.geo->region &&
+           base::boolAt(summary, "/peerWrites") == true;
+}
+
+std::map<std::string, base::WallTime> jobsStoppedAt(const api::ScalableApp& app) {
+    std::map<std::string, base::WallTime> out;
+    const auto* times = base::at(app.remembered.region.summary, "/jobsStoppedAt");
+    if (times != nullptr && times->is_object()) {
+        for (const auto& item : times->items()) {
+            out[item.key()] = timeOr1970(base::viewAt(item.value(), ""));
+        }
+    }
+    return out;
+}
+
+base::WallTime cronJobCreation(const base::Json& cronJob) {
+    return timeOr1970(base::viewAt(cronJob, "/metadata/creationTimestamp"));
+}
+
+base::WallTime lastScheduleOf(const base::Json& cronJob) {
+    return timeOr1970(base::viewAt(cronJob, "/status/lastScheduleTime"));
 }
 
 bool hasShardsInTwoRegions(const api::ScalableApp& app) {
@@ -34,8 +69,13 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
 }
 
 std::string purgeOfRegions(const api::ScalableApp& app) {
-    const auto forced = app.remembered.region.forcedTerm;
-    return app.remembered.region.peerPurge + (forced == 0 ? "" : "/" + std::to_string(forced));
+    const auto& region = app.remembered.region;
+    // The edges are purged again after the flush, which may be too late for the requests' hold.
+    return region.peerPurge +
+           (region.forcedTerm == 0 ? "" : std::format("/{}", region.forcedTerm)) +
+           (region.takeoverTerm == 0
+                ? ""
+                : std::format("/{}/{}", region.takeoverTerm, region.flushedTerm));
 }
 
 }  // namespace plan

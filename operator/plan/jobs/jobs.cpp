@@ -11,6 +11,7 @@
 #include "plan/common/merge.h"
 #include "plan/common/names.h"
 #include "plan/common/patches.h"
+#include "plan/common/region.h"
 #include "plan/pod/pod_template.h"
 #include "plan/pod/program_pod.h"
 #include "plan/recreate/stop.h"
@@ -44,7 +45,7 @@ Json cronJobOf(const ScalableApp& app, const api::Job& job, Json pod) {
                    // One that goes on still is not joined by another.
                    {"concurrencyPolicy", "Forbid"},
                    // Without it, a CronJob that was kept from running for long never runs again.
-                   {"startingDeadlineSeconds", 600},
+                   {"startingDeadlineSeconds", kJobStartingDeadline.count()},
                    {"successfulJobsHistoryLimit", 1},
                    {"failedJobsHistoryLimit", 1},
                    {"jobTemplate",
@@ -79,9 +80,13 @@ std::vector<const Json*> droppedCronJobs(const ScalableApp& app, const Observed&
     return out;
 }
 
-// CronJobs that the spec no longer has, but whose deletion would kill a run.
+// CronJobs that the spec no longer has, but whose deletion would kill a run. Before a handover, all
+// of them stay, because the other region continues from their last runs.
 std::vector<const Json*> finishing(const ScalableApp& app, const Observed& observed) {
     auto out = droppedCronJobs(app, observed);
+    if (isDraining(app)) {
+        return out;
+    }
     std::erase_if(out, [&](const Json* child) {
         auto runs = runsOf(roleOf(*child), observed);
         return std::none_of(runs.begin(), runs.end(),
@@ -113,8 +118,28 @@ void suspendForMaintenance(const ScalableApp& app, const Json& cronJob, TierInte
                                    : Json{{"op", "remove"}, {"path", kMark}}}));
 }
 
+// Kubernetes starts the last run that was due after `status.lastScheduleTime`. So a run that was due
+// during a handover starts here, and one that the other region has started does not.
+void continueSchedule(const Json& present, base::WallTime stopped, Json& wanted, TierIntents& out) {
+    const auto gap = std::chrono::ceil<std::chrono::seconds>(cronJobCreation(present) - stopped);
+    wanted["spec"]["startingDeadlineSeconds"] = (kJobStartingDeadline + std::max(gap, 0s)).count();
+    if (lastScheduleOf(present) >= stopped) {
+        return;
+    }
+    auto patch = patchOf(present, {Json{{"op", "add"},
+                                        {"path", "/status/lastScheduleTime"},
+                                        {"value", base::formatTime(stopped)}}});
+    patch.subresource = "status";
+    out.patches.push_back(std::move(patch));
+    // A CronJob that has outlasted the other region's term would repeat that region's last run.
+    if (base::boolAt(present, "/spec/suspend") == true && cronJobCreation(present) < stopped) {
+        wanted["spec"]["suspend"] = true;
+    }
+}
+
 TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
     TierIntents out;
+    const auto stopped = jobsStoppedAt(app);
     for (const auto* cronJob : finishing(app, observed)) {
         out.objects.push_back(suspended(app, *cronJob));
     }
@@ -127,8 +152,8 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
                                  .settings = job.settings,
                                  .keepEndOfLog = true});
         // A refused job keeps the previous release's image, which Recreate must not start again.
-        if (const auto* present = findChild(observed, "CronJob", nameOf(app, job));
-            present != nullptr &&
+        const auto* present = findChild(observed, "CronJob", nameOf(app, job));
+        if (present != nullptr &&
             (pod || !app.web.recreates || base::boolAt(*present, "/spec/suspend") != true)) {
             suspendForMaintenance(app, *present, out);
         }
@@ -136,7 +161,11 @@ TierIntents jobsIntents(const ScalableApp& app, const Observed& observed) {
             refusePart(invalidPatch(pod.error().message, job.name), out);
             continue;
         }
-        out.objects.push_back(cronJobOf(app, job, std::move(*pod)));
+        Json wanted = cronJobOf(app, job, std::move(*pod));
+        if (present != nullptr && stopped.contains(job.name)) {
+            continueSchedule(*present, stopped.at(job.name), wanted, out);
+        }
+        out.objects.push_back(std::move(wanted));
     }
     return out;
 }
@@ -205,7 +234,9 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     out.summary = {{"scheduled", app.jobs.size()}, {"failing", failing}};
     if (auto removed = finishing(app, observed).size(); removed > 0) {
         out.summary["finishing"] = removed;
-        out.progress += ", " + std::to_string(removed) + " removed and finishing a run";
+        out.progress +=
+            ", " + std::to_string(removed) +
+            (isDraining(app) ? " suspended for the handover" : " removed and finishing a run");
     } else if (app.jobs.empty()) {
         out.requeueAfter = 100ms;  // the next plan drops the tier from the status
     }

@@ -52,7 +52,9 @@ class Regions : public TwoRegions {
 };
 
 TEST_F(Regions, OneFollowsAndTakesOverWithoutLosingAWrite) {
-    const auto* small = R"({"database":{"replicas":0,"backup":null}})";
+    const auto* small = R"({"database":{"replicas":0,"backup":null},
+        "cache":{"purpose":"CacheAndSession","highlyAvailable":false,"memoryMiB":64},
+        "jobs":[{"name":"rare","schedule":"0 0 29 2 *","command":["shop","migrate"]}]})";
     ASSERT_NO_FATAL_FAILURE(setUpBoth(small));
     EXPECT_TRUE(takesOrder(west_, "forwarded-to-east"));
     EXPECT_TRUE(hasOrders(west_, "1"));
@@ -65,6 +67,12 @@ TEST_F(Regions, OneFollowsAndTakesOverWithoutLosingAWrite) {
 
     const auto moved = verb(east_, {"switchover", "--to", "west", "-o", "json"}, &west_);
     ASSERT_TRUE(moved.ok() && base::parseJson(moved.out).ok()) << moved.err;
+    EXPECT_EQ(shown(west_, "{.status.geo.takeoverTerm} {.status.geo.flushedTerm}"), "2 2");
+    EXPECT_TRUE(eventually(60s, "west continues east's schedule", [&] {
+        const auto last = in(west_, {"get", "cronjob", "shop-job-rare", "-o",
+                                     "jsonpath={.status.lastScheduleTime}"});
+        return last.ok() && !last.out.empty();
+    }));
     EXPECT_TRUE(takesOrder(east_, "forwarded-to-west"));
     EXPECT_TRUE(hasOrders(east_, "2"));
     EXPECT_THAT(tryApply(base::dumpJson(manifest(east_, small))).err,

@@ -11,6 +11,7 @@
 #include "plan/cache/cluster.h"
 #include "plan/cache/fill.h"
 #include "plan/cache/fixture.h"
+#include "plan/cache/flush.h"
 #include "plan/cache/writes.h"
 #include "reconcile/ask.h"
 
@@ -175,6 +176,50 @@ TEST_F(CacheClients, AForcedFailoverOfRegionsEmptiesTheCacheOnce) {
     }
     members_->ask(0, {"del", "scalableapp:flushed-for-term"});
     EXPECT_EQ(keysAfterReconcile(), kKeys) << "the key may expire";
+}
+
+TEST_F(CacheClients, AChangeOfThePrimaryRegionEndsOldSessionsAndKeepsJobs) {
+    ASSERT_NO_FATAL_FAILURE(beginSingle());
+    for (const bool hasJobs : {false, true}) {
+        cache_tier_test::Cluster cluster(R"({"purpose":"Session","highlyAvailable":false})");
+        cluster.settle();
+        cluster.app.remembered.primaries["shop-sessions"] = "shop-sessions-0";
+        cluster.app.cache->sessionsMayHoldJobs = hasJobs;
+        auto& region = cluster.app.remembered.region;
+        if (hasJobs) {
+            region.takeoverTerm = 3;
+        } else {  // it has become the standby region
+            cluster.app.geo = {
+                .region = "west",
+                .regions = {{.name = "west", .database = "", .web = "", .continents = {}}}};
+            region.writable = false;
+            region.term = 2;
+            region.summary = {{"primary", "east"}, {"peerWrites", true}};
+        }
+        operatorSends(
+            "FLUSHALL\r\nEVAL \"for i = 1, 30000 do redis.call('SET', 'session:' .. i, 1, 'EX', "
+            "999) end\" 0\r\nRPUSH celery job\r\nSET bull:id 7\r\nHSET rq:job:1 a b\r\n"
+            "EXPIRE rq:job:1 999\r\nSET arq:job:1 a EX 999\r\nSELECT 3\r\nSET sess:1 a EX 999\r\n")
+            .value();
+        const auto set = plan::cacheSets(cluster.app).at(0);
+        int commands = 0;
+        for (bool recorded = false; !recorded && commands < 5;) {
+            const auto poll = plan::flushPolls(cluster.app, set, cluster.seen).at(0);
+            cluster.seen.answers[poll.id] = {200, operatorSends(poll.body).value().body};
+            plan::TierIntents intents;
+            plan::flushForRegion(cluster.app, set, cluster.seen, intents);
+            recorded = !intents.annotations.empty();
+            if (!recorded) {
+                ASSERT_EQ(operatorSends(intents.commands.at(0).body).value().body, "+OK\r\n");
+                ++commands;
+            }
+        }
+        EXPECT_EQ(commands, 2) << "no command blocks Redis for long";
+        EXPECT_EQ(members_->ask(0, {"exists", "celery", "bull:id", "arq:job:1"}), "3\n");
+        EXPECT_EQ(members_->ask(0, {"exists", "rq:job:1"}), hasJobs ? "1\n" : "0\n");
+        EXPECT_EQ(members_->keys(0), hasJobs ? 5 : 4) << "with the key of the term";
+        EXPECT_EQ(members_->ask(0, {"-n", "3", "dbsize"}), "0\n");
+    }
 }
 
 TEST_F(CacheClients, SessionsWarnWhileWritesStillSucceedAndAFullCacheDoesNot) {

@@ -4,8 +4,10 @@
 
 #include <set>
 
+#include "plan/common/region.h"
 #include "plan/database/members.h"
 #include "plan/database/regions/settings.h"
+#include "plan/loadbalancer/haproxy/regions.h"
 #include "plan/plan.h"
 #include "plan/release/migrated.h"
 #include "plan/tier.h"
@@ -46,10 +48,15 @@ class Regions : public testing::Test {
                             {{writes ? "leader" : "standby_leader", {.tags = base::dumpJson(tags)}},
                              {writes ? "sync_standby" : "replica"},
                              {"replica"}});
+            beforePlan();
             plan_ = plan::planApp(spec_, seen_);
             spec_.remember(plan_.status);
+            afterPlan();
         }
     }
+
+    virtual void beforePlan() {}
+    virtual void afterPlan() {}
 
     bool has(const std::string& kind, const std::string& name) const {
         return find(plan_, kind, name) != nullptr;
@@ -200,7 +207,7 @@ TEST_F(Regions, TheStatusAndTheMetricsKeepHowFarItWasBehind) {
                                      testing::Pair("scalableapp_region_term", 1)));
 }
 
-TEST_F(Regions, EdgesArePurgedWithTheOtherRegionAndAfterAForcedFailover) {
+TEST_F(Regions, EdgesArePurgedWithTheOtherRegionAndAfterAFailoverOrTakeover) {
     ask(R"({"region":"east"})", R"("cdn":{"paths":[{"match":"/*","ttlSeconds":60}]},)");
     std::set<std::string> epochs;
     for (const auto* news :
@@ -209,6 +216,180 @@ TEST_F(Regions, EdgesArePurgedWithTheOtherRegionAndAfterAForcedFailover) {
         epochs.insert(textAt(plan_.status, "/cdn/epoch"));
     }
     EXPECT_EQ(epochs.size(), 3U);
+    report(kLeading, R"({"takeover":2})");
+    EXPECT_FALSE(epochs.contains(textAt(plan_.status, "/cdn/epoch")));
+}
+
+TEST_F(Regions, ReadsAreForwardedIfTheyCanWriteToAStore) {
+    for (const std::string store :
+         {"", R"("cache":{},)", R"("queue":{"queues":[{"name":"a"}]},)"}) {
+        ask(R"({"region":"east"})", store);
+        EXPECT_EQ(plan::forwardingOf(spec_).value().readsCanWrite, !store.empty()) << store;
+        ask(R"({"region":"east"},"forward":"Writes")", store);
+        EXPECT_EQ(plan::forwardingOf(spec_).value().readsCanWrite, !store.empty()) << store;
+        ask(R"({"region":"east"},"forward":"ByMethod")", store);
+        EXPECT_FALSE(plan::forwardingOf(spec_).value().readsCanWrite) << store;
+    }
+}
+
+class RegionsWithRedis : public Regions {
+  protected:
+    void beforePlan() override {
+        for (const auto& [name, term] : flushed_) {
+            Json set = *find(seen_, "StatefulSet", "shop-pg");
+            set["metadata"] = {{"name", name},
+                               {"labels", {{"scalableapp.dev/tier", "cache"}}},
+                               {"annotations", {{"scalableapp.dev/flushed-for-term", term}}}};
+            std::erase_if(seen_.children, [&](const Json& child) {
+                return child["kind"] == "StatefulSet" && child["metadata"]["name"] == name;
+            });
+            seen_.children.push_back(std::move(set));
+        }
+    }
+
+    std::optional<int64_t> toldToMembers() const {
+        const auto settings = base::parseJson(textAt(settingsSent(plan_), "/scalableapp"));
+        return settings ? base::intAt(*settings, "/regions/flushed") : std::nullopt;
+    }
+
+    std::map<std::string, std::string> flushed_;  // by StatefulSet
+};
+
+TEST_F(RegionsWithRedis, TheMembersHoldRequestsUntilEverySetIsFlushed) {
+    ask(R"({"region":"west","term":2})",
+        R"("cache":{"purpose":"CacheAndSession","highlyAvailable":false},)");
+    const auto* takeover = R"({"takeover":2,"flushed":0})";
+    flushed_ = {{"shop-redis", "2"}, {"shop-sessions", "1"}};
+    report(kLeading, takeover);
+    EXPECT_EQ(toldToMembers(), 0);
+    flushed_["shop-sessions"] = "2";
+    report(kLeading, takeover);
+    EXPECT_EQ(toldToMembers(), 2);
+
+    flushed_ = {{"shop-redis", ""}, {"shop-sessions", ""}};
+    spec_.remember(Json::object());
+    report(kLeading, R"({"takeover":2,"flushed":2})");
+    EXPECT_EQ(spec_.remembered.region.flushedTerm, 2) << "with new sets and a lost status";
+}
+
+TEST_F(RegionsWithRedis, ACacheThatIsAddedLaterHoldsNoRequest) {
+    ask(R"({"region":"west","term":2})");
+    report(kLeading, R"({"takeover":2})");
+    EXPECT_EQ(toldToMembers(), std::nullopt);
+    ask(R"({"region":"west","term":2})", R"("cache":{},)");
+    report(kLeading, R"({"takeover":2})");
+    EXPECT_EQ(toldToMembers(), 2);
+}
+
+// Plays Kubernetes for the CronJob of a job that is due once.
+class RegionsWithAJob : public Regions {
+  protected:
+    static base::WallTime second(int64_t number) {
+        return base::WallTime(std::chrono::seconds(1'800'000'000 + number));
+    }
+
+    void beforePlan() override {
+        seen_.now = now_;
+        std::erase_if(seen_.children,
+                      [](const Json& child) { return child["metadata"]["name"] == "shop-job-j"; });
+        if (!cronJob_.is_null()) {
+            seen_.children.push_back(cronJob_);
+        }
+    }
+
+    void afterPlan() override {
+        const auto* wanted = find(plan_, "CronJob", "shop-job-j");
+        if (wanted == nullptr) {
+            cronJob_ = nullptr;
+            return;
+        }
+        if (cronJob_.is_null()) {
+            cronJob_ = *wanted;
+            cronJob_["metadata"].update(
+                {{"uid", "j"}, {"creationTimestamp", base::formatTime(now_)}});
+            cronJob_["status"] = Json::object();
+        }
+        cronJob_["spec"] = wanted->at("spec");
+        for (const auto& patch : plan_.patches) {
+            if (patch.kind == "CronJob" && patch.subresource == "status") {
+                cronJob_ = cronJob_.patch(patch.operations);
+            }
+        }
+        const auto since = cronJob_["status"].contains("lastScheduleTime")
+                               ? plan::lastScheduleOf(cronJob_)
+                               : plan::cronJobCreation(cronJob_);
+        const std::chrono::seconds deadline(cronJob_["spec"].value("startingDeadlineSeconds", 0));
+        if (!cronJob_["spec"].value("suspend", false) && since < due_ && due_ <= now_ &&
+            now_ <= due_ + deadline) {
+            cronJob_["status"]["lastScheduleTime"] = base::formatTime(due_);
+            ++runs_;
+        }
+    }
+
+    // The drain begins at second 0. Returns what the members would tell the other region.
+    Json drain(int64_t due) {
+        spec_ = {};
+        cronJob_ = nullptr;
+        due_ = second(due);
+        runs_ = 0;
+        ask(R"({"region":"west","term":2})");
+        for (const int64_t time : {-5000, -1}) {
+            now_ = second(time);
+            report(kLeading);
+        }
+        now_ = second(0);
+        ask(R"({"region":"east","term":3})");
+        report(kLeading);
+        const auto settings = plan::regionSettings(spec_, seen_);
+        EXPECT_TRUE(settings.drained);
+        return settings.jobs.value_or(std::map<std::string, int64_t>());
+    }
+
+    // The fixture becomes the other region, which begins to write at second `at`.
+    void takeOver(const Json& jobs, int64_t at) {
+        spec_ = {};
+        cronJob_ = nullptr;
+        ask(R"({"region":"east"})");
+        report(kFollowing);
+        for (const int64_t time : {at, at + 200, at + 400}) {
+            now_ = second(time);
+            report(kLeading, base::dumpJson({{"term", 3}, {"jobs", jobs}}));
+        }
+    }
+
+    base::WallTime now_;
+    base::WallTime due_;
+    Json cronJob_;
+    int runs_ = 0;
+};
+
+TEST_F(RegionsWithAJob, ARunThatIsDueAroundAHandoverStartsOnce) {
+    for (const auto& [due, takeover] :
+         {std::pair{-30, 60}, {10, 60}, {60, 60}, {100, 60}, {10, 3000}}) {
+        takeOver(drain(due), takeover);
+        EXPECT_EQ(runs_, 1) << "due at " << due << ", taken over at " << takeover;
+        EXPECT_FALSE(plan_.status["geo"].contains("jobsStoppedAt"));
+        EXPECT_EQ(cronJob_["spec"]["startingDeadlineSeconds"], 600);
+    }
+    drain(10);
+    takeOver(Json::object(), 60);
+    EXPECT_EQ(runs_, 0) << "a new CronJob alone does not make up for the run";
+}
+
+TEST_F(RegionsWithAJob, ACancelledHandoverLosesNoRun) {
+    drain(10);
+    now_ = second(30);
+    ask(R"({"region":"west","term":4})");
+    report(kLeading, R"({"term":4})");
+    EXPECT_EQ(runs_, 1);
+}
+
+TEST_F(RegionsWithAJob, ACronJobThatIsCreatedAgainRepeatsNoRun) {
+    const auto jobs = drain(10);
+    takeOver(jobs, 60);
+    cronJob_ = nullptr;
+    report(kLeading, base::dumpJson({{"term", 3}, {"jobs", jobs}}));
+    EXPECT_EQ(runs_, 1);
 }
 
 }  // namespace

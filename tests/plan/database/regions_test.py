@@ -5,9 +5,10 @@ import random
 import unittest
 from dataclasses import replace
 from typing import Any
+from unittest import mock
 
 from scalableapp.diverged_wal import OPEN_END
-from scalableapp.regions import lag, state
+from scalableapp.regions import lag, state, takeover
 from scalableapp.regions.decision import Step, decide, may_initialize, promotion_refusal
 from scalableapp.regions.state import Claim, Mode, Server, Wish
 from scalableapp.regions.view import Problem, View
@@ -112,6 +113,24 @@ class Handover(unittest.TestCase):
         east.ask_for(primary="east", term=3)
         self.assertEqual((settle(east, west), east.writes, west.mode), (["", ""], True, Mode.FOLLOWS))
 
+    def test_tells_the_new_primary_region_when_the_jobs_stopped(self) -> None:
+        east, west = pair()
+        east.ask_for(primary="west", term=2, jobs={"billing": 7})
+        settle(east, west)
+        self.assertEqual(west.claim and (west.claim.takeover, west.claim.jobs), (2, {"billing": 7}))
+        west.ask_for(primary="west", term=3)
+        settle(east, west)
+        self.assertEqual(west.claim and (west.claim.term, west.claim.takeover, west.claim.jobs), (3, 2, {}))
+
+    def test_one_that_is_taken_back_is_no_takeover_and_resumes_the_jobs(self) -> None:
+        east, west = pair()
+        east.ask_for(primary="west", term=2, jobs={"billing": 7})
+        east.step(west.server())
+        east.apply(SILENT)
+        east.ask_for(primary="east", term=3, jobs=None)
+        settle(east, west)
+        self.assertEqual(east.claim and (east.claim.term, east.claim.takeover, east.claim.jobs), (3, 0, {"billing": 7}))
+
     def test_no_order_of_events_loses_a_write_or_has_two_primaries(self) -> None:
         handovers = 0
         for seed in range(300):
@@ -193,6 +212,20 @@ class Failover(unittest.TestCase):
     def test_timelines_of_the_same_number_are_told_apart(self) -> None:
         self.assertTrue(state.reuses_timeline([(1, 5), (2, OPEN_END)], [(1, 4), (2, 9), (3, OPEN_END)]))
         self.assertFalse(state.reuses_timeline([(1, 4), (2, OPEN_END)], [(1, 4), (2, 9), (3, OPEN_END)]))
+
+
+class Flush(unittest.TestCase):
+    def test_requests_are_held_after_a_takeover_until_the_flush_or_the_deadline(self) -> None:
+        west, hold = forced_west()[1], takeover.FlushHold()
+
+        def holds(second: int, **wish: Any) -> bool:
+            with mock.patch("time.monotonic", return_value=second):
+                hold.follow(replace(west.wish, **wish), west.claim, west.mode)
+                return hold.holds()
+
+        self.assertEqual([holds(1), holds(1, flushed=0, cluster=1)], [False, False])
+        self.assertEqual([holds(1, flushed=0), holds(2, flushed=2)], [True, False])
+        self.assertEqual([holds(second, flushed=0) for second in (10, 29, 30, 99)], [True, True, False, False])
 
 
 class FirstStart(unittest.TestCase):

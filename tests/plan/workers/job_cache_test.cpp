@@ -232,6 +232,18 @@ std::vector<std::string> flushedAfterForcedFailover(const std::string& spec) {
     return out;
 }
 
+TEST(ForcedFailover, KnowsWhetherTheSessionStoreMayHoldJobs) {
+    for (const bool inRedis : {true, false}) {
+        const auto app = plan_test::app(
+            R"({"image":"shop:1"})",
+            std::string(R"({"cache":{"purpose":"CacheAndSession"},"queue":{"queues":[{"name":"a"}]},
+                            "workers":[{"name":"w")") +
+                (inRedis ? "" : R"(,"queue":"a")") + "}]}");
+        EXPECT_EQ(app.cache->sessionsMayHoldJobs, inRedis);
+        EXPECT_FALSE(app.cache->mayHoldJobs);
+    }
+}
+
 TEST(ForcedFailover, EmptiesTheCacheButNeverSessionsOrJobs) {
     const std::string lists = R"("workers":[{"name":"w","redis":{"lists":["jobs"]}}]})";
     for (const std::string& spec :

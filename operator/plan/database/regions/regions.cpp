@@ -4,11 +4,13 @@
 #include <algorithm>
 
 #include "plan/backup/repository.h"
+#include "plan/cache/flush.h"
 #include "plan/common/children.h"
 #include "plan/common/lost_status.h"
 #include "plan/common/names.h"
 #include "plan/common/requeue.h"
 #include "plan/database/observed.h"
+#include "plan/database/regions/jobs.h"
 #include "plan/database/regions/report.h"
 #include "plan/database/regions/settings.h"
 #include "plan/stateful/operation.h"
@@ -135,8 +137,9 @@ void announceChange(const ScalableApp& app, TierState& out) {
                                       (forced ? ", without a handover" : "")});
     }
     // The other tiers read the status that this plan writes.
-    for (const std::string field : {"writable", "drainingSince", "migrated", "peerPurge",
-                                    "peerReleases", "forcedTerm", "term"}) {
+    for (const std::string field :
+         {"writable", "drainingSince", "migrated", "peerPurge", "peerReleases", "peerWrites",
+          "forcedTerm", "takeoverTerm", "flushedTerm", "term"}) {
         const auto* last = base::at(app.remembered.region.summary, "/" + field);
         if (!base::sameJson(last == nullptr ? Json() : *last, out.summary.value(field, Json()))) {
             sooner(out.requeueAfter, 100ms);
@@ -152,6 +155,11 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     const auto tag = reported.value_or(contract::RegionTag{});
     TierState out;
     out.summary = regionSummaryOf(app, tags);
+    if (const auto takeover = base::intAt(out.summary, "/takeoverTerm");
+        takeover && redisIsFlushed(app, observed, *takeover)) {
+        out.summary["flushedTerm"] = *takeover;
+    }
+    followStoppedJobs(app, observed, tag.jobs, out);
     out.cause = causeIn(tag, out.summary);
     out.progress =
         reported ? progressOf(geo, tag, out.summary) : "waiting for the database's members";

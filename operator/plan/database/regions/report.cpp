@@ -164,6 +164,12 @@ Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
     text("peerReleases", tag.peerReleases);
     count("term", tag.term);
     count("forcedTerm", tag.forced);
+    count("takeoverTerm", tag.takeover);
+    // The members keep that record for a lost status. Without it, they had no Redis to wait for.
+    if (const auto flushed = tag.flushed ? tag.flushed : tag.takeover;
+        flushed > base::intAt(out, "/flushedTerm").value_or(0)) {
+        count("flushedTerm", flushed);
+    }
     if (out.value("term", 0) != app.remembered.region.term) {
         out.erase("clusters");
         out.erase("behindBytes");

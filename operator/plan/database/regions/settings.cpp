@@ -10,6 +10,7 @@
 #include "plan/database/bundle.h"
 #include "plan/database/busy.h"
 #include "plan/database/observed.h"
+#include "plan/database/regions/jobs.h"
 #include "plan/diff.h"
 #include "plan/queue/backlog.h"
 #include "plan/release/candidate.h"
@@ -160,6 +161,12 @@ void addRegionSettings(const SettingsInput& given, DynamicSettings& out) {
         auto regions = given.observed == nullptr ? firstRegionSettings(app)
                                                  : regionSettings(app, *given.observed);
         addLinks(given, regions);
+        if (given.observed != nullptr && app.cache) {
+            const auto& known = app.remembered.region;
+            regions.flushed =
+                std::max(given.before.regions.value_or(contract::Regions{}).flushed,
+                         known.term ? std::optional(known.flushedTerm) : std::nullopt);
+        }
         out.member.regions = std::move(regions);
     }
 }
@@ -179,6 +186,9 @@ contract::Regions regionSettings(const ScalableApp& app, const Observed& observe
     auto out = firstRegionSettings(app);
     if (drainDeadline(app) && undrained(app, observed).empty()) {
         out.drained = true;
+        if (auto times = jobStopTimes(app, observed); !times.empty()) {
+            out.jobs = std::move(times);
+        }
     }
     if (app.cdn && !app.cdn->purgeToken.empty()) {
         out.purge = intentHash({{"purge", app.cdn->purgeToken}}).substr(0, kPurgeDigits);
@@ -208,6 +218,9 @@ std::string undrained(const ScalableApp& app, const Observed& observed) {
     }
     if (const auto deadline = drainDeadline(app); deadline && observed.now >= *deadline) {
         return "";
+    }
+    if (const auto* cronJob = unsuspendedCronJob(observed)) {
+        return "the CronJob " + base::textAt(*cronJob, "/metadata/name") + " to be suspended";
     }
     for (const auto* run : jobsOf(observed, kJobsTier)) {
         if (isUnderWay(*run, observed)) {

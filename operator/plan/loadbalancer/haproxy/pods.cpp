@@ -149,7 +149,8 @@ std::string podsScript() {
                   {{"file", kPodsFile}, {"newSeconds", std::to_string(kNewSeconds)}}) +
            std::string(kLoadbalancerHaproxyOutliersLua) +
            std::string(kLoadbalancerHaproxyOverloadLua) + homeCheckScript() +
-           std::string(kLoadbalancerHaproxyWarmUpLua);
+           std::string(kLoadbalancerHaproxyWarmUpLua) +
+           std::string(kLoadbalancerHaproxyTakeoverLua);
 }
 
 }  // namespace plan

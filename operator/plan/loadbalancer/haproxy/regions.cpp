@@ -20,8 +20,10 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
         .region = app.geo->region,
         .peer = peer->web,
         .members = qualifiedHostOf(app, databaseName(app)) + ":" + std::to_string(kPatroniPort),
-        .all = app.geo->forwardsAll,
-        .canary = app.web.canary.has_value()};
+        .all = app.geo->forward == api::Forward::All,
+        .canary = app.web.canary.has_value(),
+        .readsCanWrite = app.geo->forward == api::Forward::Writes && (app.cache || app.queue),
+        .awaitsFlush = app.cache.has_value()};
 }
 
 base::Json regionKeyVariables(const api::ScalableApp& app) {
@@ -39,8 +41,11 @@ std::string forwardingRules(const Forwarding& forwarding, bool knowsVisitor) {
     const auto visitor = withoutComments(kLoadbalancerHaproxyForwardVisitorCfg);
     const auto canary = filled(withoutComments(kLoadbalancerHaproxyForwardCanaryCfg),
                                {{"files", kStaticFileEndings}});
-    return filled(withoutComments(kLoadbalancerHaproxyForwardCfg),
+    const auto stores = withoutComments(kLoadbalancerHaproxyForwardStoresCfg);
+    return std::string(forwarding.awaitsFlush ? kLoadbalancerHaproxyTakeoverCfg : "") +
+           filled(withoutComments(kLoadbalancerHaproxyForwardCfg),
                   {{"canary", forwarding.canary ? canary : ""},
+                   {"stores", forwarding.readsCanWrite ? stores : ""},
                    {"region", forwarding.region},
                    {"visitor", knowsVisitor ? visitor : ""},
                    {"readers", forwarding.all ? "region.writes" : "region.reads"}});
@@ -50,8 +55,12 @@ std::string forwardingBackends(const Forwarding& forwarding) {
     const bool tls = forwarding.peer.starts_with("https:");
     const auto address = forwarding.peer.substr(forwarding.peer.find("//") + 2);
     const auto host = address.substr(0, address.find(':'));
-    return filled((forwarding.canary ? withoutComments(kLoadbalancerHaproxyRegionsCanaryCfg) : "") +
-                      withoutComments(kLoadbalancerHaproxyRegionsCfg),
+    std::string backends;
+    backends += forwarding.canary ? kLoadbalancerHaproxyRegionsCanaryCfg : "";
+    backends += forwarding.readsCanWrite ? kLoadbalancerHaproxyRegionsStoresCfg : "";
+    backends += forwarding.awaitsFlush ? kLoadbalancerHaproxyRegionsTakeoverCfg : "";
+    backends += kLoadbalancerHaproxyRegionsCfg;
+    return filled(withoutComments(backends),
                   {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
                    {"members", forwarding.members},
                    {"peer", address != host ? address : host + (tls ? ":443" : ":80")},

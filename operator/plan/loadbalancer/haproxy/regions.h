@@ -20,6 +20,8 @@ struct Forwarding {
     std::string members;  // their address: "shop-pg.ns.svc.cluster.local:8008"
     bool all = false;     // also requests that only read
     bool canary = false;
+    bool readsCanWrite = false;  // to Redis or the queue: forwarded while the other region writes
+    bool awaitsFlush = false;    // of Redis, when this region takes over
 };
 
 // Empty without a second region, and while running members do not know of it yet.

@@ -1,0 +1,28 @@
+// Carries the schedule of `jobs` over a handover. The primary region suspends its CronJobs, and its
+// members tell the other region up to when each has run. The CronJobs there continue from that time.
+//
+//   if (!plan::unsuspendedCronJob(observed)) { settings.jobs = plan::jobStopTimes(app, observed); }
+//
+// Thread safety: pure functions.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "plan/tier.h"
+
+namespace plan {
+
+// Returns a CronJob that can still start a run, or null.
+const base::Json* unsuspendedCronJob(const Observed& observed);
+
+// By job: the time, in seconds since 1970, after which this region has started no run.
+std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed);
+
+// Keeps `status.geo.jobsStoppedAt` from the start of a term until the CronJobs have caught up.
+// `told` is what the members report.
+void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
+                       const std::map<std::string, int64_t>& told, TierState& out);
+
+}  // namespace plan
