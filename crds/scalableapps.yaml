@@ -2403,11 +2403,12 @@ spec:
                         x-kubernetes-list-map-keys:
                         - name
                   forward:
-                    description: Which requests a region that follows forwards to the primary region.
+                    description: Which requests a standby region forwards to the primary region.
                     type: string
                     enum:
                     - Writes
                     - All
+                    - ByMethod
                     default: Writes
               database:
                 description: PostgreSQL with replication and automatic failover.
@@ -3573,10 +3574,17 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 63
+                            uniqueWithinShard:
+                              description: "Names of the table's unique indexes and constraints that do not include the key, and may hold only within each shard."
+                              type: array
+                              maxItems: 32
+                              items:
+                                type: string
+                                maxLength: 63
                         x-kubernetes-list-map-keys:
                         - name
                       copiedTables:
-                        description: Tables that the split copies whole to every shard, in addition to the migration tables of common frameworks.
+                        description: "Tables that are written in the database `app` and replicated to every shard, where they are read-only."
                         type: array
                         maxItems: 64
                         items:
@@ -6866,6 +6874,8 @@ spec:
                     type: boolean
                   holdsData:
                     type: boolean
+                  checking:
+                    type: boolean
                   migrationWaits:
                     type: boolean
                   typeChanges:
@@ -6881,6 +6891,10 @@ spec:
                   heldFor:
                     type: string
                     maxLength: 63
+                  appPoolSize:
+                    type: integer
+                    format: int64
+                    minimum: 0
                   shards:
                     type: array
                     maxItems: 320
@@ -6946,6 +6960,10 @@ spec:
                         type: integer
                         format: int64
                         minimum: 0
+                  copiedTablesLagSeconds:
+                    type: integer
+                    format: int64
+                    minimum: 0
                   keptCopies:
                     type: array
                     maxItems: 8
@@ -6983,6 +7001,10 @@ spec:
                           maxLength: 63
                         ready:
                           type: boolean
+                        poolSize:
+                          type: integer
+                          format: int64
+                          minimum: 0
                         empty:
                           type: boolean
                         database:
@@ -7402,6 +7424,20 @@ spec:
                     type: integer
                     format: int64
                     minimum: 0
+                  takeoverTerm:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  flushedTerm:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  jobsStoppedAt:
+                    type: object
+                    maxProperties: 32
+                    additionalProperties:
+                      type: string
+                      maxLength: 64
                   writable:
                     type: boolean
                   peerWrites:

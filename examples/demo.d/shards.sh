@@ -44,7 +44,7 @@ shard() {
     title "$actTitle"
     inShop patch scalableapp shop --type merge --patch-file examples/demo.d/shards.yaml | sed 's/^/   /' || return
     await 600 "every pod routes by key" awaitsSplit shardsStatus || return
-    plugin shards split shop | sed 's/^/   /' || return
+    plugin shards split shop --yes | sed 's/^/   /' || return
     awaitPlacement
 }
 

@@ -5,5 +5,5 @@ spec:
       logicalShards: 6
       clusters: 2
       replicas: 0
-      tables: [{name: customers, key: id}, {name: orders, key: customer}, {name: outbox, key: customer}]
+      tables: [{name: customers, key: id}, {name: orders, key: customer, uniqueWithinShard: [orders_pkey]}, {name: outbox, key: customer}]
   migration: {command: [shop, migrate], guard: {}}

@@ -4,7 +4,7 @@
 #   kubectl --context east wait --for=condition=Ready scalableapp/shop --timeout=15m
 #   kubectl scalableapp region secret shop --context east | kubectl --context west apply -f -
 #   kubectl --context west apply -f WEST.yaml
-#   kubectl scalableapp shards split shop --context east
+#   kubectl scalableapp shards split shop --yes --context east
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
 metadata:
@@ -35,7 +35,7 @@ spec:
       clusters: 2
       tables:
         - {name: customers, key: id}
-        - {name: orders, key: customer}
+        - {name: orders, key: customer, uniqueWithinShard: [orders_pkey]}  # an order's key begins with its customer
         - {name: outbox, key: customer}
   migration:
     command: [shop, migrate]

@@ -9,7 +9,7 @@
 #   kubectl apply -f 11-sharding.yaml
 #   kubectl wait --for=condition=Ready scalableapp/shop --timeout=10m
 #   kubectl scalableapp shards check shop
-#   kubectl scalableapp shards split shop
+#   kubectl scalableapp shards split shop --yes
 #   kubectl scalableapp shards shop
 apiVersion: scalableapp.dev/v1alpha1
 kind: ScalableApp
@@ -58,7 +58,7 @@ spec:
       replicas: 1
       tables:
         - {name: customers, key: id}
-        - {name: orders, key: customer}
+        - {name: orders, key: customer, uniqueWithinShard: [orders_pkey]}  # an order's key begins with its customer
         - {name: outbox, key: customer}
   migration:
     command: [shop, migrate]

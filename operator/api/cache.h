@@ -38,6 +38,7 @@ struct Cache {
     // where its jobs are.
     bool holdsJobs = false;
     bool mayHoldJobs = false;
+    bool sessionsMayHoldJobs = false;  // as `mayHoldJobs`, for the session store
     bool operator==(const Cache&) const = default;
 };
 

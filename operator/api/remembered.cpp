@@ -106,6 +106,8 @@ RememberedRegion regionIn(const Json& status) {
             .migrated = textAt(*geo, "/migrated"),
             .peerPurge = textAt(*geo, "/peerPurge"),
             .peerReleases = textAt(*geo, "/peerReleases"),
+            .takeoverTerm = intAt(*geo, "/takeoverTerm").value_or(0),
+            .flushedTerm = intAt(*geo, "/flushedTerm").value_or(0),
             .summary = *geo};
 }
 

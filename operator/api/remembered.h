@@ -87,6 +87,8 @@ struct RememberedRegion {
     std::string migrated;  // the migration that has arrived with the data
     std::string peerPurge;
     std::string peerReleases;  // the verdicts of the other region's canary
+    int64_t takeoverTerm = 0;  // in which this region last became the primary
+    int64_t flushedTerm = 0;   // the last takeover after which Redis was emptied
     base::Json summary = base::Json::object();
 };
 

@@ -150,12 +150,11 @@ void readWorker(Fields& item, Worker& out) {
 
 // With a session store, the jobs are there.
 void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
-    if (cache.purpose != CachePurpose::Cache) {
-        return;
-    }
+    const bool isCache = cache.purpose == CachePurpose::Cache;
+    bool& mayHoldJobs = isCache ? cache.mayHoldJobs : cache.sessionsMayHoldJobs;
     for (const auto& worker : workers) {
-        cache.holdsJobs = cache.holdsJobs || !worker.redisLists.empty();
-        cache.mayHoldJobs = cache.mayHoldJobs || (worker.queue.empty() && !worker.http);
+        cache.holdsJobs = cache.holdsJobs || (isCache && !worker.redisLists.empty());
+        mayHoldJobs = mayHoldJobs || (worker.queue.empty() && !worker.http);
     }
 }
 

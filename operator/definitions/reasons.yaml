@@ -382,9 +382,13 @@ sections:
       VolumeAlmostFull: "A PVC of the database, the queue, the bucket or the backups is [80 % full](../operator/plan/README.md#what-can-run-out), or 95 % if it should have grown."
       UploadsNotSynced: "The bucket's pod is of release 0.8 and its file system cannot write synchronously, so a power failure may lose the latest uploads. Run `restart --pending`."
       BucketNotServed: "Browsers cannot reach the bucket, because there is a host but no load balancer, or `publicEndpoint` but no host."
+      ShardRuleBroken: "The shards' schema breaks a [rule of sharding](sharding.md). `kubectl scalableapp shards check NAME` lists each with its remedy."
       SchemasDiffer: "A column, an index or a constraint is not in every shard."
       RowsInWrongDatabase: "A sharded table has rows in `app`, or a shard has rows of another shard."
       UnshardedTableWritten: "A shard has rows in its copy of an unsharded table."
+      CopiedTablesBehind: "A shard has lacked changes of [shared tables](sharding.md#shared-tables) for a minute. The message has the cause."
+      CopiedTableDiffers: "A shard's copy of a table in `copiedTables` has rows of its own, so it is not replicated. Save those that you need, and run `shards overwrite`."
+      CopiedRowKept: "A shard keeps a row of `copiedTables` that `app` no longer has. Delete or change the shard's rows that refer to it."
       ShardNotChecked: "A shard could not be read or locked for its check, which is tried again."
   - title: Events
     text: "`kubectl describe scalableapp NAME` lists events. They have the reasons above, or one of these."

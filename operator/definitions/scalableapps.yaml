@@ -482,6 +482,7 @@ spec:
                     named: {description: "True once the poolers have had the name of every shard.", type: boolean}
                     bound: {description: "Whether new pods of the application get DATABASE_SHARD_URL.", type: boolean}
                     holdsData: {description: "True if data has left the database `app` or cluster 0, so that `sharding` cannot be removed.", type: boolean}
+                    checking: {description: "True until the shards' schema has been checked after a migration or a change of `sharding`.", type: boolean}
                     migrationWaits: {description: "True while the release's migration waits for the split to end.", type: boolean}
                     typeChanges:
                       description: "Moves that changed the OIDs of types, after which web pods and workers are rolled."
@@ -490,6 +491,7 @@ spec:
                         count: {<<: *count, description: "Rises with each such move."}
                         lastSeenAt: {description: "When it last rose.", type: string, maxLength: 64}
                     heldFor: {description: "The migration during which no shard moves.", type: string, maxLength: 63}
+                    appPoolSize: {<<: *count, description: "Connections of each pooler pod for the database `app`."}
                     shards:
                       description: "The shards by number, and then the databases that can move."
                       type: array
@@ -522,6 +524,7 @@ spec:
                         to: {<<: *pods, description: "Its new cluster."}
                         seconds: {<<: *count, description: "Duration of the move."}
                         pauseMilliseconds: {<<: *count, description: "How long its clients waited."}
+                    copiedTablesLagSeconds: {<<: *count, description: "How far the slowest shard's `copiedTables` are behind `app`, rounded down. It is 0 below 5 seconds."}
                     keptCopies:
                       description: "Old copies that stay until `kubectl scalableapp shards discard`."
                       type: array
@@ -548,6 +551,7 @@ spec:
                           number: {<<: *pods, description: "Its number."}
                           name: {description: "Name of its StatefulSet.", type: string, maxLength: 63}
                           ready: {description: "Whether it has all its members, and can take shards.", type: boolean}
+                          poolSize: {<<: *count, description: "Connections of each pooler pod for each of its shards."}
                           empty: {description: "True if it is beyond `sharding.clusters` and has no data, so that it is removed.", type: boolean}
                           database: *database
                           backup: *backup
@@ -575,6 +579,13 @@ spec:
                     primary: {description: "The primary region in force, which may be newer than that of the spec.", type: string, maxLength: 63}
                     term: {<<: *count, description: "The term in force."}
                     forcedTerm: {<<: *count, description: "The last term that began without a handover."}
+                    takeoverTerm: {<<: *count, description: "The term in which this region last became the primary."}
+                    flushedTerm: {<<: *count, description: "Equals `takeoverTerm` once the old entries of this region's Redis are gone."}
+                    jobsStoppedAt:
+                      description: "After a handover, by job: the time after which runs are started here. It goes once the CronJobs have caught up."
+                      type: object
+                      maxProperties: 32
+                      additionalProperties: {type: string, maxLength: 64}
                     writable: {description: "Whether this region takes writes, and so runs migrations, workers, jobs and backups.", type: boolean}
                     peerWrites: {description: "Whether the other region answers, and takes writes.", type: boolean}
                     behindBytes: {<<: *count, description: "WAL that the standby region lacked when both last answered. 0 while it catches up every 20 s; a power of two while it changes."}

@@ -100,6 +100,8 @@ class Import:
 class ShardedTable:
     name: str
     key: str
+    # Names of indexes. They decide no row's shard, so a split may go on after they change.
+    unique_within_shard: tuple[str, ...] | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -132,6 +134,9 @@ class Sharding:
     backups: bool
     connections: int  # of one pooler to one cluster
     two_regions: bool = False
+    pools: Mapping[str, int] | None = None  # of one pooler for each name, by the cluster's number
+    app_pool: int | None = None
+    migration_is_due: bool = False  # `tables` may be ahead of the schema
 
 
 @dataclass(frozen=True)
@@ -159,6 +164,8 @@ class Regions:
     cluster: int | None = None  # only with sharding
     siblings: Mapping[str, Sibling] | None = None  # by number
     releases: str = ""  # the canary's verdicts, for the other region
+    flushed: int | None = None  # the last takeover after which Redis was flushed, as a term; None: there is no Redis
+    jobs: Mapping[str, int] | None = None  # with `drained`: the time up to which this region has started each job's runs
 
 
 @dataclass(frozen=True)
@@ -358,6 +365,7 @@ class ShardsTag:
     problem: str | None = None
     move: RunningMove | None = None
     last: FinishedMove | None = None
+    shared_lag_seconds: int | None = None  # of the slowest shard's `copiedTables`
 
 
 @dataclass(frozen=True)
@@ -393,6 +401,9 @@ class RegionTag:
     no_data: bool | None = None
     peer_releases: str | None = None
     peer_major: int | None = None  # of the data that has replaced this region's there
+    takeover: int | None = None  # the term in which this region last became the primary
+    flushed: int | None = None  # as in the settings
+    jobs: Mapping[str, int] | None = None  # as in the settings of the region that handed over
 
 
 @dataclass(frozen=True)

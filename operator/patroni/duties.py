@@ -27,6 +27,7 @@ from .pooler import member as poolers
 from .shards import coordinator, follower, load
 from .shards import member as shard_member
 from .shards.poolers import ask_all
+from .shards.shared.replicator import Replicator
 from .upgrade import kept
 
 CERTIFICATES_EVERY_SECONDS = 10
@@ -95,6 +96,7 @@ class Duties:
         self._shard_member = shard_member.Member(data)
         self._shard_load = load.Load()
         self._follower = follower.Follower()
+        self._shared_tables = Replicator()
         self._guard = Guard(os.path.dirname(data))
         self._masking = Masking()
         self._age = age.Watch(data)
@@ -118,7 +120,7 @@ class Duties:
         return "InvalidCertificate" if self._certificates.users_is_invalid else "On"
 
     def tags(self) -> list[contract.Tags]:
-        mover = self._coordinator.tag if self._coordinator else None
+        mover = self._shared_tables.report(self._coordinator.tag) if self._coordinator else None
         archive = self._archive and dataclasses.replace(self._archive, refuses_writes_since=self.write_stop.since())
         # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
         own = contract.Tags(tls=self._tls, archive=archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
@@ -198,6 +200,10 @@ class Duties:
         self._follower.follow(settings.sharding if server.state == "running" and server.role == "standby_leader" else None, find_poolers)
         self._coordinator = self._coordinator or coordinator.Coordinator(lambda: sharding_of(ha), find_poolers)
         self._coordinator.follow()
+
+    def share_tables(self, ha: Any, _: contract.MemberSettings) -> None:
+        if self._coordinator:
+            self._shared_tables.follow(sharding_of(ha), self._coordinator.tag)
 
     def hold_poolers(self, ha: Any, forced_term: int) -> None:
         """A pooler that misses this finds the term by itself, a second later."""
@@ -300,7 +306,7 @@ class Duties:
                             self.check_parameters), (self.shut_out_removed_roles, self.follow_held_jobs, self.find_rotation),
                            (self.ensure_objects, self.measure_shards), (self.follow_import, self.finish_upgrade), (self.move_shards,),
                            (self.keep_collation,), (self.guard_migration, self.follow_mask), (self.watch_locks,),
-                           (self.watch_checksums, self.watch_age), (self.leftover.follow,)):
+                           (self.watch_checksums, self.watch_age), (self.leftover.follow,), (self.share_tables,)):
                 threading.Thread(target=self.repeat, args=(ha, *duties), name="duties", daemon=True).start()
 
         after_start(ha_class, start)

@@ -58,7 +58,7 @@ TAGS = {
             kept=(contract.KeptCopy(name="shard_1", cluster=2, why="public.orders differs"),), split=True, split_first=True,
             findings=(contract.Finding(reason="SchemasDiffer", message="shard_0 has orders.note text, and shard_1 does not"),),
             id="c41e8a07", routed=4, held="shop-migrate-1a2b3c", problem="no pooler answers yet",
-            move=contract.RunningMove(name="shard_2", to=1, step="Copying"),
+            move=contract.RunningMove(name="shard_2", to=1, step="Copying"), shared_lag_seconds=15,
             last=contract.FinishedMove(name="shard_1", cluster=1, seconds=14, pause_milliseconds=180))),
     "guard": dataclasses.replace(MEMBER, masking="Failed", mask_problem="the mask changed no row", guard=contract.GuardTag(
         login_unused=True, bypassed=True, recorder="5c1e9a04",
@@ -69,7 +69,8 @@ TAGS = {
     "region": dataclasses.replace(MEMBER, region=contract.RegionTag(
         state="Primary", writable=True, peer_writes=True, reason="RegionBehind", message="west has not caught up", in_sync=True,
         behind_bytes=4096, last_caught_up=1801387800, primary="east", term=3, forced=2, peer_purge="0f1e2d3c4b5a6978",
-        release="shop-migrate-1a2b3c", no_data=True, peer_releases="+0a1b2c3d4e+5f6a7b8c9d", peer_major=18)),
+        release="shop-migrate-1a2b3c", no_data=True, peer_releases="+0a1b2c3d4e+5f6a7b8c9d", peer_major=18,
+        takeover=3, flushed=1, jobs={"billing": 1801387700})),
 }
 
 

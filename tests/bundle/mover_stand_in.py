@@ -14,6 +14,7 @@ from typing import Any
 import psycopg2
 from scalableapp import contract
 from scalableapp.shards import coordinator, member
+from scalableapp.shards.shared import replicator
 
 
 def settings() -> dict[str, Any]:
@@ -40,9 +41,15 @@ def beside() -> None:
         with contextlib.suppress(psycopg2.OperationalError):
             own.follow(True, True)
         with open("tag.new", "w", encoding="utf-8") as file:
-            json.dump(contract.encode(mover.tag), file)
+            json.dump(contract.encode(shared.report(mover.tag)), file)
         os.replace("tag.new", "tag")
         time.sleep(0.1)
+
+
+def share_tables() -> None:
+    while True:
+        shared.follow(contract.parse(contract.Sharding, settings()["sharding"]), mover.tag)
+        time.sleep(0.3)
 
 
 logging.basicConfig(level=logging.INFO, format="%(asctime)s mover: %(message)s")
@@ -52,7 +59,9 @@ for skipped in settings().get("skip", ()):
 if settings().get("dieAfter"):
     replace(settings()["dieAfter"], dies=True)
 mover = coordinator.Coordinator(lambda: contract.parse(contract.Sharding, settings()["sharding"]), lambda: settings()["poolers"])
+shared, replicator.WARN_SECONDS = replicator.Replicator(), settings().get("warnSeconds", replicator.WARN_SECONDS)
 threading.Thread(target=beside, daemon=True).start()
+threading.Thread(target=share_tables, daemon=True).start()
 while True:
     mover.follow()
     time.sleep(0.3)

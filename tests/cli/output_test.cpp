@@ -259,6 +259,7 @@ TEST_F(EveryVerb, PrintsOneJsonDocument) {
                                           "shards check",
                                           "shards split",
                                           "shards discard",
+                                          "shards overwrite",
                                           "sql"};
     for (const auto& verb : allVerbs()) {
         if (elsewhere.contains(verb)) {

@@ -125,6 +125,17 @@ TEST_F(ReleaseVerbs, ARollbackWarnsOfWhatVisitorsDoNotGet) {
     EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("warning: InMaintenance"));
 }
 
+TEST_F(ReleaseVerbs, AReleaseWaitsForTheCheckOfTheShardsAndRepeatsABrokenRule) {
+    shop_["status"]["warnings"] = Json::array(
+        {{{"tier", "sharding"}, {"reason", "ShardRuleBroken"}, {"message", "orders has no key"}}});
+    shop_["status"]["sharding"]["checking"] = true;
+    const auto done = run({"release", "rollback", "shop", "--timeout", "7"});
+    EXPECT_TRUE(done.ok()) << done.err;
+    EXPECT_THAT(done.out + done.err, AllOf(HasSubstr("waiting for the check of the shards' schema"),
+                                           HasSubstr("warning: sharding: orders has no key"),
+                                           HasSubstr("has not been checked yet")));
+}
+
 TEST_F(ReleaseVerbs, RollbackBehindABreakingMigrationNeedsForce) {
     shop_["status"]["web"]["releases"][1]["migration"] = "BreaksPrevious";
     EXPECT_THAT(run({"release", "rollback", "shop"}).err, HasSubstr("--force"));

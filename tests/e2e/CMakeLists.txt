@@ -125,6 +125,10 @@ add_test(NAME e2e.KeycloakExample.IsUpgradedCopiedAndRestored
          COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/examples/keycloak_test.py $<TARGET_FILE:kubectl-scalableapp>)
 set_tests_properties(e2e.KeycloakExample.IsUpgradedCopiedAndRestored PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL TRUE)
 
+add_test(NAME e2e.SaasExample.GrowsOntoShardsAndIntoASecondRegion
+         COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/examples/saas_test.py $<TARGET_FILE:kubectl-scalableapp>)
+set_tests_properties(e2e.SaasExample.GrowsOntoShardsAndIntoASecondRegion PROPERTIES LABELS e2e SKIP_RETURN_CODE 77 TIMEOUT 3600 RUN_SERIAL TRUE)
+
 # Together these seeds switch every feature, and 160 changes `cdn` during maintenance.
 foreach(seed 10 27 160)
   add_test(NAME e2e.EditWalk.Seed${seed} COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/walk/walk_test.py $<TARGET_FILE:kubectl-scalableapp> ${seed})

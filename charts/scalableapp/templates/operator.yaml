@@ -164,6 +164,9 @@ spec:
 - apiGroups: [batch]
   resources: [jobs, cronjobs]  # migrations, and jobs on a schedule
   verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [batch]
+  resources: [cronjobs/status]  # a schedule continues after a handover of regions
+  verbs: [patch]
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [get, list, watch, create, patch, delete]

@@ -78,11 +78,22 @@ void declareShards(CLI::App& app, CommandLine& line) {
         addOutput(*command, line.globals);
         return std::pair{command, flags};
     };
-    declare(*group, "check", "list what the schema has to change before the split",
-            shardsCheckCommand);
-    declare(*group, "split", "start to move the rows of `sharding.tables` to the shards",
-            shardsSplitCommand);
+    auto [check, checkFlags] =
+        declare(*group, "check", "list what the schema and the statements have to change",
+                shardsCheckCommand);
+    check->add_flag("--forget-statements", checkFlags->forgetStatements,
+                    "count the statements listed so far only if they run again");
+    auto [split, splitFlags] =
+        declare(*group, "split", "start to move the rows of `sharding.tables` to the shards",
+                shardsSplitCommand);
+    split->add_flag("-y,--yes", splitFlags->yes, "confirm the split, which cannot be undone");
     declare(*group, "discard", "drop old copies that could not be compared", shardsDiscardCommand);
+    auto [overwrite, overwriteFlags] =
+        declare(*group, "overwrite", "replace the shards' rows of a copied table by those in `app`",
+                shardsOverwriteCommand);
+    overwrite->add_option("table", overwriteFlags->table, "one of `sharding.copiedTables`")
+        ->required()
+        ->type_name("TABLE");
     auto [sql, flags] = declare(app, "sql", "run a read-only query on every shard", sqlCommand);
     sql->add_option("query", flags->query, "one SELECT")->required()->type_name("QUERY");
     sql->add_flag("--all-shards")

@@ -129,6 +129,10 @@ class RolloutFollower {
                 awaitsConfig_ = true;
                 return std::nullopt;
             }
+            if (awaitsShardCheck(now)) {
+                show("waiting for the check of the shards' schema");
+                return std::nullopt;
+            }
             reportRollout(app_, before_, now, !goal_.image.empty());
             return kOk;
         }
@@ -139,6 +143,20 @@ class RolloutFollower {
         return unfinished ? judgePods(now, *unfinished)
                           : judgeCause(now, {.message = "waiting for the operator to restart pods"},
                                        false);
+    }
+
+    // The release serves already, so this wait ends before --timeout would fail the command.
+    bool awaitsShardCheck(const Json& now) {
+        constexpr std::chrono::seconds kLongestWait{60};
+        constexpr std::chrono::seconds kReserve{5};
+        if (base::boolAt(now, "/status/sharding/checking") != true) {
+            return false;
+        }
+        if (shardCheckEnds_ == std::chrono::seconds::max()) {
+            shardCheckEnds_ = std::min(waited() + kLongestWait,
+                                       std::chrono::seconds(goal_.timeoutSeconds) - kReserve);
+        }
+        return waited() < shardCheckEnds_;
     }
 
     std::optional<int> judgeHeldRelease(const Json& now) {
@@ -405,6 +423,7 @@ class RolloutFollower {
     bool migrationRan_ = false;
     std::map<std::string, base::WallTime> printed_;
     std::map<std::string, int64_t> restarts_;
+    std::chrono::seconds shardCheckEnds_ = std::chrono::seconds::max();
 };
 
 }  // namespace

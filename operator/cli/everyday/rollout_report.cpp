@@ -49,10 +49,16 @@ std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
             return base::viewAt(one, "/tier") == base::viewAt(warning, "/tier") &&
                    base::viewAt(one, "/reason") == base::viewAt(warning, "/reason");
         };
-        if (base::viewAt(warning, "/reason") == "PartiallyEnforced" ||
-            std::ranges::none_of(known, isSame)) {
+        const auto reason = base::viewAt(warning, "/reason");
+        if (reason == "PartiallyEnforced" || reason == "ShardRuleBroken" ||
+            reason == "ShardNotChecked" || std::ranges::none_of(known, isSame)) {
             out.push_back(textAt(warning, "/tier") + ": " + textAt(warning, "/message"));
         }
+    }
+    if (base::boolAt(now, "/status/sharding/checking") == true) {
+        out.push_back(
+            "the shards' schema has not been checked yet: run kubectl scalableapp shards check " +
+            textAt(now, "/metadata/name") + " -n " + textAt(now, "/metadata/namespace"));
     }
     return out;
 }

@@ -10,7 +10,7 @@ import psycopg2
 
 from .. import contract
 from ..mover import Problem, Unfit, schema, some, source
-from . import failover, keys, number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
+from . import empty, failover, keys, number_of, poolers, records, repair, setup, shard_name, split, transfer, upkeep
 from .clusters import Clusters
 from .records import Record
 
@@ -88,6 +88,8 @@ class Coordinator:
         clusters.refresh(settings.hosts)
         if 0 in clusters.unreachable:
             raise Problem("cluster 0: " + clusters.unreachable[0])
+        for cluster in clusters.reachable.values():
+            empty.note_migration(cluster, may_run=bool(settings.hold))
         if setup.name_shards(clusters, settings):
             return True
         self._routing = setup.publish_routing(clusters, settings, failover.repaired_term(clusters, settings))

@@ -87,6 +87,8 @@ def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_te
     routing = {"logicalShards": settings.logical_shards, "hosts": contract.encode(settings.hosts), "connections": settings.connections,
                "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
                                                               "AND rolname = ANY(%s::name[])", owners))}
+    if settings.pools is not None:
+        routing |= {"pools": dict(settings.pools), "appPool": settings.app_pool}
     if repaired_term is not None:
         routing[records.REPAIRED] = repaired_term
     routing["id"] = hashlib.sha256(json.dumps(routing, sort_keys=True).encode()).hexdigest()[:16]

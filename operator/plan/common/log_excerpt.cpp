@@ -129,11 +129,11 @@ bool namesError(std::string_view name) {
 // Whether the value of a structured log's field is a level, a time or an SQLSTATE, and so no secret.
 bool isPlainLogField(std::string_view name, std::string_view after) {
     static const std::regex kField(
-        R"(level["']?[=:] ?"?(trace|debug|info|warn|warning|error|fatal|panic)"?([ ,}].*)?|)"
+        R"re(level["']?[=:] ?"?(trace|debug|info|warn|warning|error|fatal|panic)"?([ ,}].*)?|)re"
         R"(time["']?[=:] ?"?\d{4}-\d\d-\d\dt[\d:.z+-]+"?([ ,}].*)?|sqlstate=\w{5}( .*)?)");
-constexpr size_t kLongestField = 64;  // std::regex recurses for each character
-return std::regex_match(base::lowerCase(std::string(name).append(after.substr(0, kLongestField))),
-                        kField);
+    constexpr size_t kLongestField = 64;  // std::regex recurses for each character
+    return std::regex_match(
+        base::lowerCase(std::string(name).append(after.substr(0, kLongestField))), kField);
 }
 
 // Whether the name is the first key of a printed map, or its value is a quoted string.

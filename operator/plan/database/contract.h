@@ -160,10 +160,12 @@ struct Objects {
 struct ShardedTable {
     std::string name = {};
     std::string column = {};
+    std::optional<std::vector<std::string>> uniqueWithinShard = {};
 
     static void keys(auto& self, auto& key) {
         key("name", self.name);
         key("key", self.column);
+        key("uniqueWithinShard", self.uniqueWithinShard);
     }
 };
 
@@ -202,6 +204,10 @@ struct Sharding {
     std::optional<std::string> id = {};
     std::optional<bool> createdSharded = {};
     std::optional<bool> twoRegions = {};
+    // Connections of each pooler: for each name on a cluster, and for `app`.
+    std::optional<std::map<int64_t, int64_t>> pools = {};
+    std::optional<int64_t> appPool = {};
+    std::optional<bool> migrationIsDue = {};  // `tables` may be ahead of the schema
 
     static void keys(auto& self, auto& key) {
         key("logicalShards", self.logicalShards);
@@ -218,6 +224,9 @@ struct Sharding {
         key("id", self.id);
         key("createdSharded", self.createdSharded);
         key("twoRegions", self.twoRegions);
+        key("pools", self.pools);
+        key("appPool", self.appPool);
+        key("migrationIsDue", self.migrationIsDue);
     }
 };
 
@@ -250,6 +259,10 @@ struct Regions {
     std::optional<int64_t> cluster = {};  // only with sharding
     std::optional<std::map<int64_t, Sibling>> siblings = {};
     std::optional<std::string> releases = {};
+    // The last takeover after which Redis was emptied, as a term. Empty: there is no Redis.
+    std::optional<int64_t> flushed = {};
+    // For a handover: the time up to which this region has started each job's runs.
+    std::optional<std::map<std::string, int64_t>> jobs = {};
 
     static void keys(auto& self, auto& key) {
         key("name", self.name);
@@ -267,6 +280,8 @@ struct Regions {
         key("cluster", self.cluster);
         key("siblings", self.siblings);
         key("releases", self.releases);
+        key("flushed", self.flushed);
+        key("jobs", self.jobs);
     }
 };
 
@@ -607,9 +622,11 @@ struct ShardsTag {
     std::optional<LastMove> last = {};
     std::vector<KeptCopy> kept = {};
     std::vector<Finding> findings = {};
+    std::optional<int64_t> sharedLagSeconds = {};  // of the slowest shard's `copiedTables`
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
+        key("sharedLagSeconds", self.sharedLagSeconds);
         key("held", self.held);
         key("shards", self.shards);
         key("epochs", self.epochs);
@@ -656,6 +673,9 @@ struct RegionTag {
     bool noData = false;
     std::optional<std::string> peerReleases = {};
     std::optional<int64_t> peerMajor = {};  // of the data that has replaced this region's there
+    std::optional<int64_t> takeover = {};   // the term in which this region last became the primary
+    std::optional<int64_t> flushed = {};    // as in the settings
+    std::map<std::string, int64_t> jobs = {};  // as in the settings of the region that handed over
 
     static void keys(auto& self, auto& key) {
         key("state", self.state);
@@ -674,6 +694,9 @@ struct RegionTag {
         key("noData", self.noData);
         key("peerReleases", self.peerReleases);
         key("peerMajor", self.peerMajor);
+        key("takeover", self.takeover);
+        key("flushed", self.flushed);
+        key("jobs", self.jobs);
     }
 };
 

@@ -90,7 +90,7 @@ class EveryStage : public TwoRegions {
     void split() const {
         ASSERT_EQ(sql(east_, kCustomersSchema), "");
         ASSERT_TRUE(in(east_, {"apply", "-f", "-"}, kCustomers).ok());
-        const auto done = pluginIn(east_, {"shards", "split", "shop"});
+        const auto done = pluginIn(east_, {"shards", "split", "shop", "--yes"});
         ASSERT_TRUE(done.ok()) << done.out << done.err;
     }
 
@@ -140,7 +140,8 @@ TEST_F(EveryStage, GoesThroughABadReleaseAMoveAHandoverAndAnUpgrade) {
     ASSERT_NO_FATAL_FAILURE(setUpBoth(R"({
         "web": {"autoscaling": null, "drainSeconds": 3}, "cache": {"highlyAvailable": false}, "queue": {"replicas": 1}, "monitoring": {"exporters": false},
         "database": {"replicas": 0, "image": "postgres:15", "sharding": {"tables": [
-            {"name": "customers", "key": "id"}, {"name": "orders", "key": "customer"}, {"name": "outbox", "key": "customer"},
+            {"name": "customers", "key": "id"}, {"name": "orders", "key": "customer", "uniqueWithinShard": ["orders_pkey"]},
+            {"name": "outbox", "key": "customer"},
             {"name": "buyers", "key": "id"}, {"name": "purchases", "key": "buyer"}]}}})"));
     ASSERT_NO_FATAL_FAILURE(split());
     ASSERT_TRUE(shardsAreOn("0 0 1 1"));

@@ -58,8 +58,13 @@ class Sharding : public WithBucket<FaultTest> {
         apply(kCustomers);
         ASSERT_TRUE(moreAreAcknowledged());
         const auto webPod = base::textAt(readyPods("shop").at(0), "/metadata/name");
-        for (const char* verb : {"check", "split", "discard"}) {
-            const auto done = plugin({"shards", verb, "shop", "-o", "json"});
+        EXPECT_THAT(plugin({"shards", "split", "shop"}).err, HasSubstr("confirm with --yes"));
+        EXPECT_THAT(plugin({"psql", "shop", "--shard=3"}).err, HasSubstr("is still in"));
+        for (const auto& words : std::vector<std::vector<std::string>>{
+                 {"shards", "check", "shop", "-o", "json"},
+                 {"shards", "split", "shop", "--yes", "-o", "json"},
+                 {"shards", "discard", "shop", "-o", "json"}}) {
+            const auto done = plugin(words);
             ASSERT_TRUE(done.ok() && base::parseJson(done.out).ok()) << done.out << done.err;
         }
         EXPECT_TRUE(eventually(90s, "the web pod is replaced, because the enum has new type IDs",
@@ -182,6 +187,8 @@ TEST_F(Sharding, ASplitAndAThirdClusterCostNoWriteAndNoError) {
     ASSERT_TRUE(placedAs("Placed"));
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("2 to 3 clusters"));
     EXPECT_EQ(sql("--shard=3", "select current_database()"), "shard_3\n");
+    EXPECT_THAT(plugin({"psql", "shop", "--", "-c", "select count(*) from purchases"}).err,
+                HasSubstr("DATABASE_SHARD_URL"));
     std::cout << plugin({"shards", "shop"}).out;
 
     apply(shopWith("replicas: 0" + shards(2)));

@@ -110,7 +110,7 @@ TEST_F(Stages, FromTheEdgesToShardsFailNobody) {
     EXPECT_TRUE(kubectl({"wait", "chaosschedule/shop-daily", "--for=condition=Scheduled"}).ok());
     expectNobodyFailed("logs and a schedule");
     reach("11-sharding.yaml", "Sharded");
-    const auto split = plugin({"shards", "split", "shop"});
+    const auto split = plugin({"shards", "split", "shop", "--yes"});
     ASSERT_TRUE(split.ok()) << split.out << split.err;
     sells("order-in-the-split", "shop-worker-orders-");
     EXPECT_TRUE(eventually(240s, "the shards are placed",

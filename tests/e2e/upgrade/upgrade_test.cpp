@@ -357,7 +357,7 @@ TEST_F(PreviousReleaseWithShards, WaitsForTheTeamsWindowAndThenMovesAndRestoresT
                             "create table kept (id bigserial primary key, owner int not null); "
                             "insert into kept (owner) select generate_series(1, 1000)"),
               "");
-    ASSERT_TRUE(plugin({"shards", "split", "shop"}).ok());
+    ASSERT_TRUE(plugin({"shards", "split", "shop", "--yes"}).ok());
     ASSERT_TRUE(isPlaced("shop", "Placed"));
     ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
     const auto* servers = "scalableapp.dev/tier in (database,pooler,web)";

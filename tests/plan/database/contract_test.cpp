@@ -211,13 +211,15 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
         "databases": [{"name": "billing", "extensions": ["citext"]}],
         "roles": [{"name": "report", "access": "ReadOnly"}],
         "sharding": {"logicalShards": 2, "clusters": 2, "copiedTables": ["countries"],
-                     "tables": [{"name": "orders", "key": "customer_id"}]})");
+                     "tables": [{"name": "orders", "key": "customer_id", "uniqueWithinShard": ["orders_code_key"]}]})");
     written_["member-sharded"] = member();
     written_["member-further-cluster"] = member(1);
     written_["startup-volume"] = startup("shop-pg");
     written_["pooler-sharded"] = podSettings("Deployment/shop-pooler");
     written_["backup-volume"] = podSettings("StatefulSet/shop-backup");
     written_["rehearsal-volume"] = podSettings("CronJob/shop-rehearsal");
+    app_.migration.emplace();
+    written_["member-sharded-migrating"] = member();
     start(R"("sharding": {"logicalShards": 2, "clusters": 2}, "restore": {"from": {
         "encryptionSecretName": "phrase", "s3": {"bucket": "data", "path": "backups", "secretName": "keys"}}})");
     written_["startup-further-cluster"] = startup("shop-pg-s1");
@@ -233,6 +235,8 @@ TEST_F(ContractSettings, AreThoseOfTheFixturesAndHaveEveryKey) {
             {"name": "east", "database": "db.east.example:5432", "web": "https://east.example"},
             {"name": "west", "database": "db.west.example:5432", "web": "https://west.example"}]}})");
     objects_.erase(jobNamed("shop-migration"));
+    app_.cache.emplace();
+    app_.remembered.region.summary["jobsStoppedAt"] = {{"billing", "2027-01-01T00:00:00Z"}};
     written_["member-regions"] = member();
     start(R"("sharding": {"logicalShards": 2, "clusters": 2})",
           R"({"loadBalancer": {"algorithm": "RoundRobin"},

@@ -287,6 +287,30 @@ TEST_F(Sharded, AMigrationWaitsForASplitUnlessThatIsPausedOrNeedsIt) {
     EXPECT_EQ(told()["hold"], "") << "a failed migration does not hold up the split";
 }
 
+TEST_F(Sharded, TheSchemaCountsAsCheckedOnceTheMoverHasAnsweredAfterTheMigration) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":1,"tables":[{"name":"a","key":"id"}]})",
+        R"({"migration":{"command":["up"],"shards":"Once"}})");
+    mover_ = placedOn({0, 0});
+    EXPECT_TRUE(settle().status["sharding"].contains("checking"));
+    EXPECT_EQ(told()["migrationIsDue"], true);
+
+    mover_["id"] = told()["id"];
+    ASSERT_THAT(named("Job"), testing::SizeIs(1));
+    endJob(named("Job").front(), "Complete");
+    EXPECT_TRUE(settle().status["sharding"].contains("checking"));
+    EXPECT_FALSE(told().contains("migrationIsDue"));
+    mover_.erase("id");
+    EXPECT_FALSE(settle().status["sharding"].contains("checking"));
+}
+
+TEST_F(Sharded, TheStatusHasTheLagOfCopiedTables) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":1,"copiedTables":["plans"]})");
+    mover_ = placedOn({0, 0});
+    EXPECT_FALSE(base::intAt(settle().status, "/sharding/copiedTablesLagSeconds").has_value());
+    mover_["sharedLagSeconds"] = 15;
+    EXPECT_EQ(base::intAt(settle().status, "/sharding/copiedTablesLagSeconds"), 15);
+}
+
 TEST_F(Sharded, AMoveThatChangesTypesRollsTheApplicationOnce) {
     ask(R"("sharding":{"logicalShards":2,"clusters":1})");
     mover_ = placedOn({0, 0});

@@ -9,6 +9,6 @@ spec:
     sharding:
       logicalShards: 24
       clusters: 3
-      tables: [{name: sales.orders, key: customer_id}]
+      tables: [{name: sales.orders, key: customer_id, uniqueWithinShard: [orders_code_key]}]
       copiedTables: [countries]
       placement: [{shard: 7, cluster: 2, dedicated: true}, {shard: 8, cluster: 1}, {shard: 9, cluster: 1}]
