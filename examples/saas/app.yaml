@@ -11,6 +11,7 @@ spec:
     image: saas:1
     port: 8000
     health: {headers: [{name: Host, value: saas.example.com}]}
+    resources: {requests: {cpu: 250m, memory: 256Mi}}
   loadBalancer: {algorithm: LeastConnections}
   database:
     replicas: 1
@@ -20,6 +21,7 @@ spec:
     - name: celery
       command: [celery, -A, saas, worker, --concurrency=2, --loglevel=info]
       redis: {lists: [celery]}
+      resources: {requests: {cpu: 100m, memory: 256Mi}}
       scaling: {minReplicas: 1, maxReplicas: 5}
   jobs:
     - {name: bill, schedule: 0 3 * * *, command: [python, -m, saas, bill]}

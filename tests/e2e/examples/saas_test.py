@@ -66,13 +66,13 @@ def await_reasons(region: str = "east", **reasons: str) -> None:
 
 
 def manifest(release: int, clusters: int = 1) -> Any:
-    """The release's own manifest, with one pod of each kind."""
+    """The release's own manifest, with as few pods as possible."""
     with tempfile.TemporaryDirectory() as folder:
         file = str(saas_releases.unpack(release, folder) / "app.yaml")
         app = json.loads(kubectl("create", "--dry-run=client", "-o", "json", "-f", file, quiet=True))
     del app["metadata"]["namespace"]
     spec = app["spec"]
-    spec["web"]["replicas"] = spec["loadBalancer"]["replicas"] = 1
+    spec["web"]["replicas"] = 1
     spec["cache"]["highlyAvailable"] = False
     spec["workers"][0]["scaling"]["maxReplicas"] = 1
     spec["database"] |= {"replicas": 0, "storage": {"sizeGiB": 1}, "tls": {"required": True},
@@ -145,9 +145,8 @@ def check(customers: Customers) -> None:
     app["spec"]["web"]["image"] = "saas:1"
     for table in app["spec"]["database"]["sharding"]["tables"]:
         table.pop("uniqueWithinShard", None)
-    with customers.interrupted("restarting the only member for `sharding`"):
-        deploy(app)
-        await_reasons(ShardsPlaced="AwaitingSplit")
+    deploy(app)
+    await_reasons(ShardsPlaced="AwaitingSplit")
     customers.verify("the first release through the pooler")
     said = plugin("shards", "check", "saas", code=1)
     for finding in ("saas_ticket has no column organization_id", "saas_invoice_reference_key", "saas_organization_members"):
@@ -173,7 +172,7 @@ def split(customers: Customers) -> None:
                                      ("shard_1", "select count(*) from saas_organization_members", "DATABASE_URL"),
                                      ("shard_1", "update saas_plan set price = 0", "DATABASE_URL")):
         code = f"from django.db import connections; connections[{alias!r}].cursor().execute({statement!r})"
-        assert remedy in plugin("run", "saas", "--", "python", "-m", "saas", "shell", "-c", code, code=1)
+        assert "with " + remedy in plugin("run", "saas", "--", "python", "-m", "saas", "shell", "-c", code, code=1)
 
 
 def migrate(customers: Customers) -> None:
