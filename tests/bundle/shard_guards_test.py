@@ -206,6 +206,27 @@ class Sequences(SmallShardLab):
             self.must("app", remedy)
         self.assertEqual(self.request("check")["objections"], [])
 
+    def findings(self) -> str:
+        return "\n".join(one["message"] for one in self.await_idle(1, 0).get("findings", ()))
+
+    def test_an_upgrade_leaves_one_that_is_in_use(self) -> None:
+        self.name_shards("CREATE SEQUENCE numbers", "ALTER TABLE orders ADD number int")
+        warnings = self.request("check")["warnings"]
+        self.split(1, 0)
+        assert self.mover
+        self.end(self.mover)
+        self.mover = None
+        self.must("shard_1", "SELECT setval('numbers', 70)")  # as after a split by 0.8
+        self.start_mover()
+        findings = self.findings()
+        self.assertEqual(self.through_pooler("shard_1", "INSERT INTO orders (customer_id, token, number) "
+                                                        "VALUES (1, 'a', nextval('numbers')) RETURNING number"), "71")
+        self.assertIn("numbers gives the same values", findings)
+        self.assertIn("numbers belongs to no column", "\n".join(warnings))
+        self.must("shard_1", f"SELECT setval('numbers', {1 << 44} * 2)")
+        self.start_mover()
+        self.assertEqual(self.findings(), "")
+
 
 class Totals(FaultLab):
     def assert_totals(self, step: str, *clusters: int) -> None:

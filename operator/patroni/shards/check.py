@@ -175,6 +175,9 @@ def warnings(cursor: Any, wanted: contract.Tables) -> Iterator[str]:
         if sequence.is_key:
             yield (f"{sequence.table}.{sequence.column} is the key, so a shard cannot generate it: take new keys from its sequence in "
                    "`app`, and name them in the INSERT")
+    for name in sequences.loose(cursor, sharded):
+        yield (f"{name} belongs to no column, so each shard gives values above {sequences.RANGE}: make every column that stores them "
+               "bigint, or the inserts fail")
     by_number = [table.name for table in sharded if table.key_type in tables.INTEGERS]
     if by_number and (by_text := [table.name for table in sharded if table.key_type in TEXTS]):
         yield (f"the key 42 of {some(by_number)} and the key '42' of {some(by_text)} are in different shards: give the columns one "

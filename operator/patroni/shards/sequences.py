@@ -36,6 +36,10 @@ class Sequence:
     def has_ranges(self, count: int) -> bool:
         return self.is_bigint and not self.is_key and not self.is_interleaved(count) and self.step > 0 and self.end > RANGE * (count + 1)
 
+    def has_given_common_values(self, count: int) -> bool:
+        """For a shard's copy: it was used before it got its remainder or its range."""
+        return self.was_called and (self.step == 1 if self.is_interleaved(count) else self.has_ranges(count) and self.last < RANGE)
+
 
 def of_tables(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
     """Those that a column owns or has in its default."""
@@ -85,11 +89,19 @@ def in_shard(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
     return of_tables(cursor, tables) | loose(cursor, tables)
 
 
+def lacks_range(name: str) -> str:
+    """The objection to a loose sequence that an earlier release left without ranges."""
+    return (f"{name} gives the same values in several shards: make every column that stores them bigint, and run SELECT setval('{name}', "
+            f"{RANGE} * (N + 1)) in each shard N. If only `app` uses it, run ALTER SEQUENCE ... OWNED BY a column of an unsharded table")
+
+
 def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
     """An objection for each sequence whose values cannot be made distinct. cursor: in `app` or in a shard."""
     is_app = cursor.connection.info.dbname == APPLICATION
     for one in in_shard(cursor, tables).values():
         has_ranges = one.has_ranges(count)
+        if not (is_app or one.table) and one.has_given_common_values(count):
+            yield lacks_range(one.name)
         if one.is_key or one.is_interleaved(count) or (has_ranges and not (is_app and one.last >= RANGE)):
             continue
         if has_ranges:

@@ -34,7 +34,8 @@ def alter_sequences(cursor: Any, commands: list[str]) -> None:
 class Pass:
     """One look at `app` and at every shard that has left it."""
 
-    def __init__(self, clusters: Clusters, settings: contract.Sharding) -> None:
+    def __init__(self, clusters: Clusters, settings: contract.Sharding, spared: set[str] | None) -> None:
+        """spared: that of the last complete pass. None: there was none."""
         self._clusters, self._wanted, self._count = clusters, settings.tables, settings.logical_shards
         self._may_change = not settings.hold  # a migration may be halfway through its steps
         self._located = {number: record for name, record in records.locate(clusters.records).items()
@@ -44,6 +45,9 @@ class Pass:
         self._first: tuple[str, set[str]] | None = None  # a database and its outline
         self._in_app: dict[str, sequences.Sequence] = {}
         self._in_shards: dict[str, dict[int, sequences.Sequence]] = {}
+        self._spared_before = spared
+        # Loose sequences that were in use without a range when the mover began. Their values may go to a column that is too small for one.
+        self.spared: set[str] = set()
         self.findings: dict[str, str] = {}  # the first of each reason
 
     def run(self) -> None:
@@ -52,8 +56,12 @@ class Pass:
         self._visit(0, APPLICATION, self._look_at_app)
         for number, record in sorted(self._located.items()):
             self._visit(record.cluster, record.name, lambda cursor: self._look_at_shard(cursor, number))
+        self.spared = {name for name, copies in self._in_shards.items() if (self._spared_before is None or name in self._spared_before) and
+                       any(not one.table and one.has_given_common_values(self._count) for one in copies.values())}
         commands: dict[int, list[str]] = {}
         for name, copies in self._in_shards.items() if self._may_change and INCOMPLETE not in self.findings else ():
+            if name in self.spared:
+                continue
             for number, command in sequences.corrections(self._in_app.get(name), copies, self._count).items():
                 commands.setdefault(number, []).append(command)
         for number, of_shard in commands.items():
@@ -66,7 +74,8 @@ class Pass:
         first = self._located[min(self._located)]
         try:
             with self._clusters[first.cluster].connect(first.name) as shard, self._clusters[0].connect(APPLICATION) as app:
-                return check.after_split(shard, app, self._wanted, self._count)
+                return list(dict.fromkeys([*check.after_split(shard, app, self._wanted, self._count),
+                                           *map(sequences.lacks_range, sorted(self.spared))]))
         except (Problem, psycopg2.Error) as error:
             self.findings.setdefault(INCOMPLETE, f"the schema was not checked against the rules of sharding: {source.text_of(error)}")
             return None
@@ -130,6 +139,7 @@ class Upkeep:
     def __init__(self) -> None:
         self.findings: tuple[contract.Finding, ...] = ()
         self._broken: list[str] = []  # the newest first, because the status has room for one
+        self._spared: set[str] | None = None
         self._done_for = ""
         self._next = 0.0
 
@@ -140,8 +150,10 @@ class Upkeep:
         is_due, self._done_for = wanted not in ("", self._done_for) or time.monotonic() >= self._next, wanted
         if not is_due:
             return
-        started, one = time.monotonic(), Pass(clusters, settings)
+        started, one = time.monotonic(), Pass(clusters, settings, self._spared)
         one.run()
+        if not clusters.unreachable and INCOMPLETE not in one.findings:
+            self._spared = one.spared
         # Until its migration has run, a release's `tables` do not fit the schema. The last result stays meanwhile.
         if not (settings.hold or settings.migration_is_due) and (broken := one.broken_rules()) is not None:
             self._broken = [text for text in broken if text not in self._broken] + [text for text in self._broken if text in broken]
