@@ -227,6 +227,20 @@ class Sequences(SmallShardLab):
         self.start_mover()
         self.assertEqual(self.findings(), "")
 
+    def test_ids_that_a_migration_repeats_are_reported(self) -> None:
+        self.name_shards()
+        self.split(1, 0)
+        for migration, words in (("CREATE TABLE carts (id bigserial PRIMARY KEY, customer_id bigint NOT NULL); "
+                                  "INSERT INTO carts (customer_id) SELECT id FROM customers", "carts_id_seq has given the same values"),
+                                 ("UPDATE carts SET id = DEFAULT", "^$")):
+            self.ask(hold="a migration", tables=tables({**TABLES, "carts": "customer_id"}))
+            self.await_idle(1, 0)
+            for host, database in (("pg-s1", "shard_0"), ("pg", "shard_1"), ("pg", "app")):
+                self.assertEqual(self.through_pooler(database, migration, login=DIRECT["login"], host=host), "")
+            self.ask(hold="")
+            self.assertRegex(self.findings(), words)
+        self.assertEqual(len({row[0] for one in self.request("sql", "SELECT id FROM carts")["results"] for row in one["rows"]}), 600)
+
 
 class Totals(FaultLab):
     def assert_totals(self, step: str, *clusters: int) -> None:

@@ -48,6 +48,7 @@ class Pass:
         self._spared_before = spared
         # Loose sequences that were in use without a range when the mover began. Their values may go to a column that is too small for one.
         self.spared: set[str] = set()
+        self.repeated: list[str] = []  # the objections to IDs that several shards gave before this pass
         self.findings: dict[str, str] = {}  # the first of each reason
 
     def run(self) -> None:
@@ -62,6 +63,9 @@ class Pass:
         for name, copies in self._in_shards.items() if self._may_change and INCOMPLETE not in self.findings else ():
             if name in self.spared:
                 continue
+            if len(used := [one for one in copies.values() if one.has_given_common_values(self._count)]) > 1:
+                self.repeated.append(f"{name} has given the same values in {len(used)} shards, as when a migration fills a new table or "
+                                     "column: it now gives distinct ones, so let a further migration give those rows new values")
             for number, command in sequences.corrections(self._in_app.get(name), copies, self._count).items():
                 commands.setdefault(number, []).append(command)
         for number, of_shard in commands.items():
@@ -140,6 +144,7 @@ class Upkeep:
         self.findings: tuple[contract.Finding, ...] = ()
         self._broken: list[str] = []  # the newest first, because the status has room for one
         self._spared: set[str] | None = None
+        self._repeated: list[str] = []  # only one pass can see these, so they stay until the next migration or change of `tables`
         self._done_for = ""
         self._next = 0.0
 
@@ -147,19 +152,22 @@ class Upkeep:
         """At once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
         wanted = "" if settings.hold else repr([settings.tables, settings.migration_is_due,
                                                 any(record.is_in_app for record in clusters.records)])
-        is_due, self._done_for = wanted not in ("", self._done_for) or time.monotonic() >= self._next, wanted
-        if not is_due:
+        is_new, self._done_for = wanted not in ("", self._done_for), wanted
+        if is_new:
+            self._repeated = []
+        elif time.monotonic() < self._next:
             return
         started, one = time.monotonic(), Pass(clusters, settings, self._spared)
         one.run()
         if not clusters.unreachable and INCOMPLETE not in one.findings:
             self._spared = one.spared
+        self._repeated += [text for text in one.repeated if text not in self._repeated]
         # Until its migration has run, a release's `tables` do not fit the schema. The last result stays meanwhile.
         if not (settings.hold or settings.migration_is_due) and (broken := one.broken_rules()) is not None:
             self._broken = [text for text in broken if text not in self._broken] + [text for text in self._broken if text in broken]
-        if self._broken:
-            more = f"; `kubectl scalableapp shards check` lists {len(self._broken) - 1} more" if self._broken[1:] else ""
-            one.findings[BROKEN] = self._broken[0][:400 - len(more)] + more
+        if listed := [*self._repeated[:1], *self._broken]:
+            more = f"; `kubectl scalableapp shards check` lists {len(listed) - 1} more" if listed[1:] else ""
+            one.findings[BROKEN] = listed[0][:400 - len(more)] + more
         self.findings = tuple(contract.Finding(reason, message[:400]) for reason, message in sorted(one.findings.items()))
         pause = RETRY_SECONDS if INCOMPLETE in one.findings else EVERY_SECONDS
         self._next = time.monotonic() + max(pause, (time.monotonic() - started) / MOST_SHARE_OF_TIME)
