@@ -107,6 +107,8 @@ class EmptyTables(SmallShardLab):
         self.assertEqual(self.must("app", "DELETE FROM plans WHERE id = 2", "ANALYZE orders", "TABLE products"), "1")
         self.must("app", "CREATE INDEX by_token ON orders (token)", "REINDEX TABLE CONCURRENTLY orders", "VACUUM FULL orders",
                   "-- by hand\nALTER TABLE orders ALTER id TYPE numeric; ALTER TABLE orders ALTER id TYPE bigint", "DROP INDEX by_token")
+        self.must("app", "CREATE PROCEDURE nightly() LANGUAGE plpgsql AS 'BEGIN ANALYZE orders; REINDEX TABLE orders; END'",
+                  "CALL nightly()")
         self.assertEqual(self.must("shard_0", "TABLE schema_migrations"), "1")
         dump = self.first.run("pg_dump", "--exclude-table-data=orders", f"postgresql://{DIRECT['login']}@pg/app")
         self.assertEqual((dump.returncode, dump.stderr), (0, ""))
