@@ -71,7 +71,13 @@ class EmptyTables(SmallShardLab):
                   for value in self.must(database, f"SELECT nextval('{sequence}') FROM generate_series(1, 5)").split()]
         self.assertEqual(len(set(values)), 15, sequence)
 
+    def rehearse(self, query: str) -> str:
+        return str(self.first.evaluate("from scalableapp.backup import pgbackrest, recovery, rehearsal\nrecovery.SOCKETS = values[0]\n"
+                                       "try:\n    result = rehearsal.first_value(values[1])\n"
+                                       "except pgbackrest.Problem as problem:\n    result = str(problem)", self.first.folder, query))
+
     def assert_midway(self) -> None:
+        self.assertEqual(self.rehearse(TOTAL), "600")
         self.assertEqual(total_of(self.request("sql", TOTAL + ";")), [600, 180300])
         for query in ("SELECT count(*) FROM public.customers", "TABLE all_customers", "TABLE known_customers", "SELECT size()"):
             self.assertIn("could count rows twice", self.request("sql", query)["results"][1].get("error", ""), query)
@@ -100,6 +106,8 @@ class EmptyTables(SmallShardLab):
 
         self.assert_refused("app", "customers", IN_SHARDS)
         self.assert_refused("shard_0", "products", IN_APP)
+        self.assertIn(IN_SHARDS, self.rehearse(TOTAL))
+        self.assertEqual(self.rehearse("SELECT count(*) FROM products"), "1")
         self.assertIn(IN_SHARDS, self.through_pooler("app", "TABLE orders"))
         self.assertIn(IN_SHARDS, self.through_pooler("app", "TABLE orders", login="reports:of-reports", host="pg"))
         self.assertIn(IN_SHARDS, self.through_pooler("app", "DELETE FROM orders", **DIRECT))

@@ -13,12 +13,13 @@ from . import catalog, pgbackrest, recovery, restore, stores
 
 LONGEST_RESULT = 200
 MOST_FILES = 3
+WITH_GUARDS = "-c scalableapp.guards=client"  # a sharded table is empty in `app`, so a query of it proves nothing (shards/empty.py)
 
 
 def first_value(query: str) -> str:
     """As the application's role: the text comes from the spec, and must not have the superuser's rights."""
     try:
-        with contextlib.closing(recovery.connect("app", "app")) as connection:
+        with contextlib.closing(recovery.connect("app", "app", WITH_GUARDS)) as connection:
             cursor = connection.cursor()
             cursor.execute(query)
             row = cursor.fetchone() if cursor.description else None

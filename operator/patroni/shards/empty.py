@@ -16,13 +16,14 @@ from .sequences import literal
 TRIGGER = "scalableapp_empty"
 OLD_TRIGGER = "scalableapp_unsharded"  # of shards that 0.8 has split off. It refuses only the poolers' writes
 SETTING = "scalableapp.guards"  # `on` or `off` decides for a session, whatever its login is
+AS_CLIENT = "client"  # its value for a session that is to be refused whenever the poolers' clients are
 NO_MIGRATION = "no migration runs"  # a comment on the mover's role, which every database of a cluster can read
 # The queries with which PostgreSQL checks that no row refers to a key, and validates a foreign key.
 # The last are its ON DELETE actions, which the replication of a shared table repeats in each shard.
 OF_FOREIGN_KEYS = (r"SELECT 1 FROM .* x WHERE \$1.* FOR KEY SHARE OF x|SELECT fk\..* fk LEFT OUTER JOIN |"
                    r'(DELETE FROM|UPDATE) [^\n]*" (SET [^\n]* = (NULL|DEFAULT) )?WHERE \$1[^ ]* OPERATOR\(')
 # The bundle's logins have a hyphen. Migrations share the application's direct login with DATABASE_DIRECT_URL, so that login is exempt
-# while a migration may run, and on a member's own socket, which a rehearsal uses.
+# while a migration may run, and on a member's own socket.
 IS_EXEMPT = f"""strpos(session_user, '-') > 0 OR (SELECT rolsuper FROM pg_roles WHERE rolname = session_user)
         OR session_user IN ('{logins.OWNER}', '{logins.SECOND}') AND current_setting('application_name') <> 'pg_cron' AND
            (inet_client_addr() IS NULL OR
@@ -39,7 +40,8 @@ DECLARE
 BEGIN
     IF current_setting('{SETTING}', true) IS DISTINCT FROM 'on' THEN
         IF {{is_open}} THEN RETURN NULL; END IF;
-        IF current_setting('{SETTING}', true) = 'off' OR {IS_EXEMPT} THEN RETURN NULL; END IF;
+        IF current_setting('{SETTING}', true) = 'off' THEN RETURN NULL; END IF;
+        IF current_setting('{SETTING}', true) IS DISTINCT FROM '{AS_CLIENT}' AND ({IS_EXEMPT}) THEN RETURN NULL; END IF;
     END IF;
     GET DIAGNOSTICS callers = PG_CONTEXT;
     IF callers ~ {literal(OF_FOREIGN_KEYS)} THEN RETURN NULL; END IF;
