@@ -135,6 +135,25 @@ class Changes(SharedLab):
             "SELECT tgname FROM pg_trigger WHERE tgname = 'scalableapp_shared'", database="shard_0"))
 
 
+class Cascades(SharedLab):
+    def tokens(self) -> str:
+        return self.must("shard_0", "SELECT string_agg(concat(token, watcher), ' ' ORDER BY token) FROM orders")
+
+    def test_a_row_that_is_kept_keeps_all_rows_that_refer_to_it(self) -> None:
+        self.begin("ALTER TABLE customers ADD owner bigint REFERENCES users ON DELETE CASCADE")
+        self.await_calm()
+        self.must("shard_0", "UPDATE customers SET owner = 5 WHERE id = 2",
+                  "INSERT INTO orders (customer_id, token, seller, watcher, author) VALUES (2, 'sold', 3, NULL, NULL), "
+                  "(2, 'watched', NULL, 3, NULL), (2, 'written', NULL, NULL, 3), (2, 'other', NULL, NULL, 4)")
+        self.must("app", "DELETE FROM users WHERE id IN (3, 4, 5)")
+        self.await_warning("CopiedRowKept", "shard_0 keeps rows of users")
+        self.assertEqual(self.tokens(), "sold watched3 written")
+        self.must("shard_0", "DELETE FROM orders WHERE token = 'sold'")
+        self.await_answer("shard_0", "SELECT string_agg(concat(token, watcher), ' ') FROM orders", "watched")
+        self.must("shard_0", "DELETE FROM orders")
+        self.await_calm()
+
+
 class Faults(SharedLab):
     def test_a_commit_that_no_standby_has_is_neither_acknowledged_nor_replicated(self) -> None:
         self.begin()

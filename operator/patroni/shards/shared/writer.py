@@ -5,6 +5,7 @@ foreign keys are triggers too, so this module enforces those of the shard's own 
 import contextlib
 import dataclasses
 import json
+import random
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -18,6 +19,7 @@ from . import NAME, Key, Keys
 from .origin import Rows
 from .shapes import Shape, as_texts, quoted
 
+MOST_SINGLE_ATTEMPTS = 10  # after the actions of several deleted rows were refused. The next visit draws other rows
 COLUMNS = ("ARRAY(SELECT attname::text FROM unnest({1}) WITH ORDINALITY AS k (attnum, place) "
            "JOIN pg_attribute a ON attrelid = {0} AND a.attnum = k.attnum ORDER BY place)")
 REFERENCES = f"""
@@ -100,8 +102,7 @@ class Writer:
         return f"NOT EXISTS (SELECT FROM {self._new} AS s WHERE {equal(columns)})"
 
     def write(self) -> None:
-        for row in sql.rows(self._cursor, REFERENCES, [self._shape.table.oid, *self._shape.table.leaves]):
-            self._honor(Reference(*row))
+        self._honor([Reference(*row) for row in sql.rows(self._cursor, REFERENCES, [self._shape.table.oid, *self._shape.table.leaves])])
         while () not in self.left:
             scope = self._is_wanted
             if self.left:
@@ -114,25 +115,45 @@ class Writer:
                     raise
                 self.left |= blocked
 
-    def _honor(self, reference: Reference) -> None:
-        """Leaves the rows as they are whose change would break the foreign key. Their locks keep new references out."""
-        shape, cursor = self._shape, self._cursor
-        vanishing = (f"FROM {shape.rows} AS t WHERE {self._is_wanted} AND " +
-                     self._is_gone(reference.referred if set(reference.referred) <= set(self._columns) else shape.key))
-        if not sql.rows(cursor, f"SELECT {vanishing} FOR UPDATE OF t"):
-            return
+    def _vanishing(self, reference: Reference) -> str:
+        """Returns FROM and WHERE for the rows that lose the values to which the foreign key refers."""
+        columns = reference.referred if set(reference.referred) <= set(self._columns) else self._shape.key
+        return f"FROM {self._shape.rows} AS t WHERE {self._is_wanted} AND {self._is_gone(columns)}"
+
+    def _honor(self, references: list[Reference]) -> None:
+        """Leaves the rows as they are whose change would break a foreign key. Their locks keep new references out.
+
+        Like a DELETE, a row has all its ON DELETE actions or none: a key without an action also protects what the others would delete."""
+        references = [one for one in references if sql.rows(self._cursor, f"SELECT {self._vanishing(one)} FOR UPDATE OF t")]
+        acting = [one for one in references if one.action]
+        self._keep_referred([one for one in references if not one.action])
         # Only for a DELETE. A row that a comparison misses in `app` may have been lost in a failover, and takes no others with it.
-        if reference.action and shape.key and (deleted := [key for key, is_deleted in self._keys.items() if is_deleted]):
-            was_deleted = shape.has_key_in(self._parameter("deleted", deleted))
-            with contextlib.suppress(psycopg2.IntegrityError, errors.RaiseException), savepoint(cursor):
-                cursor.execute("SET LOCAL session_replication_role = origin; "
-                               f"{reference.action} WHERE ({quoted(reference.columns)}) IN (SELECT {quoted(reference.referred, 't.')} "
-                               f"{vanishing} AND {was_deleted} AND {self._is_gone(shape.key)}); "
-                               "SET CONSTRAINTS ALL IMMEDIATE; SET LOCAL session_replication_role = replica")
-        if kept := sql.rows(cursor, f"SELECT {as_texts(shape.key, 't.')} {vanishing} AND EXISTS (SELECT FROM {reference.table} AS c "
-                                    f"WHERE ({quoted(reference.columns, 'c.')}) = ({quoted(reference.referred, 't.')}))"):
-            self.left |= {tuple(key) for key, in kept}
-            self.kept_for = reference.table
+        deleted = [key for key, is_deleted in self._keys.items() if is_deleted and key not in self.left]
+        if acting and self._shape.key and deleted and not self._act(acting, deleted) and len(deleted) > 1:
+            for key in random.sample(deleted, min(len(deleted), MOST_SINGLE_ATTEMPTS)):
+                self._act(acting, [key])
+        self._keep_referred(acting)
+
+    def _act(self, references: list[Reference], deleted: list[Key]) -> bool:
+        """Returns False, and changes nothing, if a constraint or a trigger refuses one of the actions."""
+        shape = self._shape
+        scope = (f"{shape.has_key_in(self._parameter('deleted', deleted))} AND {self._is_gone(shape.key)} AND "
+                 f"NOT {shape.has_key_in(self._parameter('left', list(self.left)))}")
+        actions = "".join(f"{one.action} WHERE ({quoted(one.columns)}) IN (SELECT {quoted(one.referred, 't.')} {self._vanishing(one)} "
+                          f"AND {scope}); " for one in references)
+        with contextlib.suppress(psycopg2.IntegrityError, errors.RaiseException), savepoint(self._cursor):
+            self._cursor.execute(f"SET LOCAL session_replication_role = origin; {actions}"
+                                 "SET CONSTRAINTS ALL IMMEDIATE; SET LOCAL session_replication_role = replica")
+            return True
+        return False
+
+    def _keep_referred(self, references: list[Reference]) -> None:
+        for one in references:
+            kept = sql.rows(self._cursor, f"SELECT {as_texts(self._shape.key, 't.')} {self._vanishing(one)} AND EXISTS (SELECT FROM "
+                                          f"{one.table} AS c WHERE ({quoted(one.columns, 'c.')}) = ({quoted(one.referred, 't.')}))")
+            if kept:
+                self.left |= {tuple(key) for key, in kept}
+                self.kept_for = self.kept_for or one.table
 
     def _write(self, scope: str) -> None:
         """Updates rows in place if it can. Rows that trade unique values have to be deleted and inserted, and the table's lock then
