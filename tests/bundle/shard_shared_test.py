@@ -153,6 +153,26 @@ class Cascades(SharedLab):
         self.must("shard_0", "DELETE FROM orders")
         self.await_calm()
 
+    def test_a_migration_that_refills_a_table_deletes_no_row_of_a_shard(self) -> None:
+        self.begin("INSERT INTO products VALUES (2)")
+        self.share(*SHARED, "products")
+        self.await_calm()
+        self.must("shard_0", "INSERT INTO orders (customer_id, token, author) VALUES (2, 'ordered', NULL), (2, 'written', 3)")
+        steps = ("DELETE FROM products", "INSERT INTO products VALUES (1), (3)",
+                 "ALTER TABLE orders ADD product int DEFAULT 1 REFERENCES products ON DELETE CASCADE")
+        self.ask(hold="a migration")
+        self.await_idle(*self.places)
+        time.sleep(1)
+        for pod, name in self.databases():
+            for step in steps:
+                pod.sql(step, database=name, user="app")
+                time.sleep(2 if name == "app" else 0)
+        self.assertEqual(self.tokens(), "ordered written")
+        self.must("app", "DELETE FROM users WHERE id = 3")
+        self.ask(hold="")
+        self.await_calm()
+        self.assertEqual(self.tokens(), "ordered")
+
 
 class Faults(SharedLab):
     def test_a_commit_that_no_standby_has_is_neither_acknowledged_nor_replicated(self) -> None:

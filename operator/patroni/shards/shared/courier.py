@@ -202,12 +202,15 @@ class Courier:
         cursor.execute(shapes.SESSION + "; SET session_replication_role = replica")
         in_shard = {backlog.table: shape for backlog in due if (shape := self._shape_of(cursor, backlog, in_app))}
         due = [backlog for backlog in due if backlog.table in in_shard]
+        # The shards are migrated first, so they may have foreign keys that `app` lacked when its migration deleted a row.
+        may_cascade = not (self._was_held or self._common.is_held())
         written = []
         cursor.execute("BEGIN")
         for backlog in due:
             if in_shard[backlog.table].is_protected and (new := rows.get((backlog.shard, backlog.table))):
+                keys = backlog.keys if may_cascade else dict.fromkeys(backlog.keys, False)
                 with isolated(backlog), writer.savepoint(cursor):
-                    (one := writer.Writer(cursor, in_shard[backlog.table], backlog.keys, new)).write()
+                    (one := writer.Writer(cursor, in_shard[backlog.table], keys, new)).write()
                     written.append((backlog, one))
         cursor.execute("ROLLBACK" if self._is_stopped else "COMMIT")
         for backlog, one in written:
