@@ -190,6 +190,22 @@ class Faults(SharedLab):
         self.await_calm()
         sh("pg_ctl", "stop", "-t", "10", "-D", self.first.data, **self.first.options())  # a shutdown waits for the slot's client
 
+    def test_a_move_does_not_stand_in_for_the_synchronous_standby(self) -> None:
+        self.begin()
+        with self.slow_copy(1, 1):
+            self.first.sql("ALTER SYSTEM SET synchronous_standby_names = '*'", "SELECT pg_reload_conf()")
+            self.await_problem("cluster 0 has no synchronous standby")
+            eventually("the subscriber has left", lambda: not self.first.sql(
+                "SELECT slot_name FROM pg_replication_slots WHERE active AND NOT temporary"))
+            client = self.first.start("psql", "-h", self.first.folder, "-U", "app", "-d", "shard_1", "-qc",
+                                      "INSERT INTO orders (customer_id, token) VALUES (1, 'waited')")
+            with self.assertRaises(subprocess.TimeoutExpired):
+                client.wait(4)
+            self.first.sql("ALTER SYSTEM RESET synchronous_standby_names", "SELECT pg_reload_conf()")
+            self.assertEqual(client.wait(), 0)
+        self.await_idle(1, 1)
+        self.assertEqual(self.must("shard_1", "SELECT token FROM orders"), "waited")
+
     def test_a_cluster_that_is_down_keeps_no_wal_and_delays_no_other(self) -> None:
         self.begin()
         self.must("shard_0", "INSERT INTO orders (customer_id, token, author) VALUES (2, 'written', 3)")

@@ -21,6 +21,7 @@ SWITCH_SECONDS = 3  # from the pause to the commit; the poolers wait longer
 TARGET_SECONDS = 20  # for all of the target's answers before the commit
 MOST_ERRORS = 5
 LONGEST_RETRY_SECONDS = 30
+NO_STANDBY = "cluster {} has no synchronous standby: the move goes on when one is back"
 
 logger = logging.getLogger(__name__)
 
@@ -101,6 +102,8 @@ class Transfer:
         version = self._target.cursor.connection.server_version
         if self._origin.value("SHOW wal_level") != "logical":
             raise Problem(f"cluster {self._origin.number} has not restarted with wal_level=logical yet")
+        if self._origin_lacks_standby():
+            raise Problem(NO_STANDBY.format(self._origin.number))
         if old.cursor.connection.server_version // 10000 != version // 10000:
             raise Problem(f"clusters {self._origin.number} and {self._target.number} have different major versions of PostgreSQL")
         if self._split:
@@ -151,6 +154,19 @@ class Transfer:
         replication.subscribe(new.superuser, MOVE, old.database.as_replicator.conninfo(), new.database.owner,
                               "streaming = off, synchronous_commit = off")
 
+    def _origin_lacks_standby(self) -> bool:
+        """Patroni then lets any client of the replication acknowledge commits, and PostgreSQL takes a subscriber for one."""
+        return bool(self._origin.value("SHOW synchronous_standby_names") == "*")
+
+    def _await_standby_of_origin(self, new: End, step: str) -> None:
+        if not self._origin_lacks_standby():
+            return
+        new.superuser.execute(f"ALTER SUBSCRIPTION {MOVE} DISABLE")
+        while self._origin_lacks_standby():
+            self._supervisor.report(step, NO_STANDBY.format(self._origin.number))
+            time.sleep(0.5)
+        new.superuser.execute(f"ALTER SUBSCRIPTION {MOVE} ENABLE")
+
     def _progress(self, old: End, new: End) -> replication.Progress:
         progress = replication.progress_of(old.superuser, new.superuser, MOVE)
         if progress is None:
@@ -163,6 +179,7 @@ class Transfer:
     def _await_copy(self, old: End, new: End) -> None:
         started = time.monotonic()
         while (progress := self._progress(old, new)).copied < progress.tables:
+            self._await_standby_of_origin(new, "Copying")
             self._supervisor.report("Copying", "")
             time.sleep(min(0.2 + (time.monotonic() - started) / 20, 2))
         new.cursor.execute("SET client_min_messages = error; ANALYZE")
@@ -198,6 +215,7 @@ class Transfer:
     def _switch_when_possible(self, old: End, new: End, copy: Record) -> Record:
         wait, problem = 1, ""
         while True:
+            self._await_standby_of_origin(new, "CatchingUp")
             self._supervisor.report("CatchingUp", problem)
             self._progress(old, new)
             try:
@@ -211,6 +229,7 @@ class Transfer:
                     raise
                 problem = str(refusal)
             for _ in range(wait):
+                self._await_standby_of_origin(new, "CatchingUp")
                 self._supervisor.report("CatchingUp", problem)
                 time.sleep(1)
             wait = min(wait * 2, LONGEST_RETRY_SECONDS)
