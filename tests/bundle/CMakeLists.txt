@@ -90,6 +90,7 @@ endforeach()
 bundle_test(Shards.Shared.Seeds shard_shared CLASSES Histories ENVIRONMENT SEEDS=2-11)
 bundle_test(Shards.Shared.On15 shard_shared CLASSES Changes Histories ENVIRONMENT SEEDS=12-14 POSTGRESQL=15)
 bundle_test(Shards.Saas saas)
+bundle_test(Shards.Pools shards CLASSES Pools)
 bundle_test(Shards.Keys shard_keys CLASSES AfterARestore)
 bundle_test(Shards.Keys.Failover shard_keys CLASSES AfterAFailover
               ENVIRONMENT PLANNED=$<TARGET_FILE:planned-objects> API_SERVER=$<TARGET_FILE:test-apiserver>)

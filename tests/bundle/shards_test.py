@@ -126,6 +126,22 @@ class Refusals(ShardLab):
         self.assertEqual(self.through_pooler("shard_1", "SELECT 'A'::citext = 'a'"), "t")
 
 
+class Pools(ShardLab):
+    shards, cluster_count, pooler_count = 2, 1, 1
+
+    def await_app_pool(self, size: int) -> None:
+        code = 'from scalableapp.pooler import pgbouncer\nresult = {one["name"]: one["pool_size"] for one in pgbouncer.show("DATABASES")}'
+        eventually(f"the pool of app has {size} connections", lambda: self.poolers["pooler"].evaluate(code)["app"] == size, 40)
+
+    def test_pool_size_applies_again_when_sharding_is_removed(self) -> None:
+        self.start_mover(pools={"0": 2}, app_pool=3)
+        self.await_app_pool(3)
+        assert self.mover
+        self.end(self.mover)
+        self.first.evaluate("from scalableapp.shards import member\nmember.Member(values[0]).follow(False, True)", self.first.data)
+        self.await_app_pool(5)
+
+
 class FaultLab(ShardLab):
     shards = 2
 

@@ -8,7 +8,7 @@ from psycopg2 import errors
 
 from .. import logins, paths, sql
 from ..mover import access
-from . import MOVE
+from . import MOVE, records
 
 FREE_BYTES = "scalableapp-free-bytes"  # a file beside the server's socket, which the mover reads by SQL
 EVERY_SECONDS = 10
@@ -23,6 +23,13 @@ def set_login(wanted: bool) -> None:
             sql.set_password(cursor, logins.MOVER, logins.movers_password())
         if not wanted and found and found[0][0]:
             sql.run(cursor, "ALTER ROLE {} NOLOGIN PASSWORD NULL", logins.MOVER)
+
+
+def withdraw_pools() -> None:
+    """The routing outlasts `sharding`, and the poolers prefer its pools to their `poolSize`."""
+    with sql.superuser() as cursor:
+        if sql.rows(cursor, records.EXISTS)[0][0]:
+            cursor.execute("UPDATE public.scalableapp_sharding SET routing = routing - 'pools' - 'appPool' WHERE routing ? 'pools'")
 
 
 def drop_slots_of_former_primary() -> None:
@@ -53,6 +60,8 @@ class Member:
             report_free_space(self._data)
         if is_primary:
             set_login(is_sharded)
+            if not is_sharded:
+                withdraw_pools()
         elif is_sharded:
             drop_slots_of_former_primary()
         self._done_for, self._next = (is_sharded, is_primary), time.monotonic() + EVERY_SECONDS
