@@ -6,6 +6,9 @@ local keys_left = 25000  -- Redis answers nobody meanwhile, and Sentinel must no
 
 -- Job libraries use collections, but arq's jobs are strings. Celery's chords need their results, also with RabbitMQ as the broker.
 local function may_be_job(key)
+    if key:find("^spring:session:") then  -- hashes, unlike other frameworks' sessions
+        return false
+    end
     return key:find("^arq:") or key:find("^celery%-") or (has_jobs and redis.call("TYPE", key).ok ~= "string")
 end
 

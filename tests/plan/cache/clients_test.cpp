@@ -199,6 +199,7 @@ TEST_F(CacheClients, AChangeOfThePrimaryRegionEndsOldSessionsAndKeepsJobs) {
         operatorSends(
             "FLUSHALL\r\nEVAL \"for i = 1, 30000 do redis.call('SET', 'session:' .. i, 1, 'EX', "
             "999) end\" 0\r\nRPUSH celery job\r\nSET bull:id 7\r\nHSET rq:job:1 a b\r\n"
+            "HSET spring:session:sessions:1 a b\r\nEXPIRE spring:session:sessions:1 999\r\n"
             "EXPIRE rq:job:1 999\r\nSET arq:job:1 a EX 999\r\nSELECT 3\r\nSET sess:1 a EX 999\r\n")
             .value();
         const auto set = plan::cacheSets(cluster.app).at(0);
