@@ -125,6 +125,18 @@ TEST(LogExcerpt, MasksAKeyThatIsNamedLikeTheFieldOfALog) {
         ElementsAre("time=2027-01-08T20:42:09Z level=error msg=*** connection refused"));
 }
 
+TEST(LogExcerpt, MasksAnEntryOfAMapThatIsNamedLikeAnError) {
+    api::ScalableApp app;
+    app.envFrom.emplace_back().secret = "keys";
+    for (const char* line :
+         {"map[level:info msg:geheim]", "{level: info, error: geheim}", "map[SMTP_ERROR:geheim]",
+          "{ ERR_TEXT: 'geheim' }", "  onError: 'geheim',"}) {
+        EXPECT_THAT(plan::logExcerpt(app, line), ElementsAre(testing::EndsWith("***"))) << line;
+    }
+    EXPECT_THAT(plan::logExcerpt(app, "KeyError: 'DATABASE_URL'"),
+                ElementsAre("KeyError: 'DATABASE_URL'"));
+}
+
 TEST(LogExcerpt, MasksTheLinesOfAPemKey) {
     EXPECT_THAT(excerptOf("  abcdefgh1/ABCDEFGH2+abcdefgh3/ABCDEFGH4+abcdefgh5/ABCDEFGH6+abcd"),
                 ElementsAre("***"));

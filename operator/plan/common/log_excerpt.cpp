@@ -136,10 +136,13 @@ bool isPlainLogField(std::string_view name, std::string_view after) {
         base::lowerCase(std::string(name).append(after.substr(0, kLongestField))), kField);
 }
 
-// Whether the name is the first key of a printed map, or its value is a quoted string.
+bool followsStartOfMap(std::string_view before) {
+    return before.contains("map[") || before.contains('{');
+}
+
+// Whether the name is in a printed map, or its value is a quoted string.
 bool looksLikeMapEntry(std::string_view before, std::string_view after) {
-    return before.ends_with("map[") || before.ends_with('{') || before.ends_with("{ ") ||
-           after.starts_with(": '") || after.starts_with(": \"");
+    return followsStartOfMap(before) || after.starts_with(": '") || after.starts_with(": \"");
 }
 
 // Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
@@ -158,7 +161,10 @@ bool mayBeKey(std::string_view before, std::string_view name, std::string_view a
         before.ends_with("::") || after.starts_with("::") || after.starts_with("://");
     const bool isTimeOrAddress = std::ranges::any_of(name, isDigit) &&
                                  name.find_first_not_of("0123456789-TZ") == std::string_view::npos;
-    return !isScopeOrUrl && !isTimeOrAddress && !namesError(name);
+    // Node.js prints a large object with one entry on each line.
+    const bool isEntry =
+        followsStartOfMap(before) || (before.starts_with(' ') && after.starts_with(": '"));
+    return !isScopeOrUrl && !isTimeOrAddress && (isEntry || !namesError(name));
 }
 
 // Returns the mask for the rest of a line, with the system's error that it reports.
