@@ -131,7 +131,8 @@ class Changes(SharedLab):
 
         self.share()
         eventually("the slot, the publication and the triggers are gone", lambda: not self.first.sql(
-            "SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication") and not self.clusters[1].sql(
+            "SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication UNION "
+            "SELECT evtname FROM pg_event_trigger") and not self.clusters[1].sql(
             "SELECT tgname FROM pg_trigger WHERE tgname = 'scalableapp_shared'", database="shard_0"))
 
 
@@ -244,6 +245,23 @@ class Faults(SharedLab):
             self.await_answer("shard_0", "SELECT email FROM users WHERE id IN (1, 22) ORDER BY id", "during\nsystem")
             self.await_warning("CopiedTablesBehind", 'null value in column "seats"')
         self.await_calm()
+
+    def test_a_migration_drops_a_primary_key_and_updates_the_table(self) -> None:
+        self.begin()
+        self.await_calm()
+        with self.migration("BEGIN; ALTER TABLE prices DROP CONSTRAINT prices_pkey; UPDATE prices SET amount = 1; "
+                            "ALTER TABLE prices ADD PRIMARY KEY (day, is_net); COMMIT"):
+            pass
+        self.must("app", "INSERT INTO prices VALUES ('2020-01-01', true, 2)")
+        self.await_calm()
+        with self.migration("ALTER TABLE plans DROP CONSTRAINT plans_pkey CASCADE", "UPDATE plans SET price = 3", "SELECT pg_sleep(2)",
+                            "DELETE FROM plans WHERE code = 'team'", "ALTER TABLE plans ADD PRIMARY KEY (code)",
+                            "ALTER TABLE prices DROP CONSTRAINT prices_pkey; UPDATE prices SET amount = 4"):
+            pass
+        self.await_calm()
+        self.must("app", "UPDATE plans SET price = 5", "UPDATE prices SET amount = 6")
+        self.await_calm()
+        self.assertEqual(self.first.sql("SELECT relreplident FROM pg_class WHERE relname = 'plans'"), "d")
 
     def test_rows_far_apart_trade_unique_values_while_the_mover_is_down(self) -> None:
         self.begin("INSERT INTO users (email) SELECT n FROM generate_series(1, 12000) n")

@@ -8,6 +8,7 @@ from .. import sql
 from . import Unfit, some, source
 
 LATER_TABLES = "scalableapp_policies"  # the schema of later_tables.py, and the prefix of its event triggers
+SHARED_TABLES = "scalableapp_shared"  # the same of shards/shared/lost_key.py
 IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
 # Without what belongs to PostgreSQL, to an extension, to a session or to the guard of a migration.
 RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND "
@@ -154,8 +155,8 @@ def check_schema(origin: Any, target: Any) -> None:
         raise Unfit(f"the image lacks the source's extension {some(missing)}: use an image that has it, or drop it at the source")
     if found := [name for name in extensions if name in IMMOVABLE_EXTENSIONS]:
         raise Unfit(f"logical replication cannot carry the catalog of the extension {some(found)}: drop the extension if it is unused")
-    if found := [name for name, in sql.rows(origin, "SELECT evtname FROM pg_event_trigger e WHERE evtname NOT IN (%s, %s) AND NOT " +
+    if found := [name for name, in sql.rows(origin, "SELECT evtname FROM pg_event_trigger e WHERE evtname NOT IN (%s, %s, %s) AND NOT " +
                                             IN_EXTENSION.format("pg_event_trigger", "e.oid"),
-                                            LATER_TABLES + "_start", LATER_TABLES + "_end")]:
+                                            LATER_TABLES + "_start", LATER_TABLES + "_end", SHARED_TABLES + "_end")]:
         raise Unfit(f"the copy of the event trigger {some(found)} would run the application's code as a superuser: drop it, and create "
                     "it again afterwards")

@@ -24,7 +24,8 @@ EXTENSIONS = re.compile(KIND + r'(?:EXTENSION -|COMMENT - EXTENSION) "?([^" ]+)'
 # pg_cron can only be created in the database `app`.
 OF_PG_CRON = re.compile(KIND + r"((EXTENSION -|COMMENT - EXTENSION) pg_cron|(POLICY|ROW SECURITY) cron) ")
 OF_PROVIDER = re.compile(KIND + f"(EXTENSION -|COMMENT - EXTENSION) ({catalog.OF_PROVIDERS}) ")
-OF_LATER_TABLES = re.compile(KIND + f"(SCHEMA -|FUNCTION|EVENT TRIGGER -) {catalog.LATER_TABLES}(_start|_end)? ")
+TRIGGER_SCHEMAS = f"({catalog.LATER_TABLES}|{catalog.SHARED_TABLES})"  # of the operator's own event triggers
+OF_EVENT_TRIGGERS = re.compile(KIND + f"(SCHEMA -|FUNCTION|EVENT TRIGGER -) {TRIGGER_SCHEMAS}(_start|_end)? ")
 BARE = ("--no-owner", "--no-privileges", "--no-tablespaces")
 HEADING = re.compile(r"^--\n-- Name: (.*); Type: (.*); Schema: (.*); Owner: -\n--\n", re.MULTILINE)
 NOT_OF_AN_OBJECT = re.compile(r"^(\\(un)?restrict |SET default_|--( PostgreSQL database dump complete)?$|$).*\n", re.MULTILINE)
@@ -113,7 +114,7 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
     with dumped(address) as dump:
         entries = [line for line in run("pg_restore", "--list", dump).split("\n")
                    if re.match(KIND, line) and not OF_PUBLIC_SCHEMA.match(line) and not OF_PROVIDER.match(line) and
-                   not OF_LATER_TABLES.match(line) and (with_pg_cron or not OF_PG_CRON.match(line))]
+                   not OF_EVENT_TRIGGERS.match(line) and (with_pg_cron or not OF_PG_CRON.match(line))]
         # An extension needs its schema. Its script runs before any object of the application exists that it could call by mistake.
         entries.sort(key=lambda line: 0 if SCHEMAS.match(line) else 1 if EXTENSIONS.match(line) else 2)
         for privileged, lines in itertools.groupby(entries, needs_superuser):
@@ -133,7 +134,7 @@ def keep_reviewed_functions(origin: Any, superuser: Any) -> None:
     for name, definition in sql.rows(origin, "SELECT p.oid::regprocedure::text, pg_get_functiondef(p.oid) FROM pg_proc p JOIN pg_roles r "
                                              "ON r.oid = proowner WHERE p.oid >= 16384 AND rolsuper AND prokind = 'f' AND NOT prosecdef "
                                              "AND pronamespace::regnamespace::text !~ %s AND NOT " +
-                                     catalog.IN_EXTENSION.format("pg_proc", "p.oid"), f"^(pg_|(scalableapp|{catalog.LATER_TABLES})$)"):
+                                     catalog.IN_EXTENSION.format("pg_proc", "p.oid"), f"^(pg_|(scalableapp|{TRIGGER_SCHEMAS})$)"):
         superuser.execute(f"BEGIN; ALTER FUNCTION {name} OWNER TO postgres")
         is_same = sql.rows(superuser, "SELECT pg_get_functiondef(%s::regprocedure)", name) == [(definition,)]
         superuser.execute("COMMIT" if is_same else "ROLLBACK")

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ... import sql
-from ...mover import Problem, source
-from .. import identity
+from ...mover import Problem, catalog, source
+from .. import APPLICATION, identity
 from . import MOST_KEYS, NAME, Key, shapes
 from .shapes import Shape
 
@@ -56,16 +56,29 @@ def outline(found: dict[str, Shape]) -> Any:
     return {name: (shape.table.oid, set(shape.table.leaves), shape.key) for name, shape in found.items()}
 
 
-def publish(cursor: Any, names: Iterable[str]) -> dict[str, Shape]:
-    """Returns the tables that exist."""
-    found = describe(cursor, names)
+def publishable(cursor: Any, found: dict[str, Shape], is_held: bool) -> dict[int, str]:
+    """Returns the tables and partitions to publish. One without a key waits for the migration's end, which may give it a new key."""
     leaves = {oid: leaf for shape in found.values() for oid, leaf in shape.table.leaves.items()}
-    identity.ensure_any(cursor, list(leaves))
-    published = sql.rows(cursor, "SELECT ARRAY(SELECT prrelid::int8 FROM pg_publication_rel WHERE prpubid = p.oid ORDER BY 1) "
-                                 "FROM pg_publication p WHERE pubname = %s", NAME)
-    if published != [(sorted(leaves),)]:
+    waiting = catalog.without_identity(cursor, list(leaves)) if is_held else []
+    return {oid: leaf for oid, leaf in leaves.items() if leaf not in waiting}
+
+
+def is_published(cursor: Any, oids: Iterable[int]) -> bool:
+    """Whether the publication has exactly these tables."""
+    return sql.rows(cursor, "SELECT ARRAY(SELECT prrelid::int8 FROM pg_publication_rel WHERE prpubid = p.oid ORDER BY 1) "
+                            "FROM pg_publication p WHERE pubname = %s", NAME) == [(sorted(oids),)]
+
+
+def publish(cursor: Any, names: Iterable[str], is_held: bool) -> dict[str, Shape]:
+    """Returns the tables that exist. The application owns the publication, because lost_key.py changes it within a migration."""
+    found = describe(cursor, names)
+    leaves = publishable(cursor, found, is_held)
+    if not is_held:
+        identity.ensure_any(cursor, list(leaves))
+    if not is_published(cursor, leaves):
         source.unpublish(cursor, NAME)
         source.publish(cursor, NAME, dict.fromkeys(leaves.values(), "true"))
+    cursor.execute(f"ALTER PUBLICATION {NAME} OWNER TO {APPLICATION}")
     return found
 
 

@@ -10,7 +10,7 @@ import psycopg2
 from ... import contract, sql
 from ...mover import Problem, access, some, source
 from .. import APPLICATION
-from . import NAME, courier, listed, origin
+from . import NAME, courier, listed, lost_key, origin
 from .courier import Courier
 from .stream import Decoder, Stream, Transaction
 
@@ -61,6 +61,7 @@ class Replicator:
         if self._may_be_published:
             with sql.superuser(APPLICATION) as cursor:
                 is_published = sql.rows(cursor, "SELECT FROM pg_publication WHERE pubname = %s", NAME)
+                lost_key.watch(cursor, is_wanted=False)
             if is_published:
                 with access.local(APPLICATION, APPLICATION).connect() as cursor:
                     source.unpublish(cursor, NAME)
@@ -91,14 +92,17 @@ class Replicator:
         if not (common.stream.is_open and common.origin.is_open and common.names == names):
             return False
         with common.origin.session() as cursor:
-            return bool(origin.outline(origin.describe(cursor, names)) == self._outline)
+            found = origin.describe(cursor, names)
+            return origin.outline(found) == self._outline and origin.is_published(cursor, origin.publishable(cursor, found, self._is_held))
 
     def _start(self, names: tuple[str, ...]) -> courier.Common:
         app = access.local(APPLICATION, APPLICATION)
         with sql.superuser() as cursor:
             access.ensure_replicator(cursor, APPLICATION)
+        with sql.superuser(APPLICATION) as cursor:
+            lost_key.watch(cursor, is_wanted=True)
         reader = self._resources.enter_context(app.connect())
-        published = origin.publish(reader, names)
+        published = origin.publish(reader, names, self._is_held)
         stream = Stream(app, Decoder(published, self._deliver))
         self._resources.callback(stream.close)
         self._outline = origin.outline(published)

@@ -1,0 +1,37 @@
+"""The event trigger in `app` that takes a shared table out of the publication when it loses its primary key.
+
+PostgreSQL refuses UPDATE and DELETE on a published table without a replica identity. A migration may run one in the transaction that
+drops the key, so only that transaction can react in time. REPLICA IDENTITY FULL would not do, because PostgreSQL 18 refuses the same
+statements if such a table has a virtual column.
+
+A superuser owns the function, which runs with the privileges of the migration and calls none of the application's code."""
+from typing import Any
+
+from ... import sql
+from ...mover import catalog
+from . import NAME
+
+SCHEMA = catalog.SHARED_TABLES
+REMOVE = f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE"
+BODY = f"""
+DECLARE
+    keyless regclass;
+BEGIN
+    FOR keyless IN SELECT c.oid FROM pg_publication p JOIN pg_publication_rel ON prpubid = p.oid JOIN pg_class c ON c.oid = prrelid
+                   WHERE pubname = '{NAME}' AND pg_has_role(pubowner, 'USAGE') AND NOT {catalog.HAS_IDENTITY} LOOP
+        EXECUTE format('ALTER PUBLICATION {NAME} DROP TABLE ONLY %s', keyless);
+    END LOOP;
+END"""
+INSTALL = f"""
+    {REMOVE};
+    CREATE SCHEMA {SCHEMA};
+    CREATE FUNCTION {SCHEMA}.unpublish() RETURNS event_trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $${BODY}$$;
+    CREATE EVENT TRIGGER {SCHEMA}_end ON ddl_command_end WHEN TAG IN ('ALTER TABLE', 'DROP INDEX') EXECUTE FUNCTION {SCHEMA}.unpublish()"""
+
+
+def watch(superuser: Any, is_wanted: bool) -> None:
+    """Installs or removes it. The role `replica` keeps the application's event triggers from running as the superuser."""
+    found = sql.rows(superuser, "SELECT prosrc FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid WHERE evtname = %s", SCHEMA + "_end")
+    if found != ([(BODY,)] if is_wanted else []):
+        superuser.execute("SET LOCAL session_replication_role = replica; SET LOCAL client_min_messages = warning; " +
+                          (INSTALL if is_wanted else REMOVE))
