@@ -389,6 +389,7 @@ sections:
       CopiedTablesBehind: "A shard has lacked changes of [shared tables](sharding.md#shared-tables) for a minute. The message has the cause."
       CopiedTableDiffers: "A shard's copy of a table in `copiedTables` has rows of its own, so it is not replicated. Save those that you need, and run `shards overwrite`."
       CopiedRowKept: "A shard keeps a row of `copiedTables` that `app` no longer has. Delete or change the shard's rows that refer to it."
+      CopiedRowReplaced: "A migration inserted a row of `copiedTables` in a shard, and `app` has another row with that ID. Change the shard's rows that refer to it. If they are right, run `shards overwrite`."
       ShardNotChecked: "A shard could not be read or locked for its check, which is tried again."
   - title: Events
     text: "`kubectl describe scalableapp NAME` lists events. They have the reasons above, or one of these."

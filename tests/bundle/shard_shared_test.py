@@ -133,7 +133,7 @@ class Changes(SharedLab):
         eventually("the slot, the publication and the triggers are gone", lambda: not self.first.sql(
             "SELECT slot_name FROM pg_replication_slots UNION SELECT pubname FROM pg_publication UNION "
             "SELECT evtname FROM pg_event_trigger") and not self.clusters[1].sql(
-            "SELECT tgname FROM pg_trigger WHERE tgname = 'scalableapp_shared'", database="shard_0"))
+            "SELECT tgname FROM pg_trigger WHERE tgname IN ('scalableapp_shared', 'scalableapp_inserted')", database="shard_0"))
 
 
 class Cascades(SharedLab):
@@ -244,6 +244,59 @@ class Faults(SharedLab):
             self.must("app", "INSERT INTO plans VALUES ('late', 5)", "UPDATE users SET email = 'during' WHERE id = 1")
             self.await_answer("shard_0", "SELECT email FROM users WHERE id IN (1, 22) ORDER BY id", "during\nsystem")
             self.await_warning("CopiedTablesBehind", 'null value in column "seats"')
+        self.await_calm()
+
+    def test_a_sign_up_takes_the_id_of_a_row_that_a_migration_has_inserted(self) -> None:
+        self.begin()
+        self.must("shard_0", "INSERT INTO orders (customer_id, token) VALUES (2, 'old')")
+        self.await_calm()
+        with self.migration("INSERT INTO users (email, plan) VALUES ('system', 'free'), ('robot', 'free')",
+                            "UPDATE orders SET author = (SELECT id FROM users WHERE email = 'system'), "
+                            "watcher = (SELECT id FROM users WHERE email = 'robot')"):
+            self.must("app", "INSERT INTO users (email, plan) VALUES ('stranger', 'free')")
+            self.await_warning("CopiedTablesBehind", "some rows wait for the end of the migration")
+            self.assertEqual(self.must("shard_0", "SELECT email FROM users WHERE id = 21"), "system")
+            self.start_mover()
+        self.await_warning("CopiedRowReplaced", "users the IDs that a migration used in shard_0 (ID 21, 22):")
+        self.places = [0, 0]
+        self.reshard(*self.places)
+        self.start_mover()
+        self.must("app", "DELETE FROM users WHERE email = 'stranger'")
+        self.await_warning("CopiedRowKept", "shard_0 keeps rows of users")
+        self.await_warning("CopiedRowReplaced", "shard_0 (ID 21, 22):")
+        self.assertEqual(self.must("shard_0", "UPDATE orders SET author = 22, watcher = 23 RETURNING token"), "old")
+        self.await_warning("CopiedRowReplaced", "shard_0 (ID 22):")
+        self.request("overwrite", "users")
+        self.await_calm()
+        self.assertEqual(self.must("shard_0", "SELECT email FROM orders JOIN users u ON u.id = author"), "system")
+
+        with self.migration("WITH made AS (INSERT INTO users (email) SELECT token FROM orders RETURNING id) "
+                            "UPDATE orders SET seller = (TABLE made)"):
+            pass
+        self.await_warning("CopiedRowKept", "shard_0 keeps rows of users")
+        self.must("app", "INSERT INTO users (email) VALUES ('later')")
+        self.await_warning("CopiedRowReplaced", "shard_0 (ID 24):")
+
+    def test_the_harmless_rows_of_a_migration_cause_no_warning(self) -> None:
+        def notes() -> str:
+            return self.clusters[1].sql("SELECT count(*) FROM scalableapp.scalableapp_inserted", database="shard_0")
+
+        self.begin("ALTER TABLE users ADD joined timestamptz DEFAULT now(), ADD salt text",
+                   "CREATE TABLE levels (id serial PRIMARY KEY, rank int, made timestamptz DEFAULT now())")
+        self.share(*SHARED, "levels")
+        self.must("shard_0", "INSERT INTO orders (customer_id, token) VALUES (2, 'old')")
+        self.await_calm()
+        eventually("the new copy is protected", lambda: "is a copy" in self.through_pooler("shard_0", "DELETE FROM levels"))
+        with self.migration("INSERT INTO users (email, salt) VALUES ('draft', random())", "INSERT INTO levels (rank) VALUES (1)",
+                            "UPDATE users SET email = 'system' WHERE email = 'draft'",
+                            "INSERT INTO users (id, email) OVERRIDING SYSTEM VALUE VALUES (1000, random())",
+                            "ALTER TABLE orders ADD level int REFERENCES levels",
+                            "UPDATE orders SET seller = 21, watcher = 1000, level = 1"):
+            self.assertEqual(notes(), "2")
+        self.await_calm()
+        with self.migration("INSERT INTO users (email) VALUES ('unused')"):
+            self.must("app", "INSERT INTO users (email) VALUES ('stranger')")
+        eventually("every note is deleted", lambda: notes() == "0")
         self.await_calm()
 
     def test_a_migration_drops_a_primary_key_and_updates_the_table(self) -> None:

@@ -24,6 +24,7 @@ class Backlog:
     problem: str = ""  # of the last attempt
     kept_for: str = ""  # a table that refers to rows in `left`
     differs: bool = False  # the copy has rows of its own, and is not replicated
+    replaced: list[int] = dataclasses.field(default_factory=list)  # the IDs of a migration's rows that `app` has given to others
 
     @property
     def is_due(self) -> bool:
@@ -68,7 +69,7 @@ class Backlog:
 
     def give_up(self, differs: bool) -> None:
         """For a table that is not replicated."""
-        self.keys, self.left, self.kept_for, self.differs = {}, {}, "", differs
+        self.keys, self.left, self.kept_for, self.differs, self.replaced = {}, {}, "", differs, []
         self.comparisons, self.compared_to, self.changed_since, self.in_doubt_since = 0, None, None, None
 
     def succeeded(self) -> None:

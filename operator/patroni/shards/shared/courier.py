@@ -14,7 +14,7 @@ from ... import sql
 from ...mover import Problem, access, source
 from .. import APPLICATION, number_of, records
 from ..clusters import Cluster
-from . import MOST_KEYS, Key, comparison, protection, shapes, writer
+from . import MOST_KEYS, Key, comparison, inserted, protection, shapes, writer
 from .backlog import RETRY_SECONDS, Backlog
 from .origin import Origin, Rows
 from .stream import Stream, Transaction
@@ -74,6 +74,11 @@ class Courier:
     def is_running(self) -> bool:
         return self._thread.is_alive() and not self._is_stopped
 
+    @property
+    def _is_migrating(self) -> bool:
+        """Also until the comparison after the migration is planned."""
+        return self._was_held or self._common.is_held()
+
     def deliver(self, transaction: Transaction) -> None:
         """Called by the slot's thread. A courier that cannot read `app` for long stops, and its successor compares."""
         self._received += size_of(transaction)
@@ -94,7 +99,8 @@ class Courier:
             yield self._inbox[0].committed, self._problem or "commits in `app` wait for a standby, or come faster than they are written"
         for backlog in self.backlogs():
             if since := backlog.behind_since:
-                yield since, f"{backlog.table} in {backlog.shard}: {backlog.problem or self._problem or 'it is being compared'}"
+                cause = "some rows wait for the end of the migration" if backlog.left and self._is_migrating else "it is being compared"
+                yield since, f"{backlog.table} in {backlog.shard}: {backlog.problem or self._problem or cause}"
 
     def _run(self) -> None:
         with self._sessions:
@@ -202,16 +208,12 @@ class Courier:
         cursor.execute(shapes.SESSION + "; SET session_replication_role = replica")
         in_shard = {backlog.table: shape for backlog in due if (shape := self._shape_of(cursor, backlog, in_app))}
         due = [backlog for backlog in due if backlog.table in in_shard]
-        # The shards are migrated first, so they may have foreign keys that `app` lacked when its migration deleted a row.
-        may_cascade = not (self._was_held or self._common.is_held())
         written = []
         cursor.execute("BEGIN")
         for backlog in due:
             if in_shard[backlog.table].is_protected and (new := rows.get((backlog.shard, backlog.table))):
-                keys = backlog.keys if may_cascade else dict.fromkeys(backlog.keys, False)
                 with isolated(backlog), writer.savepoint(cursor):
-                    (one := writer.Writer(cursor, in_shard[backlog.table], keys, new)).write()
-                    written.append((backlog, one))
+                    written.append((backlog, self._write(cursor, backlog, in_shard[backlog.table], new)))
         cursor.execute("ROLLBACK" if self._is_stopped else "COMMIT")
         for backlog, one in written:
             backlog.written(one.left, one.kept_for)
@@ -220,6 +222,20 @@ class Courier:
                 with isolated(backlog):
                     self._compare(cursor, backlog, in_app[backlog.table], in_shard[backlog.table], enough)
                     backlog.succeeded()
+
+    def _write(self, cursor: Any, backlog: Backlog, in_shard: shapes.Shape, rows: Rows) -> writer.Writer:
+        """ON DELETE actions wait during a migration, because a shard may have foreign keys that `app` lacked when it deleted the row.
+        They also wait for a row that a migration has inserted here, which may not be the deleted one."""
+        is_migrating, noted = self._is_migrating, inserted.among(cursor, in_shard, backlog.keys)
+        keys = {key: is_deleted and not is_migrating and key not in noted for key, is_deleted in backlog.keys.items()}
+        one = writer.Writer(cursor, in_shard, keys, rows)
+        if is_migrating and noted:  # its later steps may look for these rows
+            one.left |= noted
+            backlog.in_doubt_since = backlog.in_doubt_since or time.time()
+        one.write()
+        if noted - one.left:  # a comparison begins with their review
+            backlog.compare(None)
+        return one
 
     def _shape_of(self, cursor: Any, backlog: Backlog, in_app: dict[str, shapes.Shape]) -> shapes.Shape | None:
         """Returns the shard's table, or None if nothing can be done for it now."""
@@ -251,6 +267,10 @@ class Courier:
         while backlog.comparisons and not backlog.keys and self._comparing_seconds < enough:
             started = time.monotonic()
             try:
+                if in_shard.is_protected and backlog.compared_to is None:
+                    if not self._is_migrating:
+                        inserted.review(self._common.origin, in_app, cursor, in_shard)
+                    backlog.replaced = inserted.replaced(cursor, in_shard)
                 reached, different = comparison.step(self._common.origin, in_app, cursor, in_shard, backlog.compared_to)
             finally:
                 self._comparing_seconds += time.monotonic() - started

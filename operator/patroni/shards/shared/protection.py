@@ -6,7 +6,7 @@ from ... import contract, sql
 from ...mover import Problem
 from .. import APPLICATION, empty, guards, number_of, records, tables
 from ..clusters import Clusters
-from . import NAME, listed
+from . import NAME, inserted, listed
 
 # Migrations may write to a copy, because they run in every database. The comparison after them brings back the rows of `app`.
 REFUSE = f"""RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$ BEGIN
@@ -21,7 +21,7 @@ def protect(cursor: Any, found: Iterable[tables.Table]) -> None:
     """The trigger fires for each statement, because an UPDATE of no row is a lost write too."""
     for table in found:
         guards.define(cursor, "refuse_shared()", REFUSE)
-        tables.alter(cursor, table.name, ";".join(
+        tables.alter(cursor, table.name, inserted.start_noting(cursor, table) + ";" + ";".join(
             f"CREATE OR REPLACE TRIGGER {NAME} BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON {name} "
             f"EXECUTE FUNCTION {guards.SCHEMA}.refuse_shared()"
             for name in {table.quoted, *table.leaves.values()}), attempts=1)
@@ -32,14 +32,16 @@ def shared(cursor: Any, wanted: contract.Tables) -> list[tables.Table]:
 
 
 def release_others(cursor: Any, wanted: contract.Tables) -> None:
-    """Removes the trigger from the tables that have left `copiedTables`. Their rows stay."""
+    """Removes the triggers from the tables that have left `copiedTables`. Their rows stay."""
+    oids = [oid for table in shared(cursor, wanted) for oid in (table.oid, *table.leaves)]
     for name, in sql.rows(cursor, "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = %s AND tgrelid <> ALL(%s::oid[])",
-                          NAME, [oid for table in shared(cursor, wanted) for oid in (table.oid, *table.leaves)]):
+                          NAME, oids):
         tables.alter(cursor, name, f"DROP TRIGGER {NAME} ON {name}", attempts=1)
+    inserted.keep_only(cursor, oids)
 
 
 def overwrite(clusters: Clusters, wanted: contract.Tables, name: str) -> dict[str, Any]:
-    """Answers `shards overwrite`: marks every copy of the table, and asks the mover to compare."""
+    """Answers `shards overwrite`: marks every copy of the table, accepts its replaced rows, and asks the mover to compare."""
     if name.removeprefix("public.") not in listed(wanted):
         raise Problem(f"{name} is not replicated: name a table of `sharding.copiedTables`")
     shards = [record for record in records.locate(clusters.records).values()
@@ -47,7 +49,9 @@ def overwrite(clusters: Clusters, wanted: contract.Tables, name: str) -> dict[st
     try:
         for record in shards:
             with clusters[record.cluster].connect(record.name) as cursor:
-                protect(cursor, filter(None, [tables.find(cursor, name)]))
+                if table := tables.find(cursor, name):
+                    protect(cursor, [table])
+                    inserted.accept(cursor, table)
     finally:
         with clusters[0].connect(APPLICATION) as cursor:
             cursor.execute("SELECT pg_logical_emit_message(true, %s, '')", (NAME,))

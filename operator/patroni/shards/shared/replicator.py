@@ -142,5 +142,11 @@ class Replicator:
         if kept := next((one for one in backlogs if one.kept_for), None):
             found["CopiedRowKept"] = (f"{kept.shard} keeps rows of {kept.table} that `app` no longer has, because rows of {kept.kept_for} "
                                       "refer to them: delete or change those, or insert the rows in `app` again")
+        if mistaken := [(one, ids) for one in backlogs if (ids := one.replaced)]:
+            table = mistaken[0][0].table
+            places = some([f"{one.shard} (ID {some(list(map(str, ids)))})" for one, ids in mistaken if one.table == table])
+            found["CopiedRowReplaced"] = (
+                f"`app` has given other rows of {table} the IDs that a migration used in {places}: change the rows that refer to those "
+                f"IDs there. If the remaining ones are right, run `kubectl scalableapp shards overwrite NAME {table}`")
         findings = (*(tag.findings or ()), *(contract.Finding(reason, message[:400]) for reason, message in found.items()))
         return dataclasses.replace(tag, shared_lag_seconds=lag, findings=findings or None)

@@ -50,6 +50,10 @@ class Reference:
         return f"DELETE FROM {self.table}" if self.on_delete == "c" else ""
 
 
+def references_to(cursor: Any, in_shard: Shape) -> list[Reference]:
+    return [Reference(*row) for row in sql.rows(cursor, REFERENCES, [in_shard.table.oid, *in_shard.table.leaves])]
+
+
 @contextlib.contextmanager
 def savepoint(cursor: Any) -> Iterator[None]:
     cursor.execute("SAVEPOINT attempt")
@@ -102,7 +106,7 @@ class Writer:
         return f"NOT EXISTS (SELECT FROM {self._new} AS s WHERE {equal(columns)})"
 
     def write(self) -> None:
-        self._honor([Reference(*row) for row in sql.rows(self._cursor, REFERENCES, [self._shape.table.oid, *self._shape.table.leaves])])
+        self._honor(references_to(self._cursor, self._shape))
         while () not in self.left:
             scope = self._is_wanted
             if self.left:
