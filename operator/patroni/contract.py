@@ -118,6 +118,9 @@ class Hosts:
     read: str
 
 
+FAILED_MIGRATION = "the failed migration"  # `Sharding.hold` while no Job of a failed migration runs
+
+
 @dataclass(frozen=True)
 class Sharding:
     id: str

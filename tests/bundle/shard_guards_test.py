@@ -6,6 +6,7 @@ import unittest
 from typing import Any
 
 from lab import HOSTS, Lab, Pod, eventually
+from scalableapp import contract
 from shard_lab import TABLES, SmallShardLab, tables
 from shards_test import AFTER_COMPARISON, BEFORE_COMMIT, BEFORE_COMPARISON, FaultLab
 
@@ -127,6 +128,9 @@ class EmptyTables(SmallShardLab):
         for host, database in (("pg-s1", "shard_0"), ("pg", "shard_1"), ("pg", "app")):
             self.assertEqual(self.through_pooler(database, MIGRATION, login=DIRECT["login"], host=host), "")
         self.assertIn(IN_SHARDS, self.through_pooler("app", AS_PSQL, TOTAL, **DIRECT))
+        self.ask(hold=contract.FAILED_MIGRATION)
+        self.await_idle(1, 0)
+        self.assertIn(IN_SHARDS, self.through_pooler("app", "DELETE FROM orders", **DIRECT))
         self.assertNotIn("findings", self.release(tables=tables({**TABLES, "reviews": "customer_id"}, "plans")))
         for table in ("reviews", "reviews_0"):
             self.assertIn(IN_SHARDS, self.through_pooler("app", "TABLE " + table))

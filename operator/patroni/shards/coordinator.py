@@ -89,7 +89,7 @@ class Coordinator:
         if 0 in clusters.unreachable:
             raise Problem("cluster 0: " + clusters.unreachable[0])
         for cluster in clusters.reachable.values():
-            empty.note_migration(cluster, may_run=bool(settings.hold))
+            empty.note_migration(cluster, may_run=settings.hold not in ("", contract.FAILED_MIGRATION))
         if setup.name_shards(clusters, settings):
             return True
         self._routing = setup.publish_routing(clusters, settings, failover.repaired_term(clusters, settings))

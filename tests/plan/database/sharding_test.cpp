@@ -248,11 +248,13 @@ TEST_F(Sharded, AMigrationWaitsForTheMoveAndResumesAtTheShardThatFailed) {
     EXPECT_EQ(textAt(plan_.status, "/migration/shards"), "3/5");
     EXPECT_THAT(said("Migrated", "message"), HasSubstr("shard_3"));
     EXPECT_THAT(said("Migrated", "message"), HasSubstr("kubectl delete job -n ns " + first[2]));
+    EXPECT_EQ(told()["hold"], "the failed migration");
 
     objects_.erase("Job/" + first[2]);
     for (const size_t count : {5U, 6U}) {
         settle();
         ASSERT_EQ(named("Job").size(), count);
+        EXPECT_THAT(textAt(told(), "/hold"), testing::StartsWith("shop-migration-"));
         EXPECT_FALSE(objects_.contains("Deployment/shop-web"));
         for (const auto& job : named("Job")) {
             endJob(job, "Complete");

@@ -25,6 +25,10 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
+// FAILED_MIGRATION in operator/patroni/contract.py. Under this hold the direct login is guarded again,
+// and a further attempt waits until the mover has confirmed the migration's own hold.
+constexpr const char* kFailedMigrationHold = "the failed migration";
+
 bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     const auto release = migrationName(app);
     return std::ranges::any_of(jobsOf(observed, kMigrationTier), [&](const Json* job) {
@@ -40,7 +44,9 @@ std::string holdOf(const ScalableApp& app, const Observed& observed) {
     const int64_t major = db.remembered.database.majorVersion;
     const bool upgradeIsDue = major > 0 && db.spec.upgradeTo.value_or(major) != major;
     if (!mayRollOut(app, observed) && !upgradeIsDue && !splitGoesFirst(app, observed)) {
-        return migrationName(app);
+        const bool hasEnded =
+            releaseHasFailedJob(app, observed) && unfinishedMigration(observed) == nullptr;
+        return hasEnded ? kFailedMigrationHold : migrationName(app);
     }
     const auto busy = busyWith(db, observed, Work::Move);
     if (!busy) {
