@@ -10,6 +10,7 @@ import unittest
 from collections.abc import Iterator
 
 from lab import Pod, eventually, sh
+from scalableapp import contract
 from shard_lab import SERVER, TABLES, SmallShardLab, tables
 
 SHARED = ("plans", "users", "notices", "prices")
@@ -315,6 +316,17 @@ class Faults(SharedLab):
         self.must("app", "UPDATE plans SET price = 5", "UPDATE prices SET amount = 6")
         self.await_calm()
         self.assertEqual(self.first.sql("SELECT relreplident FROM pg_class WHERE relname = 'plans'"), "d")
+
+    def test_a_table_that_a_failed_migration_has_left_without_a_key_is_behind(self) -> None:
+        self.begin()
+        self.await_calm()
+        self.ask(hold=contract.FAILED_MIGRATION)
+        self.await_idle(*self.places)
+        time.sleep(1)
+        self.first.sql("ALTER TABLE plans DROP CONSTRAINT plans_pkey CASCADE", user="app")
+        self.await_warning("CopiedTablesBehind", "plans has no primary key in `app`")
+        self.must("app", "UPDATE plans SET price = 77", "ALTER TABLE plans ADD PRIMARY KEY (code)")
+        self.await_calm()
 
     def test_rows_far_apart_trade_unique_values_while_the_mover_is_down(self) -> None:
         self.begin("INSERT INTO users (email) SELECT n FROM generate_series(1, 12000) n")

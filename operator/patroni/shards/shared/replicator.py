@@ -35,6 +35,7 @@ class Replicator:
         self._is_held = self._is_wanted = False
         self._may_be_published = True
         self._stopped_since: float | None = None
+        self._keyless_since: dict[str, float] = {}  # the tables that wait outside the publication; replaced as a whole for other threads
         self._problem = ""
 
     def follow(self, settings: contract.Sharding | None, mover: contract.ShardsTag) -> None:
@@ -47,7 +48,7 @@ class Replicator:
                 self._replicate(names, settings)
             else:
                 self._stop()
-                self._stopped_since, self._new_copies = None, set()
+                self._stopped_since, self._keyless_since, self._new_copies = None, {}, set()
                 if settings and not names:
                     self._unpublish()
                 self._may_be_published |= settings is None
@@ -93,7 +94,10 @@ class Replicator:
             return False
         with common.origin.session() as cursor:
             found = origin.describe(cursor, names)
-            return origin.outline(found) == self._outline and origin.is_published(cursor, origin.publishable(cursor, found, self._is_held))
+            leaves = origin.publishable(cursor, found, self._is_held)
+            self._keyless_since = {name: self._keyless_since.get(name, time.time()) for name, shape in found.items()
+                                   if shape.table.leaves.keys() - leaves.keys()}
+            return origin.outline(found) == self._outline and origin.is_published(cursor, leaves)
 
     def _start(self, names: tuple[str, ...]) -> courier.Common:
         app = access.local(APPLICATION, APPLICATION)
@@ -121,6 +125,8 @@ class Replicator:
 
     def _delays(self) -> list[tuple[float, str]]:
         delays = [delay for one in self._couriers.values() for delay in one.delays()]
+        delays += [(since, f"{name} has no primary key in `app`: its changes wait until it has one, or the migration has succeeded")
+                   for name, since in self._keyless_since.items()]
         if since := self._stopped_since:
             delays.append((since, self._problem or "the replication starts when the open transactions of cluster 0 have ended"))
         return delays
