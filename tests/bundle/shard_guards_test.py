@@ -118,6 +118,10 @@ class EmptyTables(SmallShardLab):
                   "-- by hand\nALTER TABLE orders ALTER id TYPE numeric; ALTER TABLE orders ALTER id TYPE bigint", "DROP INDEX by_token")
         self.must("app", "CREATE PROCEDURE nightly() LANGUAGE plpgsql AS 'BEGIN ANALYZE orders; REINDEX TABLE orders; END'",
                   "CALL nightly()")
+        self.must("app", "DO 'BEGIN CREATE UNIQUE INDEX by_token ON orders (token); ANALYZE orders; END'", "DROP INDEX by_token",
+                  "CREATE PROCEDURE report() LANGUAGE plpgsql AS 'BEGIN ANALYZE orders; CREATE TEMP TABLE sums AS TABLE orders; END'")
+        for statement in ("CALL report()", 'LOCK orders; SELECT token AS "cluster" FROM orders'):
+            self.assertIn(IN_SHARDS, self.through_pooler("app", statement))
         self.assertEqual(self.must("shard_0", "TABLE schema_migrations"), "1")
         dump = self.first.run("pg_dump", "--exclude-table-data=orders", f"postgresql://{DIRECT['login']}@pg/app")
         self.assertEqual((dump.returncode, dump.stderr), (0, ""))

@@ -29,9 +29,10 @@ IS_EXEMPT = f"""strpos(session_user, '-') > 0 OR (SELECT rolsuper FROM pg_roles 
            (inet_client_addr() IS NULL OR
             shobj_description(to_regrole('"{logins.MOVER}"'), 'pg_authid') IS DISTINCT FROM '{NO_MIGRATION}')"""
 # ANALYZE and the build of an index also evaluate the expression. Unlike a query, they lock the table `c` against other maintenance.
-# Within a function, the statement is in `callers`, after a quotation mark.
-IS_MAINTAINED = """concat(current_query(), ';', callers) ~*
-            '(^|[;[:cntrl:]/"])[[:space:]]*(create|alter|reindex|vacuum|analy[sz]e|cluster|repack)[[:>:]]'
+# Within a function, the statement is in `callers`, after a quotation mark. The lock may be that of an earlier statement there.
+IS_MAINTAINED = """(
+        current_query() ~* '(^|[;[:cntrl:]/])[[:space:]]*(create|alter|reindex|vacuum|analy[sz]e|cluster|repack)[[:>:]]' OR
+        callers ~* '[;[:cntrl:]/"][[:space:]]*(create([[:space:]]+unique)?[[:space:]]+index|alter|reindex|analy[sz]e|cluster)[[:>:]]')
         AND EXISTS (SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND relation = c.oid AND mode !~ '^(AccessShare|Row)')"""
 BODY = f"""
 DECLARE
