@@ -1,6 +1,8 @@
 // A database that is split and resharded on the cluster while customers write, with a fault of each kind.
 #include <gmock/gmock.h>
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -133,6 +135,14 @@ class Sharding : public WithBucket<FaultTest> {
         return field("scalableapp", "shop", "/status/sets/" + std::to_string(cluster) + "/primary");
     }
 
+    // The arguments with which kubectl kills the PostgreSQL of a cluster's primary.
+    std::vector<std::string> crashOf(int cluster) const {
+        return {"exec", primaryOf(cluster),
+                "-c",   "postgres",
+                "--",   "sh",
+                "-c",   "kill -9 $(head -n 1 /data/pgdata/postmaster.pid)"};
+    }
+
     // A transaction through the pooler keeps the move of shard_3 before its switch.
     void interruptMove(int from, int to, const std::vector<std::string>& fault) const {
         ASSERT_TRUE(kubectl({"exec", "customers", "--", "bash", "-c",
@@ -207,17 +217,11 @@ TEST_F(Sharding, FaultsInAMoveLoseNothing) {
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("a switchover of cluster 1"));
     EXPECT_THAT(lines("error"), testing::IsEmpty());
 
-    auto kill = [&](int cluster) {
-        return std::vector<std::string>{"exec", primaryOf(cluster),
-                                        "-c",   "postgres",
-                                        "--",   "sh",
-                                        "-c",   "kill -9 $(head -n 1 /data/pgdata/postmaster.pid)"};
-    };
-    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, kill(1)));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, crashOf(1)));
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("the source fails over"));
-    ASSERT_NO_FATAL_FAILURE(interruptMove(0, 1, kill(1)));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(0, 1, crashOf(1)));
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("the target fails over"));
-    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, kill(0)));
+    ASSERT_NO_FATAL_FAILURE(interruptMove(1, 0, crashOf(0)));
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("the mover's primary fails over"));
     ASSERT_NO_FATAL_FAILURE(interruptMove(
         0, 1, {"delete", "pods", "-l", "scalableapp.dev/tier=pooler", "--grace-period=1"}));
@@ -226,6 +230,61 @@ TEST_F(Sharding, FaultsInAMoveLoseNothing) {
         1, 0,
         {"delete", "pods", "-n", kSystemNamespace, "-l", "app.kubernetes.io/component=operator"}));
     ASSERT_NO_FATAL_FAILURE(expectNothingLost("the operator restarts"));
+}
+
+TEST_F(Sharding, SharedTablesFollowFailoversAndARestore) {
+    const auto manifest = shopWith(
+        "replicas: 1, backup: {}, sharding: {logicalShards: 4, clusters: 2, copiedTables: [plans], "
+        "tables: [{name: buyers, key: id}, {name: purchases, key: buyer}]}");
+    apply(manifest);
+    ASSERT_TRUE(placedAs("AwaitingSplit"));
+    sql("--cluster=0", "create table plans (id bigint primary key); insert into plans values (1)");
+    ASSERT_NO_FATAL_FAILURE(split(manifest));
+    ASSERT_TRUE(kubectl({"delete", "pod", "customers"}).ok());
+
+    const auto addPlan = [&](const std::string& app, const std::string& id) {
+        return eventually(120s, "plan " + id + " is stored", [&] {
+            return plugin({"psql", app, "--as-app", "--", "-c",
+                           "insert into plans values (" + id + ") on conflict do nothing"})
+                .ok();
+        });
+    };
+    const auto everyShardHas = [&](const std::string& app, const std::string& ids) {
+        return eventually(120s, "every shard of " + app + " has the plans " + ids, [&] {
+            return std::ranges::all_of(std::array{"0", "1", "2", "3"}, [&](const char* shard) {
+                return plugin({"psql", app, "--as-app", "--shard", shard, "--", "-Atc",
+                               "select string_agg(id::text, ',' order by id) from plans"})
+                           .out == ids + "\n";
+            });
+        });
+    };
+    ASSERT_TRUE(everyShardHas("shop", "1"));
+    for (const auto& [cluster, id, ids] :
+         {std::tuple{0, "2", "1,2"}, std::tuple{1, "3", "1,2,3"}}) {
+        ASSERT_TRUE(eventually(180s, "every standby streams", [&] {
+            return conditionIs("shop", "ReplicationHealthy", "True") &&
+                   conditionIs("shop", "ShardsReplicated", "True");
+        }));
+        const auto former = primaryOf(cluster);
+        ASSERT_TRUE(kubectl(crashOf(cluster)).ok());
+        ASSERT_TRUE(addPlan("shop", id));
+        ASSERT_TRUE(everyShardHas("shop", ids));
+        EXPECT_TRUE(eventually(60s, "a standby has taken over", [&] {
+            return !primaryOf(cluster).empty() && primaryOf(cluster) != former;
+        }));
+    }
+
+    ASSERT_TRUE(placedAs("Placed"));
+    ASSERT_TRUE(plugin({"backup", "now", "shop"}, 300s).ok());
+    auto restored = base::parseJson(plugin({"restore", "shop", "-o", "json"}).out);
+    ASSERT_TRUE(restored.ok());
+    (*restored)["spec"]["database"]["replicas"] = 0;
+    (*restored)["spec"]["database"].erase("backup");
+    apply(base::dumpJson(*restored));
+    ASSERT_TRUE(placedAs("Placed", "shop-restored"));
+    ASSERT_TRUE(addPlan("shop-restored", "4"));
+    EXPECT_TRUE(everyShardHas("shop-restored", "1,2,3,4"));
+    EXPECT_TRUE(everyShardHas("shop", "1,2,3"));
 }
 
 TEST_F(Sharding, ChaosFailsOverOneClusterAndReportsEachShard) {
