@@ -6,6 +6,7 @@
 
 #include "cli/check/production_checks.h"
 #include "cli/common/manifest.h"
+#include "cli/stub_cluster.h"
 
 namespace ceilings_test {
 namespace {
@@ -54,6 +55,22 @@ TEST(Ceilings, AWebPodHasAConnectionToEachShard) {
     };
     EXPECT_EQ(withShards("2"), "");
     EXPECT_THAT(withShards("24"), HasSubstr("`database.pooler.maxClientConnections`"));
+}
+
+TEST(Ceilings, PlanShowsThePoolOfEachShardOrRefusesTheSpec) {
+    const auto planOf = [](const std::string& shards) {
+        return cli_test::StubCluster().run(
+            {"plan", "-f", "-"},
+            "{apiVersion: scalableapp.dev/v1alpha1, kind: ScalableApp, metadata: {name: shop}, "
+            "spec: {web: {image: 'shop:1'}, database: {sharding: {clusters: 1, logicalShards: " +
+                shards + "}}}}");
+    };
+    const auto few = planOf("4");
+    EXPECT_EQ(few.exitCode, 0) << few.err;
+    EXPECT_THAT(few.err, HasSubstr("20 connections for `app`, and 6 for each shard on cluster 0"));
+    const auto many = planOf("256");
+    EXPECT_NE(many.exitCode, 0);
+    EXPECT_THAT(many.err, HasSubstr("max_connections"));
 }
 
 TEST(Ceilings, EveryStageHasRoomForAllOfItsPods) {
