@@ -40,8 +40,8 @@ CONTENTS = """
     SELECT oid::regclass, relkind, coalesce(pg_partition_root(oid), oid)::regclass, query_to_xml(format(
         'SELECT encode(convert_to(to_jsonb(whole)::text, ''UTF8''), ''hex'') AS row FROM ONLY %s whole', oid::regclass), false, true, '')
     FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'm')"""
-# What the guide says that a split adds or changes.
-OF_A_SPLIT = ("scalableapp", "INCREMENT BY", "REPLICA IDENTITY")
+# What the guide says that a split adds or changes. The last is the only line of the shared tables' event trigger that lacks its name.
+OF_A_SPLIT = ("scalableapp", "INCREMENT BY", "REPLICA IDENTITY", "WHEN TAG IN ('ALTER TABLE', 'DROP INDEX')")
 
 Rows = list[dict[str, object]]
 
