@@ -248,13 +248,11 @@ TEST_F(Sharded, AMigrationWaitsForTheMoveAndResumesAtTheShardThatFailed) {
     EXPECT_EQ(textAt(plan_.status, "/migration/shards"), "3/5");
     EXPECT_THAT(said("Migrated", "message"), HasSubstr("shard_3"));
     EXPECT_THAT(said("Migrated", "message"), HasSubstr("kubectl delete job -n ns " + first[2]));
-    EXPECT_EQ(told()["hold"], "the failed migration");
 
     objects_.erase("Job/" + first[2]);
     for (const size_t count : {5U, 6U}) {
         settle();
         ASSERT_EQ(named("Job").size(), count);
-        EXPECT_THAT(textAt(told(), "/hold"), testing::StartsWith("shop-migration-"));
         EXPECT_FALSE(objects_.contains("Deployment/shop-web"));
         for (const auto& job : named("Job")) {
             endJob(job, "Complete");
@@ -264,6 +262,29 @@ TEST_F(Sharded, AMigrationWaitsForTheMoveAndResumesAtTheShardThatFailed) {
     EXPECT_THAT(named("Job"), ElementsAre(HasSubstr("shop-migration-")));
     EXPECT_TRUE(objects_.contains("Deployment/shop-web"));
     EXPECT_EQ(told()["hold"], "");
+}
+
+TEST_F(Sharded, AFailedMigrationHasAHoldOfItsOwnWhichAFurtherAttemptWaitsToEnd) {
+    ask(R"("sharding":{"logicalShards":2,"clusters":1})", R"({"migration":{"command":["up"]}})");
+    mover_ = placedOn({0, 0});
+    settle();
+    const auto jobs = named("Job");
+    ASSERT_EQ(jobs.size(), 2U);
+    endJob(jobs[0], "Failed");
+    settle();
+    EXPECT_THAT(textAt(told(), "/hold"), testing::StartsWith("shop-migration-"))
+        << "one still runs";
+    endJob(jobs[1], "Complete");
+    settle();
+    EXPECT_EQ(told()["hold"], "the failed migration");
+
+    mover_["held"] = "the failed migration";
+    objects_.erase("Job/" + jobs[0]);
+    settle();
+    EXPECT_THAT(named("Job"), ElementsAre(jobs[1]));
+    mover_.erase("held");
+    settle();
+    EXPECT_EQ(named("Job"), jobs);
 }
 
 TEST_F(Sharded, AMigrationWaitsForASplitUnlessThatIsPausedOrNeedsIt) {
