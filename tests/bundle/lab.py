@@ -155,7 +155,7 @@ class Pod:
 
     def schema_of(self, database: str) -> list[str]:
         dump = sh("pg_dump", "--schema-only", "--no-owner", "--no-privileges", "--no-publications", "--exclude-schema=scalableapp",
-                  "-h", self.folder, "-U", "postgres", database, **self.options())
+                  "--exclude-schema=scalableapp_shared", "-h", self.folder, "-U", "postgres", database, **self.options())
         # A restore on PostgreSQL 18 adds a number to a NOT NULL constraint's default name if another table uses that name.
         dump = re.sub(r"CONSTRAINT \w+_not_null\d* ", "", dump)
         return sorted(line.rstrip(",") for line in dump.split("\n") if line and not line.startswith(("--", "\\")))
