@@ -1,9 +1,4 @@
-// What can be read off a CustomResourceDefinition without a cluster: the conventions for API types
-// that apply to a schema, one line per breach.
-//
-//   for (const std::string& breach : lint::lintCrd(kind.full, bytes)) { ... }
-//
-// Thread safety: pure function.
+// Checks the schema of a CustomResourceDefinition against the Kubernetes API conventions.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +9,7 @@
 
 namespace lint {
 
-// `bytes` is the size of the shipped definition in kubectl's annotation.
+// Returns one line per violation. `bytes` is the size of the shipped CRD in kubectl's annotation.
 std::vector<std::string> lintCrd(const base::Json& crd, size_t bytes);
 
 }  // namespace lint

@@ -1,8 +1,4 @@
-// The definitions of this tree, before and after slimming.
-//
-//   const base::Json& crd = test::projectKinds().front().full;
-//
-// Thread safety: any thread.
+// Loads the project's CRDs, each in its full form and in the slimmed form that is shipped.
 #pragma once
 
 #include <stdexcept>

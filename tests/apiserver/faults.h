@@ -1,10 +1,10 @@
-// What goes wrong on purpose between a client and the API server in memory.
+// Faults that a test injects between a client and the in-memory API server.
 //
 //   server->inject({.kind = Fault::Kind::LoseAnswer, .method = "PATCH", .part = "/deployments/"});
 //   server->inject({.kind = Fault::Kind::CutInLine, .part = "/pods", .lines = 2});
 //
-// A fault meets the next `times` requests that match. Over HTTP it is what it says on the wire;
-// through kube::Transport it is the error that a transport makes of it, at once: nothing waits.
+// A fault affects the next `times` matching requests. Over HTTP it happens on the connection.
+// Through kube::Transport the client at once gets the error that a real transport would report.
 #pragma once
 
 #include <chrono>
@@ -15,26 +15,26 @@ namespace test {
 
 struct Fault {
     enum class Kind {
-        Status,      // `status` in place of an answer, nothing is done
-        Drop,        // the connection closes before anything is done
-        Reset,       // the same, rudely (RST)
-        Silence,     // nothing is done and nothing comes: half open
-        LoseAnswer,  // it is done, and the connection closes before the answer
-        Delay,       // the answer comes after `delay`; over HTTP only
-        // Of watches, after `lines` lines:
-        CutInLine,    // the connection closes within the next line
-        ResetStream,  // the same, rudely
-        Stall,        // no further byte comes: half open
-        // Of watches, all the time:
-        Split,      // in pieces of `bytes`; over HTTP only
-        Duplicate,  // every line twice
+        Status,      // The request is not applied and gets `status`.
+        Drop,        // The connection closes before the request is applied.
+        Reset,       // Like Drop, but with a TCP reset.
+        Silence,     // The request is neither applied nor answered (half-open connection).
+        LoseAnswer,  // The request is applied, and the connection closes before the response.
+        Delay,       // The response comes after `delay`. HTTP only.
+        // Faults of a watch that occur after `lines` lines:
+        CutInLine,    // The connection closes in the middle of the next line.
+        ResetStream,  // Like CutInLine, but with a TCP reset.
+        Stall,        // No further byte arrives (half-open connection).
+        // Faults that last for a whole watch:
+        Split,      // Lines arrive in pieces of `bytes` bytes. HTTP only.
+        Duplicate,  // Every line arrives twice.
     };
     Kind kind = Kind::Status;
     int times = 1;
-    std::string method{};  // empty: any
-    std::string part{};    // of the target
+    std::string method{};  // Empty matches any method.
+    std::string part{};    // A substring that the request's target must contain.
     int status = 500;
-    int retryAfterSeconds = -1;  // negative: no header
+    int retryAfterSeconds = -1;  // If negative, no Retry-After header is sent.
     size_t lines = 0;
     size_t bytes = 1;
     std::chrono::milliseconds delay{};

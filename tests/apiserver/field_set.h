@@ -1,11 +1,7 @@
-// Which fields of an object somebody owns: a tree, as FieldsV1 of metadata.managedFields writes it.
+// The set of fields that a manager owns, as a tree in the FieldsV1 format of managedFields.
 //
-//   FieldSet mine = fieldsOf("Deployment", intent);
-//   FieldSet gone = before.minus(mine);
-//   metadata["managedFields"][0]["fieldsV1"] = mine.json();
-//
-// Steps are FieldsV1's: `f:name` a field, `k:{"name":"web"}` an item of a list with keys, `v:"x"`
-// an item of a set. Thread safety: a value like any other.
+// Each step of a path is a field (`f:name`), an item of a keyed list (`k:{"name":"web"}`) or an
+// item of a set (`v:"x"`).
 #pragma once
 
 #include <map>
@@ -17,7 +13,7 @@ namespace test {
 
 class FieldSet {
   public:
-    bool member = false;  // the element itself, not only something in it
+    bool member = false;  // The element itself is in the set, not only its children.
     std::map<std::string, FieldSet> children;
 
     static FieldSet parse(const base::Json& fieldsV1);
@@ -28,26 +24,26 @@ class FieldSet {
     FieldSet minus(const FieldSet& other) const;
     FieldSet common(const FieldSet& other) const;
     const FieldSet* child(const std::string& step) const;
-    // For messages: ".spec.replicas" of every member.
+    // Returns the path of every member, such as ".spec.replicas", for use in messages.
     std::vector<std::string> paths(const std::string& prefix = "") const;
     bool operator==(const FieldSet&) const = default;
 };
 
-// What changed from one object to the next.
+// The difference between two versions of an object.
 struct Comparison {
     FieldSet changed;  // added or modified
     FieldSet removed;
 };
 
-// As server-side apply sees an intent.
+// Returns the fields that a server-side apply of `object` would own.
 FieldSet fieldsOf(const base::Json& object);
 Comparison compare(const base::Json& before, const base::Json& after);
-// `intent` over `live`: fields and items of keyed lists are merged, all else is replaced.
+// Merges `intent` into `live`. Maps and keyed lists are merged, and other values are replaced.
 void mergeIntent(base::Json& live, const base::Json& intent);
-// Takes out of `object` what `last` has and `keep` has not.
+// Removes from `object` the fields that are in `last` but not in `keep`.
 void prune(base::Json& object, const FieldSet& last, const FieldSet& keep);
 
-// Equal whatever the order of fields.
+// Compares two values, ignoring the order of fields.
 bool sameContent(const base::Json& a, const base::Json& b);
 
 }  // namespace test

@@ -1,19 +1,13 @@
-// The API server in memory behind HTTP/1.1 on a loopback port: for real processes and transports.
+// Serves the in-memory API server over HTTP/1.1 on loopback, for real processes and transports.
+// Give the server the system clock, so that watches time out.
 //
-//   test::ServerOptions options{.clock = &base::systemClock()};   // watches end in time
-//   auto server = std::make_shared<test::ApiServer>(options);
-//   test::HttpFront front(server);
-//   write(path, front.kubeconfig());
-//   ... scalableapp-operator --kubeconfig path ...
-//
-// With TLS: test::HttpFront front(server, {}, support::StubTls{identity, ""}), trust is the
-// client's. Faults that are injected into the server happen on the wire. From another process:
+// Injected faults happen on the connection. Another process can control the server with:
 //
 //   POST /control/inject   {"kind":"CutInLine","part":"/pods","lines":2,"times":1}
 //   POST /control/compact, /control/cut, /control/bookmark
-//   POST /control/freeze   {"version":120}, {} ends it
+//   POST /control/freeze   {"version":120}, or {} to unfreeze
 //
-// Thread safety: all members from any thread; one thread per connection.
+// All members are thread-safe. Each connection has its own thread.
 #pragma once
 
 #include <functional>
@@ -29,7 +23,7 @@ namespace test {
 
 class HttpFront {
   public:
-    // Called once per request, when its answer is known; a watch when it is opened.
+    // A callback for each request, called once its status is known (for a watch, when it opens).
     using Log =
         std::function<void(const std::string& method, const std::string& target, int status)>;
 
@@ -41,9 +35,9 @@ class HttpFront {
 
     int port() const { return stub_->port(); }
     std::string url() const { return stub_->url(); }
-    // One context, no credentials, namespace "default"; of a front without TLS.
+    // Returns a kubeconfig without credentials or TLS, for the namespace "default".
     std::string kubeconfig() const;
-    // Every connection breaks, as when the server restarts.
+    // Breaks every connection, as a server restart does.
     void dropConnections() { stub_->dropConnections(); }
 
   private:
@@ -58,7 +52,7 @@ class HttpFront {
     std::unique_ptr<support::HttpStub> stub_;
 };
 
-// Of the control path; nothing: not a fault.
+// Parses the body of /control/inject. Returns nothing if it does not describe a fault.
 std::optional<Fault> faultOf(const base::Json& json);
 
 }  // namespace test

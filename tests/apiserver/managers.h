@@ -1,10 +1,5 @@
-// Who owns which fields of an object: metadata.managedFields, and what writes do to it.
-//
-//   Managers managers = managersOf(live);
-//   AppliedIntent applied = applyIntent(live, intent, {.manager = "operator"}, false);
-//   if (!applied.conflicts.empty()) { ... 409 ... }
-//
-// Rules: Kubernetes, "Server-Side Apply". Thread safety: pure functions.
+// Field ownership (metadata.managedFields) and how writes change it, by the rules of "Server-Side
+// Apply" in the Kubernetes documentation.
 #pragma once
 
 #include <string>
@@ -34,7 +29,7 @@ using Managers = std::vector<Manager>;
 Managers managersOf(const base::Json& object);
 void setManagers(base::Json& object, const Managers& managers);
 
-// What `author` changed by an update is theirs alone from then on.
+// Makes `author` the only owner of the fields that its update changed.
 void noteUpdate(Managers& managers, const Author& author, const Comparison& changes,
                 const std::string& time);
 
@@ -45,18 +40,18 @@ struct Conflict {
 struct AppliedIntent {
     base::Json object;
     Managers managers;
-    std::vector<Conflict> conflicts;  // with force: none
+    std::vector<Conflict> conflicts;  // Always empty for a forced apply.
 };
 struct ApplyRules {
     bool force = false;
-    bool keepsAbandoned = false;  // a planted defect
-    bool mergesLists = true;      // false: another
+    bool keepsAbandoned = false;  // True plants the defect ApplyKeepsAbandoned.
+    bool mergesLists = true;      // False plants the defect ListsReplacedWhole.
 };
-// `intent` without status for the main resource, with nothing else for the status.
+// `intent` must have no status for the main resource, and only the status for the subresource.
 AppliedIntent applyIntent(const base::Json& live, const base::Json& intent, const Author& author,
                           const ApplyRules& rules, const std::string& time);
 
-// Without what no manager owns: identity and what only the server writes.
+// Returns the object without its identity and server-written fields, which no manager owns.
 base::Json ownable(base::Json object);
 
 }  // namespace test

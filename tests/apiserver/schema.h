@@ -1,12 +1,8 @@
-// What the API server knows of the shape of the kinds that our code deals with: how lists merge,
-// what is one value although it looks like several, what is filled in.
+// The in-memory API server's knowledge of kinds: how lists merge, which values are atomic, and
+// which fields have defaults.
 //
-//   schemaAt("spec.template.spec.containers").keys   // {"name"}
-//   fillIn("Deployment", object);                    // spec.replicas: 1
-//
-// A path is the names of the fields from the top, list items left out. What is not listed is a map
-// when it is an object and atomic when it is a list, as in a definition without hints.
-// Thread safety: pure functions.
+// A path joins the field names from the top and omits list items: "spec.template.spec.containers".
+// At an unlisted path an object is a map and a list is atomic, as in a CRD without merge hints.
 #pragma once
 
 #include <string>
@@ -24,16 +20,16 @@ struct Shape {
 
 // The shape of a list or object at that path.
 Shape shapeAt(const std::string& path, const base::Json& value);
-// `k:{...}` of an item; keys that are missing have their default (protocol is TCP).
+// Returns the `k:{...}` step of a list item. A missing key gets its default (TCP for protocol).
 std::string keyStep(const std::vector<std::string>& keys, const base::Json& item);
 
-// What the API server or a controller beside it fills in where nobody says otherwise.
+// Fills in the defaults that the API server or a built-in controller would set.
 void fillIn(const std::string& kind, base::Json& object);
-// Whether metadata.generation counts for the kind.
+// Whether objects of the kind have a metadata.generation.
 bool hasGeneration(const std::string& kind);
-// A kind that came with a definition, not with Kubernetes.
+// Whether the API version belongs to a CRD and not to Kubernetes itself.
 bool isCustom(const std::string& apiVersion);
-// "Pod" of "pods"; empty when the name is none of those that are listed.
+// Returns the kind for a plural ("Pod" for "pods"), or an empty string if it is unknown.
 std::string kindOf(const std::string& plural);
 
 }  // namespace test

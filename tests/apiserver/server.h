@@ -1,4 +1,4 @@
-// An API server in memory, behind kube::Transport: no socket, no thread of its own.
+// An in-memory API server that implements kube::Transport, without sockets or threads of its own.
 //
 //   auto server = std::make_shared<test::ApiServer>();
 //   kube::Client client(server, {.fieldManager = "operator"});
@@ -7,27 +7,22 @@
 //   EXPECT_TRUE(server->waitFor([&] { return server->find(kPods, {"shop", "b"}).has_value(); }));
 //   EXPECT_EQ(server->mutations(), 0);
 //
-// One thread only (a simulation): a watch that does not block, a clock and a seed of the test's.
+// A single-threaded simulation uses openWatch(), which does not block, with its own clock and seed.
+// Real processes use apiserver/http_front.h. To use the server, add LINK sa_test_apiserver to
+// sa_test.
 //
-//   test::ApiServer server({.seed = 7, .clock = &clock});
-//   auto watch = server.openWatch("/api/v1/pods?watch=true&resourceVersion=100");
-//   for (const auto& line : (*watch)->take()) { ... }
-//   if ((*watch)->ended()) { ... (*watch)->error() ... }
+// These features behave as in a real server, which tests/apiserver/conformance checks: lists with
+// selectors, limit, continue, resourceVersion and its match; watches from any version with
+// bookmarks, initial events and 410 after compact(); create, update, apply with field ownership,
+// merge and JSON patch, status, delete with preconditions and policies, finalizers, garbage
+// collection, 404, 409, 410 and 422. A no-op write keeps the version, and the generation counts
+// changes outside metadata and status.
 //
-// Real processes: apiserver/http_front.h. Build: LINK sa_test_apiserver in sa_test.
+// It has no CRD schemas, strict field validation or admission, and only the defaults in schema.h.
+// Every kind exists unless hide() removes it. An owner that never existed counts as alive. put(),
+// edit() and drop() stand for other clients and are not recorded as requests.
 //
-// What it does as the real one (tests/apiserver/conformance runs the same cases against both):
-// lists with selectors, limit, continue, resourceVersion and its match; watches from any version
-// with bookmarks, initial events and 410 after compact(); create, update, apply with the owners of
-// fields, merge and JSON patch, status, delete with preconditions and policies, finalizers, garbage
-// collection, 404, 409, 410, 422; no-op writes keep their version; generation counts changes
-// outside metadata and status.
-//
-// What it does not: definitions' schemas and defaults (but for a few, schema.h), strict field
-// validation, admission. Every kind exists unless hide() says otherwise. An owner that never was
-// counts as alive. The test's own put, edit and drop are what "others" do and count as no request.
-//
-// Thread safety: all members from any thread; onRequest's handler runs on the caller's thread.
+// All members are thread-safe. The handler of onRequest() runs on the caller's thread.
 #pragma once
 
 #include <condition_variable>
@@ -57,30 +52,30 @@ struct Watch;
 class ApiServer;
 
 struct ServerOptions {
-    uint64_t seed = 0;                   // of uids and of the first version
-    const base::Clock* clock = nullptr;  // null: it stands still
-    // False: what lost its owner stays until collectGarbage().
+    uint64_t seed = 0;                   // Determines the UIDs and the first version.
+    const base::Clock* clock = nullptr;  // If null, time stands still.
+    // If false, objects whose owner was deleted remain until collectGarbage() is called.
     bool collectsGarbage = true;
 };
 
-// A mistake that a test plants to see that a check finds it.
+// A server bug that a test can plant, to verify that a conformance case detects it.
 enum class Defect {
     None,
-    ApplyKeepsAbandoned,     // apply leaves what the manager no longer names
-    NoOpRaisesVersion,       // a write that changes nothing takes a version
-    StatusThroughMain,       // the main resource writes the status too
-    IgnoresPreconditions,    // deletes whatever the uid and version
-    NoInitialEventsEnd,      // a streamed list without its closing bookmark
-    ForgetsLeavers,          // an object that leaves a selection is not told as DELETED
-    SkipsOverPages,          // a continued list shows what came meanwhile
-    FinalizersDoNotHold,     // deletes in spite of finalizers
-    ExpiredAsEmpty,          // a watch from a forgotten version starts as if from now
-    ApplyIgnoresConflicts,   // apply without force takes what is another's
-    ListsReplacedWhole,      // keyed lists are replaced, not merged
-    GenerationCountsStatus,  // a write of the status raises the generation
+    ApplyKeepsAbandoned,     // Apply keeps fields that the manager no longer sets.
+    NoOpRaisesVersion,       // A write that changes nothing gets a new version.
+    StatusThroughMain,       // A write to the main resource also changes the status.
+    IgnoresPreconditions,    // Delete ignores its UID and version preconditions.
+    NoInitialEventsEnd,      // A streamed list lacks its closing bookmark.
+    ForgetsLeavers,          // No DELETED event is sent when an object leaves a selector.
+    SkipsOverPages,          // A continued list shows changes made after its first page.
+    FinalizersDoNotHold,     // Objects are deleted despite their finalizers.
+    ExpiredAsEmpty,          // A watch from an expired version starts at the newest one.
+    ApplyIgnoresConflicts,   // Apply without force takes over another manager's fields.
+    ListsReplacedWhole,      // Keyed lists are replaced instead of merged.
+    GenerationCountsStatus,  // A status write raises the generation.
 };
 
-// One open watch. Belongs to one thread; the server must outlive it.
+// An open watch. Only one thread may use it, and the server must outlive it.
 class WatchHandle {
   public:
     WatchHandle(ApiServer& server, std::shared_ptr<Watch> watch)
@@ -89,15 +84,15 @@ class WatchHandle {
     WatchHandle(const WatchHandle&) = delete;
     WatchHandle& operator=(const WatchHandle&) = delete;
 
-    // What has come since, at most `limit` lines; never blocks.
+    // Returns up to `limit` lines that have arrived since the last call. Never blocks.
     std::vector<std::string> take(size_t limit = SIZE_MAX);
-    // No line will come any more.
+    // Whether the watch has ended, so that no more lines will arrive.
     bool ended();
-    // How it ended, where not by the server's time limit.
+    // Returns the error that ended the watch. The server's timeout is not an error.
     std::optional<kube::ApiError> error();
-    // The fault that has ended it, or that lies on all its lines.
+    // Returns the injected fault that ended the watch or that affects all its lines.
     std::optional<Fault> fault();
-    // Until there are lines, the end, or the stop; false: `patience` went by.
+    // Waits for lines, the end of the watch or a stop request. Returns false after `patience`.
     bool wait(std::stop_token stop, std::chrono::milliseconds patience);
 
   private:
@@ -111,24 +106,24 @@ class ApiServer final : public kube::Transport {
         std::string method;
         std::string target;
         std::string body;
-        int status = 0;  // 0: it was made to fail without an answer
+        int status = 0;  // 0 if a fault made the request fail without a response.
         bool watch = false;
         bool mutating() const { return method != "GET"; }
     };
-    // An answer in place of the server's; nothing: the server's own.
+    // A hook that returns a replacement response, or nothing to let the server answer.
     using Intercept =
         std::function<std::optional<kube::ApiResult<kube::HttpResponse>>(const kube::HttpRequest&)>;
 
     explicit ApiServer(const ServerOptions& options = {});
     ~ApiServer() override;
 
-    // --- the content, as other clients see and change it; managedFields are left out
-    // Creates or replaces, status included; answers the stored object.
+    // --- Stored objects, as other clients read and change them, without managedFields
+    // Creates or replaces an object, including its status, and returns the stored object.
     base::Json put(const kube::ResourceType& type, base::Json object);
-    // Changes an object that exists; aborts the test when it does not.
+    // Changes an existing object. Aborts the test if the object does not exist.
     base::Json edit(const kube::ResourceType& type, const kube::ObjectKey& key,
                     const std::function<void(base::Json&)>& change);
-    // The same where somebody else may have deleted it meanwhile.
+    // Like edit(), but returns nothing if the object has been deleted.
     std::optional<base::Json> tryToEdit(const kube::ResourceType& type, const kube::ObjectKey& key,
                                         const std::function<void(base::Json&)>& change);
     void drop(const kube::ResourceType& type, const kube::ObjectKey& key);
@@ -136,65 +131,63 @@ class ApiServer final : public kube::Transport {
                                    const kube::ObjectKey& key) const;
     std::vector<base::Json> all(const kube::ResourceType& type) const;
     std::string version() const;
-    // Everything there is, by collection.
+    // Returns all objects, by collection.
     std::map<std::string, std::vector<base::Json>> everything() const;
-    // One round of the garbage collector; false: nothing was left to do.
+    // Runs one round of garbage collection. Returns false if there was nothing to collect.
     bool collectGarbage();
 
-    // --- what was asked of it
+    // --- Recorded requests
     std::vector<Request> requests() const;
-    // Requests other than GET, optionally those whose target contains `part`.
+    // Counts the requests other than GET whose target contains `part`.
     size_t mutations(const std::string& part = "") const;
     size_t openWatches(const std::string& part = "") const;
     void forgetRequests();
-    // Waits until `condition` holds; looked at again after every request and change. False after 20
-    // s.
+    // Waits for `condition`, checking after every request and change. Returns false after 20 s.
     bool waitFor(const std::function<bool()>& condition) const;
-    // Waits until for so long nothing was asked, and every open watch has been told everything.
-    // False after 20 s.
+    // Waits until no request has come for `quiet` and every open watch has received all events.
+    // Returns false after 20 s.
     bool waitForQuiet(std::chrono::milliseconds quiet) const;
-    // Runs after each request that changed something, before its answer: `count` so far. Leases do
-    // not count: they are renewed all the time. It must not call the server.
+    // Sets a hook that runs before the response of each mutation, with the number of mutations so
+    // far. Leases are excluded, as they are renewed constantly. The hook must not call the server.
     void afterMutation(std::function<void(size_t count)> hook);
 
     // --- faults
     void inject(const Fault& fault);
-    void onRequest(Intercept intercept);  // replaces the one before; {} removes it
-    // The next `times` requests with that method ("" any) whose target contains `part` get this
-    // status.
+    void onRequest(Intercept intercept);  // Replaces the previous hook. {} removes it.
+    // Fails the next `times` requests with `method` (any if empty) whose target contains `part`.
     void failNext(int times, const std::string& method, const std::string& part, int status,
                   int retryAfterSeconds = -1);
-    void setReachable(bool reachable);  // false: requests fail, watches break
-    void cutWatches();                  // each ends as by the server's time limit
-    void compact();                     // forgets its history: older versions are Expired
-    void bookmark();                    // tells every watch the newest version
-    void say(const std::string& part, const std::string& line);  // a raw line into matching watches
-    void hide(const std::string& plural);   // 404 for the kind, as where its definition is missing
-    void setStreamedLists(bool supported);  // false: sendInitialEvents is refused as by old servers
-    // Lists and watches of collections that contain one of `parts` (none: all) show the state of
-    // that version, as a replica that lags; nothing: the newest. Single objects are always read
-    // newest.
+    void setReachable(bool reachable);  // While false, requests fail and watches break.
+    void cutWatches();                  // Ends every watch, as the server's timeout does.
+    void compact();                     // Discards the history, so older versions are Expired.
+    void bookmark();                    // Sends a bookmark to every watch.
+    void say(const std::string& part, const std::string& line);  // Sends matching watches a line.
+    void hide(const std::string& plural);   // Answers 404 for the kind, as without its CRD.
+    void setStreamedLists(bool supported);  // False rejects sendInitialEvents, as old servers do.
+    // Makes lists and watches show the state at `version`, like a lagging replica. An empty
+    // `version` ends this. It affects the collections that contain one of `parts`, or all if
+    // `parts` is empty. A GET of one object always returns the newest state.
     void freeze(std::optional<uint64_t> version, std::vector<std::string> parts = {});
-    // What is written while muted reaches no watch: a list or a later watch knows it.
+    // While muted, writes reach no open watch. Lists and later watches still show their result.
     void mute(bool muted);
     void plant(Defect defect);
 
-    // --- kube::Transport, and the same without blocking
+    // --- kube::Transport, and a watch that does not block
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
                                              std::stop_token stop) override;
     kube::ApiResult<void> stream(const kube::HttpRequest& request, const LineHandler& onLine,
                                  std::stop_token stop) override;
     kube::ApiResult<std::unique_ptr<WatchHandle>> openWatch(const std::string& target);
 
-    // --- for the HTTP front: the answer, and the fault that the wire is to show
+    // --- For HttpFront: a response together with the fault to produce on the connection
     struct Exchange {
         std::optional<kube::HttpResponse> response{};
-        std::optional<kube::ApiError> error{};  // where there is no response
+        std::optional<kube::ApiError> error{};  // Set if there is no response.
         std::optional<Fault> fault{};
     };
     Exchange exchange(const kube::HttpRequest& request);
     struct Opened {
-        std::unique_ptr<WatchHandle> watch;  // null: refused by `exchange`
+        std::unique_ptr<WatchHandle> watch;  // Null if refused; `exchange` then says why.
         Exchange exchange;
     };
     Opened open(const kube::HttpRequest& request);
@@ -252,9 +245,9 @@ class ApiServer final : public kube::Transport {
     mutable std::mutex mutex_;
     mutable std::condition_variable_any changed_;
     Storage storage_;
-    std::map<std::string, std::string> kinds_;  // by collection, as learned from objects
-    std::set<std::string> deadUids_;            // owners that are gone
-    std::vector<std::pair<std::string, std::string>> raw_;  // target part, line
+    std::map<std::string, std::string> kinds_;  // Each collection's kind, learned from objects.
+    std::set<std::string> deadUids_;            // The UIDs of deleted owners.
+    std::vector<std::pair<std::string, std::string>> raw_;  // The (part, line) pairs from say().
     std::vector<Request> requests_;
     base::SteadyTime lastRequest_{};
     std::vector<Fault> faults_;
@@ -271,7 +264,7 @@ class ApiServer final : public kube::Transport {
     uint64_t lastUid_ = 0;
     uint64_t lastWatch_ = 0;
     uint64_t lastGenerated_ = 0;
-    bool garbage_ = false;  // the collector may have something to do
+    bool garbage_ = false;  // The garbage collector may have work to do.
     bool reachable_ = true;
     bool streamedLists_ = true;
 };

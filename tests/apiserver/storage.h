@@ -1,11 +1,5 @@
-// What the API server in memory keeps: objects, versions and the history that watches read.
-//
-//   Storage storage(100);
-//   storage.put("v1/pods", key, object);          // gives it the next version
-//   for (const auto& change : storage.since("v1/pods", 100, storage.version())) { ... }
-//   Objects then = storage.at("v1/pods", 120);    // as it was at that version
-//
-// Every write takes one version, over all kinds. Thread safety: none, the server's lock guards it.
+// The storage of the in-memory API server: objects, versions and the history that watches read.
+// Every write takes the next version from one counter for all kinds. The server's lock guards it.
 #pragma once
 
 #include <cstdint>
@@ -26,9 +20,9 @@ struct Change {
     uint64_t version;
     std::string collection;
     kube::ObjectKey key;
-    Stored before;  // null: created
-    Stored after;   // null: deleted
-    bool silent;    // no watch is told
+    Stored before;  // Null if the object was created.
+    Stored after;   // Null if the object was deleted.
+    bool silent;    // The change is not sent to watches.
 };
 
 class Storage {
@@ -36,7 +30,7 @@ class Storage {
     explicit Storage(uint64_t first) : version_(first) {}
 
     uint64_t version() const { return version_; }
-    // Versions below are Expired.
+    // Returns the oldest version that has not expired.
     uint64_t compacted() const { return compacted_; }
 
     Stored get(const std::string& collection, const kube::ObjectKey& key) const;
@@ -44,15 +38,15 @@ class Storage {
     const std::map<std::string, Objects>& collections() const { return collections_; }
     // Precondition: compacted() <= version <= version().
     Objects at(const std::string& collection, uint64_t version) const;
-    // The changes after `from` up to and with `to`, in order.
+    // Returns the changes after version `from`, up to and including `to`, in order.
     std::vector<const Change*> since(const std::string& collection, uint64_t from,
                                      uint64_t to) const;
 
     Stored put(const std::string& collection, const kube::ObjectKey& key, base::Json object);
     void erase(const std::string& collection, const kube::ObjectKey& key);
-    // The history is gone, and with it every version until now.
+    // Discards the history, which expires all earlier versions.
     void compact();
-    // What is written while silent reaches no watch.
+    // While silent, writes are not sent to watches.
     void setSilent(bool silent) { silent_ = silent; }
 
   private:

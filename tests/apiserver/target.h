@@ -1,4 +1,4 @@
-// What a request to the in-process API server addresses, and the pieces its answers are made of.
+// The parsed URL of a request to the in-memory API server, and helpers that build responses.
 #pragma once
 
 #include <map>
@@ -20,18 +20,18 @@ struct Target {
     std::map<std::string, std::string> query;
     bool valid = false;
 
-    // `target` as in kube::HttpRequest: path and query, percent-encoded.
+    // Parses a percent-encoded path and query, as in kube::HttpRequest.
     explicit Target(const std::string& target);
-    // A query parameter; empty when absent.
+    // Returns a query parameter, or an empty string if it is absent.
     std::string option(const std::string& name) const;
-    // Namespace, label and field selector.
+    // Whether the object matches the request's namespace, label selector and field selector.
     bool selects(const base::Json& object) const;
-    // "deployments.apps", as messages name it.
+    // Returns the resource's name as error messages show it, such as "deployments.apps".
     std::string resource() const;
 };
 
 std::vector<std::string> split(const std::string& text, char by);
-// Only digits, and not too many of them.
+// Whether the text is a valid resourceVersion: digits only, and not too long.
 bool isVersion(const std::string& text);
 kube::ObjectKey keyOf(const base::Json& object);
 std::string collectionOf(const kube::ResourceType& type);

@@ -1,9 +1,4 @@
-// The API server in memory, except that some requests hang or are refused.
-//
-//   auto troubled = std::make_shared<test::Troubled>(server);
-//   troubled->begin({.part = "/namespaces/sick/", .writesOnly = true});
-//
-// Thread safety: all members from any thread.
+// A transport to the in-memory API server that makes matching requests hang or fail. Thread-safe.
 #pragma once
 
 #include <atomic>
@@ -20,13 +15,12 @@
 namespace test {
 
 struct Trouble {
-    std::string part{};  // of the target
+    std::string part{};  // A substring that the request's target must contain.
     bool writesOnly = false;
-    int status = 0;  // 0: the request hangs until it is stopped
+    int status = 0;  // If 0, the request hangs until it is cancelled.
     std::string message{};
     std::string retryAfter{};
-    bool paged =
-        false;  // a streamed list is turned down, so that an ordinary one meets the trouble
+    bool paged = false;  // Rejects streamed lists, so that the client's paged list gets the fault.
 };
 
 class Troubled final : public kube::Transport {
@@ -38,12 +32,12 @@ class Troubled final : public kube::Transport {
         trouble_ = std::move(trouble);
         met_ = 0;
     }
-    // For new requests only.
+    // Ends the fault for new requests. Requests that already hang stay blocked.
     void end() {
         const std::lock_guard lock(mutex_);
         trouble_.reset();
     }
-    // The number of requests that have met the trouble.
+    // Returns the number of requests that the fault has affected.
     int met() const { return met_; }
 
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,

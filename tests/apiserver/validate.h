@@ -1,8 +1,5 @@
-// What the API server refuses because of its content: the few rules that our code can run into.
-//
-//   if (auto refused = validateCreate(target, object)) { return *refused; }
-//
-// Thread safety: pure functions.
+// The few validation rules of the API server that the operator can violate. Each function returns
+// the error response, or nothing if the object is valid.
 #pragma once
 
 #include <optional>

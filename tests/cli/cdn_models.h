@@ -1,14 +1,11 @@
-// Who gets whose answer: from our own edges (operator/plan/cdn), and from each provider by what is
-// exported for it. Small models, after the providers' documentation:
+// Small models of how the operator's edges (operator/plan/cdn) and each CDN provider cache
+// responses under the exported configuration. They follow the providers' documentation:
 //   https://developers.cloudflare.com/cache/how-to/cache-rules/order/
 //   https://developers.cloudflare.com/cache/concepts/cache-behavior/
 //   https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/RequestAndResponseBehaviorCustomOrigin.html
 //
-//   auto key = cdn_test::cloudFrontKey(cli::cloudFrontConfig(app, names), {.path = "/search"});
-//
-// Two requests get the same answer when both have a key and it is the same one. Of the names that a
-// rule can be about only the exported ones are known; any other fails the test.
-// Thread safety: pure functions.
+// Two requests share a cached response if both have the same key. The models know only the rule
+// fields that the plugin exports, and any other field fails the test.
 #pragma once
 
 #include <map>
@@ -33,7 +30,7 @@ struct Answer {
     bool setsCookie = false;
 };
 
-// What an answer is kept under; none: the request goes through, and its answer is not kept.
+// A cache key. It is absent if the request bypasses the cache.
 using Key = std::optional<std::string>;
 
 Key edgeKey(const api::Cdn& cdn, const Request& request);
@@ -45,7 +42,7 @@ Key googleCloudKey(const std::vector<base::Json>& documents, const Request& requ
 // The request that Fastly sends to the origin.
 Request fastlyFetch(const std::string& vcl, const Request& request);
 
-// For how long Cloudflare keeps an answer. `answerRules`: null where they are not applied.
+// Returns how long Cloudflare caches a response. Pass null `answerRules` if none are applied.
 int64_t cloudflareSeconds(const base::Json& ruleset, const base::Json& answerRules,
                           const Request& request, const Answer& answer);
 

@@ -1,12 +1,5 @@
-// A cluster for the program under test that answers what the test says. What nobody spoke of is an
-// empty list, or is not there.
-//
-//   StubCluster cluster;
-//   cluster.answer(kShopPath, {{200, shop}});
-//   cluster.answer("/api/v1/nodes", {{403, {}}});
-//   auto result = cluster.run({"tree", "shop"});
-//
-// Thread safety: `answer` before the program runs, the rest from any thread.
+// A stub API server for the plugin, with responses that the test defines. Any other path returns an
+// empty list or 404. Call answer() before the plugin runs; the other members are thread-safe.
 #pragma once
 
 #include <map>
@@ -35,13 +28,13 @@ class StubCluster {
     StubCluster(const StubCluster&) = delete;
     StubCluster& operator=(const StubCluster&) = delete;
 
-    // One after the other; the last one stays. `path`: without the query.
+    // Sets the responses for a path (without query). They are sent in order, and the last repeats.
     void answer(const std::string& path, std::vector<StubAnswer> answers);
-    // The plugin, told of this cluster and of the namespace "ns".
+    // Runs the plugin against this cluster, in the namespace "ns".
     e2e::RunResult run(std::vector<std::string> args, const std::string& input = "") const;
-    // The same for a verb that first looks for kubectl, which the machine may not have.
+    // Like run(), for a command that first looks for kubectl, which may not be installed.
     e2e::RunResult runWithFailingKubectl(std::vector<std::string> args) const;
-    // The same as a command line, for a test that starts it in another way.
+    // Returns the command line that run() uses, for a test that starts the plugin itself.
     std::vector<std::string> commandLine(std::vector<std::string> args) const;
     std::vector<support::StubRequest> requests() const { return server_.requests(); }
 

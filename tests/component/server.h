@@ -1,9 +1,5 @@
-// A client of the real API server and a namespace of the test's own, removed at the end.
-//
-//   class Client : public component::ServerTest {};
-//   TEST_F(Client, Gets) { client().get(component::kConfigMaps, key("a"), stop()); }
-//
-// Where the server is: $KUBECONFIG, or the kubeconfig that the KUBECTL command of tests/run names.
+// A fixture with a client of a real API server and a namespace that is deleted after the test. It
+// uses $KUBECONFIG, or the kubeconfig named in the KUBECTL command that tests/run sets.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -21,14 +17,14 @@ extern const kube::ResourceType kConfigMaps;
 extern const kube::ResourceType kDeployments;
 extern const kube::ResourceType kNamespaces;
 
-// Polls until it holds; 30 s at most.
+// Polls until `check` is true, for at most 30 s.
 bool eventually(const std::function<bool()>& check);
 
 class ServerTest : public testing::Test {
   protected:
     void SetUp() override;
     void TearDown() override;
-    // What the client speaks HTTP with.
+    // Selects the client's HTTP implementation.
     virtual kube::TransportKind transportKind() const { return kube::TransportKind::Cpprest; }
 
     kube::Client& client() { return *client_; }

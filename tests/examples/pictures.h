@@ -15,7 +15,8 @@ struct Pixels {
     int height = 0;
     std::vector<unsigned char> rgba = {};
 
-    // 'r', 'b' or 'w' for red, blue and white, with room for JPEG's losses; else '?'.
+    // Returns 'r', 'b' or 'w' for red, blue or white, allowing for JPEG's losses, and otherwise
+    // '?'.
     char colourAt(int x, int y) const {
         const auto at = static_cast<std::size_t>(y * width + x) * 4;
         const bool red = rgba.at(at) > 200;
@@ -66,7 +67,7 @@ inline std::string asJpeg(const Pixels& pixels) {
     return file;
 }
 
-// Empty if it is no JPEG.
+// Decodes a JPEG. The result is empty if the file is not one.
 inline Pixels fromJpeg(const std::string& file) {
     tjhandle codec = tjInitDecompress();
     const auto* bytes = reinterpret_cast<const unsigned char*>(file.data());

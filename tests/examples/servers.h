@@ -1,10 +1,4 @@
-// PostgreSQL, Redis and RabbitMQ on loopback, started at first use and ended with the test binary.
-//
-//   const test::Servers& servers = test::Servers::get();
-//   if (!servers.missing().empty()) {
-//       GTEST_SKIP() << servers.missing();          // "redis-server is not installed: ..."
-//   }
-//   test::databaseUrl(servers.newDatabase(), servers.databasePort())
+// PostgreSQL, Redis and RabbitMQ on loopback, started at first use and stopped when the tests exit.
 #pragma once
 
 #include <sys/types.h>
@@ -22,7 +16,7 @@ class Servers {
     Servers& operator=(const Servers&) = delete;
     ~Servers();
 
-    // Why they cannot be used; empty when they can.
+    // Returns why the servers cannot be used, as a reason to skip the test. Empty if they can.
     const std::string& missing() const { return missing_; }
     uint16_t databasePort() const { return databasePort_; }
     uint16_t redisPort() const { return redisPort_; }
@@ -31,11 +25,11 @@ class Servers {
     uint16_t bucketPort();
     std::string bucketFolder() const { return folder_ + "/buckets/uploads"; }
 
-    // An empty database for one test; its name.
+    // Creates an empty database for one test and returns its name.
     std::string newDatabase();
-    // Redis without a key, and empty queues `orders` and `pictures`.
+    // Empties Redis and the queues `orders` and `pictures`.
     void empty() const;
-    // Until the next test.
+    // Deletes the queue `orders` until the next test.
     void removeQueue() const;
 
   private:

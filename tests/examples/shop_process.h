@@ -1,10 +1,4 @@
-// The shop's binary as a child process, and a bare HTTP client for it: loopback only.
-//
-//   test::ShopProcess shop({"--workers", "1"});
-//   test::HttpConnection connection(shop.port());
-//   connection.get("/healthz");
-//   EXPECT_EQ(connection.answer().status, 200);
-//   EXPECT_EQ(shop.stop(), 0);
+// Runs the shop's binary as a child process, with a minimal HTTP client for it on loopback.
 #pragma once
 
 #include <sys/types.h>
@@ -22,13 +16,13 @@ struct ProcessEnd {
     std::string err;
 };
 
-// Runs the shop to its end: for flags that end at once.
+// Runs the shop until it exits. Use it for flags that make the shop exit at once.
 ProcessEnd runShop(const std::vector<std::string>& arguments,
                    const std::vector<std::string>& environment = {});
 
 class ShopProcess {
   public:
-    // Starts on any free port and waits until it listens, or as a worker until it works.
+    // Starts the shop on a free port and waits until it listens or, as a worker, is working.
     explicit ShopProcess(const std::vector<std::string>& arguments = {},
                          std::vector<std::string> environment = {});
     ShopProcess(const ShopProcess&) = delete;
@@ -40,7 +34,7 @@ class ShopProcess {
     std::chrono::milliseconds cpuTime() const;
     void terminate() const;
     void kill9();
-    // Waits for its end; the exit code.
+    // Waits for the process to end and returns its exit code.
     int wait();
     int stop();
 
@@ -65,7 +59,7 @@ class HttpConnection {
 
     bool connected() const { return connected_; }
     void send(const std::string& text) const;
-    // Headers: "Name: value\r\n" each.
+    // Each line of `headers` has the form "Name: value\r\n".
     void get(const std::string& target, const std::string& headers = "") const;
     void post(const std::string& target, const std::string& form,
               const std::string& headers = "") const;

@@ -1,10 +1,5 @@
-// What the tests of the shop with real servers share: each begins with a database, a Redis and a
-// queue that are empty, behind wires that it may cut.
-//
-//   TEST_F(StoresTest, ...) {
-//       shop::Database database(databaseUrl());
-//       databaseWire.cut();
-//   }
+// The fixture for tests of the shop with real servers. Each test starts with an empty database,
+// Redis and queue, each behind a Wire that the test can cut.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -25,7 +20,7 @@ class StoresTest : public testing::Test {
     std::string redisUrl() const { return test::redisUrl(redisWire.port()); }
     std::string queueUrl() const { return test::queueUrl(queueWire.port()); }
 
-    // Within a minute: the machine may be busy.
+    // Polls until the condition is true. It allows a minute, because the machine may be busy.
     static bool becomes(const std::function<bool()>& isSo);
 
     Wire databaseWire{Servers::get().databasePort()};

@@ -1,9 +1,5 @@
-// A connection to a server that can be cut: what stands between the shop and a store in a failover.
-//
-//   test::Wire wire(5432);            // to 127.0.0.1:5432
-//   connect(wire.port());
-//   wire.cut();                       // every connection ends, and new ones end at once
-//   wire.mend();
+// A TCP proxy on loopback that simulates a failover between the shop and one of its servers. cut()
+// closes all connections, and new ones are closed at once until mend() is called.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +28,7 @@ class Wire {
     const uint16_t target_;
     int listener_ = -1;
     uint16_t port_ = 0;
-    std::mutex mutex_;  // of what follows
+    std::mutex mutex_;  // Guards the members below.
     bool isCut_ = false;
     std::list<std::jthread> connections_;
     std::jthread acceptor_;

@@ -1,10 +1,7 @@
-// What is fuzzed: every place where text from outside becomes a value. A target takes any bytes; a
-// defect is a crash, a finding of a sanitizer, or a property that does not hold.
+// The fuzz targets, one for each parser of external input. A target accepts any bytes, and fails by
+// a crash, a sanitizer finding or a violated property.
 //
-//   fuzz::Target* target = fuzz::find("quantity");
-//   target->run("1500m");
-//
-// tests/fuzz/run runs them under libFuzzer; fuzz_corpus_test replays tests/fuzz/corpus in every
+// tests/fuzz/run runs them under libFuzzer. fuzz_corpus_test replays tests/fuzz/corpus in every
 // build.
 #pragma once
 
@@ -17,7 +14,7 @@ struct Target {
     void (*run)(std::string_view bytes);
 };
 
-// nullptr: there is no such target.
+// Returns the target with this name, or null if there is none.
 const Target* find(std::string_view name);
 
 }  // namespace fuzz

@@ -1,9 +1,5 @@
-// Names that only these tests know, for every library in this process that looks names up.
-//
-//   FakeName api("api.test", "127.0.0.1");
-//   FakeName stuck("stuck.test");          // no answer before stuck.answer() or the end of scope
-//
-// Thread safety: any thread.
+// Fake DNS names that every library in this process resolves. The lookup of a name without an
+// address blocks until answer() or the destructor is called. Thread-safe.
 #pragma once
 
 #include <memory>
@@ -19,9 +15,9 @@ class FakeName {
     FakeName(const FakeName&) = delete;
     FakeName& operator=(const FakeName&) = delete;
 
-    // False: nobody asked for it within 10 seconds.
+    // Waits for a lookup of the name. Returns false after 10 seconds.
     bool awaitAsked() const;
-    // "there is no such name", to everybody who asked.
+    // Ends all blocked lookups with "no such name".
     void answer();
 
     struct State;

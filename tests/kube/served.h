@@ -1,11 +1,5 @@
-// A stub server over TLS in a process of its own: what it uses of memory and processor does not
-// count as that of the transport under test.
-//
-//   auto server = kube_test::Served::start([](const auto& request, auto& reply) { ... });
-//   auto transport = kube::makeTransport(server->config(kube::TransportKind::Beast));
-//
-// Start it before the first thread. It ends with this object, or with the process. Thread safety:
-// as for a plain value.
+// A TLS stub server in a separate process, so that its memory and CPU use are not attributed to the
+// transport under test. Start it before any thread. It ends with this object or the test process.
 #pragma once
 
 #include <sys/types.h>
@@ -19,7 +13,7 @@ namespace kube_test {
 
 class Served {
   public:
-    // nullptr: there is no process to be had.
+    // Starts the server. Returns null if the process cannot be created.
     static std::unique_ptr<Served> start(const support::HttpStub::Handler& handler);
     ~Served();
     Served(const Served&) = delete;

@@ -1,13 +1,5 @@
-// What every transport test needs: a stub server and a transport that talks to it. The suites
-// derived from TransportTest are the contract of kube/transport.h and run against each
-// implementation.
-//
-//   class TransportSend : public TransportTest {};
-//   EVERY_TRANSPORT(TransportSend);
-//   TEST_P(TransportSend, ...) {
-//       HttpStub server(...);
-//       auto got = to(server)->send(get("/x"), {});
-//   }
+// The fixture and helpers of the transport tests. Suites derived from TransportTest check the
+// contract of kube/transport.h, and EVERY_TRANSPORT runs them against each implementation.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -73,7 +65,7 @@ inline kube::HttpRequest write(const std::string& method, const std::string& tar
     return request;
 }
 
-// After how many seconds of silence a socket asks its peer, and gives it up in the end; 0: never.
+// Returns the seconds of silence after which TCP keepalive drops the connection; 0 means never.
 inline int givenUpAfter(int fd) {
     auto option = [fd](int level, int name) {
         int value = 0;
@@ -85,7 +77,7 @@ inline int givenUpAfter(int fd) {
             option(IPPROTO_TCP, TCP_KEEPINTVL) * option(IPPROTO_TCP, TCP_KEEPCNT));
 }
 
-// How many of our own ends of connections to a port notice within 35 s that their peer is gone.
+// Counts this process's connections to `port` that detect a dead peer after 35 s.
 inline int keptAlive(int port) {
     int found = 0;
     for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
@@ -100,7 +92,7 @@ inline int keptAlive(int port) {
     return found;
 }
 
-// The lines of one watch, collected.
+// The lines that a watch received, and how it ended.
 struct Watched {
     std::vector<std::string> lines;
     kube::ApiResult<void> end;

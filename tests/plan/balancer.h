@@ -1,12 +1,7 @@
-// A real HAProxy on loopback with a rendered configuration, and the little that its tests need.
+// Runs a real HAProxy on loopback with a rendered configuration, in front of stub web pods.
 //
-//   Pods pods(3);
-//   Balancer balancer(model, {{"web", {&pods[0], &pods[1], &pods[2]}}});
-//   EXPECT_EQ(balancer.get("/").status, 200);
-//   EXPECT_EQ(pods[0].hits(), 1);
-//
-// The configuration is changed in three places only: ports and sockets that are free, addresses in
-// place of names of the cluster, and quicker health checks. Thread safety: get() from any thread.
+// The configuration differs from production in three ways only: free ports and sockets, addresses
+// instead of cluster DNS names, and faster health checks. get() is thread-safe.
 #pragma once
 
 #include <atomic>
@@ -30,16 +25,16 @@ namespace plan_test {
 using support::Answer;
 using support::ask;
 
-// What edges and balancers have in common, as in a pod.
+// The environment variable with the key that edges and balancers share, as in a pod.
 inline constexpr const char* kEdgeKey = "EDGE_KEY=0123456789abcdefghijABCDEFGHIJxy";
 
-// The haproxy of this machine; empty: there is none.
+// Returns the path of haproxy, or an empty string if it is not installed.
 std::string haproxyBinary();
 
-// What `haproxy -c` says against a rendered configuration, warnings included; empty: it takes it.
+// Returns the errors and warnings of `haproxy -c` for a configuration; empty if there are none.
 std::string haproxyRefuses(const std::string& config);
 
-// A web pod: answers its name. Health checks do not count.
+// A stub web pod that responds with its name. Its counters ignore health checks.
 class Pod {
   public:
     explicit Pod(std::string name);
@@ -50,13 +45,13 @@ class Pod {
     int atOnce() const { return now_; }
     const std::string& name() const { return name_; }
 
-    // 0: breaks off without an answer.
+    // The status of responses. With 0 the pod closes the connection without a response.
     std::atomic<int> status = 200;
     std::atomic<int> healthStatus = 200;
     // Requests in order of arrival.
     std::vector<support::StubRequest> requests() const;
     std::vector<std::chrono::steady_clock::time_point> arrivals() const;
-    // While set, requests wait here before they are answered.
+    // Makes requests wait for their response until release() is called.
     void hold() { setGate(std::make_shared<support::Gate>()); }
     void release();
 
@@ -78,30 +73,29 @@ using PodsByPool = std::map<std::string, std::vector<const Pod*>>;
 
 class Balancer {
   public:
-    // Starts it and waits until it is ready; without any pod: until it listens. `ports`: of what
-    // else serves, in the pool "web". `tuning`: a line for the section `global`.
+    // Starts HAProxy and waits until it is ready or, without pods, until it listens. `ports` adds
+    // other servers to the pool "web". `tuning` is an extra line for the `global` section.
     Balancer(const plan::HaproxyModel& model, const PodsByPool& pods,
              const std::vector<int>& ports = {}, const std::string& tuning = "");
-    // One that finds its pods by names, as deployed.
+    // Starts an HAProxy that discovers its pods through DNS, as in production.
     Balancer(const plan::HaproxyModel& model, const DnsStub& dns);
     ~Balancer();
     Balancer(const Balancer&) = delete;
     Balancer& operator=(const Balancer&) = delete;
 
     int port() const { return port_; }
-    // One request on a connection of its own, from this address of the loopback network.
+    // Sends one request on a new connection, from the loopback address `from`.
     Answer get(const std::string& path, const std::string& method = "GET",
                const std::string& from = "127.0.0.1") const;
     Answer admin(const std::string& path) const;
-    // Asks it to stop as a kubelet does: it serves until its connections are done.
+    // Signals HAProxy to stop, as a kubelet does. It finishes its open connections first.
     void stop() const;
-    // What it has logged.
     std::string log() const;
-    // What the operator would have it know of the pods.
+    // Writes the list of web pods that the operator would publish to the balancer.
     void tell(const std::string& pods) const;
-    // The canary's share, as the operator would announce it.
+    // Writes the canary's traffic share as the operator would publish it.
     void share(const std::string& text) const;
-    // Polls until it is so; false after ten seconds.
+    // Polls until the circuit breaker has this state. Returns false after ten seconds.
     bool circuitBecomes(int state) const;
 
   private:
@@ -111,7 +105,7 @@ class Balancer {
     std::unique_ptr<e2e::Background> process_;
 };
 
-// True as soon as `check` is; false after ten seconds.
+// Polls until `check` is true. Returns false after ten seconds.
 bool soon(const std::function<bool()>& check);
 
 }  // namespace plan_test

@@ -1,9 +1,4 @@
-// A test with web pods and a real HAProxy in front of them; skipped where there is no haproxy.
-//
-//   TEST_F(Balancing, AnswersAreThePods) {
-//       Balancer balancer(model(), {{"web", pods(3)}});
-//       EXPECT_EQ(balancer.get("/").status, 200);
-//   }
+// A fixture with stub web pods behind a real HAProxy. Tests are skipped without haproxy.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -54,19 +49,20 @@ class Balancing : public testing::Test {
         return out;
     }
 
-    // A request that nobody waits for yet.
+    // Starts a request in the background.
     std::shared_future<Answer> begin(const Balancer& balancer, const std::string& path = "/") {
         auto visit = [&balancer, path] { return balancer.get(path); };
         waiting_.push_back(std::async(std::launch::async, visit).share());
         return waiting_.back();
     }
 
-    // What the operator would have a balancer know of a pod: that it got ready so long ago.
+    // Returns the line for Balancer::tell() that describes a pod which became ready `ago`.
     static std::string line(const Pod& pod, std::chrono::seconds ago, const char* pool = "web") {
         return told(pod, secondsAt(ago), pool);
     }
 
-    // It was, or is, to be gone at the end of its grace.
+    // Returns the line for a terminating pod whose grace period ended `gone` ago (negative: ends
+    // later).
     static std::string going(const Pod& pod,
                              std::chrono::seconds gone = std::chrono::seconds(-30)) {
         return told(pod, -secondsAt(gone), "web");
@@ -97,7 +93,7 @@ inline bool done(const std::shared_future<Answer>& answer) {
     return answer.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
 }
 
-// The window is long because a count that crosses the end of one is weighed and no longer exact.
+// Adds a circuit breaker. Its window is long because counts that span two windows are estimates.
 inline plan::HaproxyModel withBreaker(plan::HaproxyModel model, int64_t openSeconds = 60) {
     model.resilience.circuitBreaker = api::CircuitBreaker{.errorRatePercent = 50,
                                                           .windowSeconds = 3600,

@@ -1,10 +1,5 @@
-// A nameserver on loopback, by TCP: tells of as many pods as it is asked to, each time in another
-// order, and of any name that it is on loopback.
-//
-//   DnsStub dns({8081, 8082});          // ports of the pods
-//   Balancer balancer(model, dns);
-//   dns.tell({8082, 8083});
-//   dns.fail(DnsStub::kRefused);
+// A DNS server on loopback, over TCP. It lists the pods with the given ports, in a different order
+// each time, and resolves every name to loopback.
 #pragma once
 
 #include <atomic>
@@ -31,11 +26,11 @@ class DnsStub {
     static constexpr int kSilence = -1;
 
     int port() const { return port_; }
-    // From now on, of these.
+    // Replaces the list of pod ports.
     void tell(std::vector<int> pods);
-    // From now on it says this in place of any answer.
+    // Makes all further queries fail with `how`, one of the constants above.
     void fail(int how) { failure_ = how; }
-    // How often it was asked for pods.
+    // Returns the number of queries for the pod list.
     int told() const { return told_; }
 
   private:

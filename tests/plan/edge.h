@@ -1,12 +1,5 @@
-// A real nginx on loopback with a rendered configuration of the edge tier.
-//
-//   Pod web("web");
-//   EdgeProcess edge(model, web.port());
-//   EXPECT_EQ(edge.get("/static/a").header("X-Cache"), "MISS");
-//   edge.epoch("two");
-//
-// The configuration is changed in its places only: ports that are free, folders of its own, and the
-// port of the origin `web`. Thread safety: get() from any thread.
+// Runs a real nginx on loopback with a rendered configuration of the edge tier. Only its ports, its
+// folders and the port of the origin `web` differ from production. get() is thread-safe.
 #pragma once
 
 #include <memory>
@@ -18,17 +11,17 @@
 
 namespace plan_test {
 
-// The nginx of this machine; empty: there is none.
+// Returns the path of nginx, or an empty string if it is not installed.
 std::string nginxBinary();
 
-// What `nginx -t` says of it; empty: it takes it.
+// Returns the complaints of `nginx -t` about the model's configuration; empty if there are none.
 std::string nginxRefuses(const plan::NginxModel& model);
 
 class EdgeProcess {
   public:
     enum class Connections { Few, AsDeployed };
-    // Starts it and waits until it listens. No DNS server answers it. Few: what every
-    // machine's limits allow.
+    // Starts nginx, without a DNS server, and waits until it listens. `Few` lowers the number of
+    // connections to fit the limits of any machine.
     EdgeProcess(const plan::NginxModel& model, int webPort,
                 Connections connections = Connections::Few);
     ~EdgeProcess();
@@ -38,16 +31,15 @@ class EdgeProcess {
     Answer get(const std::string& path, const std::string& headers = "",
                const std::string& method = "GET") const;
     Answer admin(const std::string& path) const;
-    // As the kubelet swaps a volume: a new folder, then the link.
+    // Sets the cache epoch as a kubelet updates a volume: first a new folder, then the symlink.
     void epoch(const std::string& value);
-    // What preStop does first.
+    // Marks the edge as leaving, which is the first step of its preStop hook.
     void leave() const;
     int port() const { return port_; }
-    // The most memory that its workers ever had together.
+    // Returns the peak memory of all nginx workers together.
     double mostMiB() const;
-    // What it has logged.
     std::string log() const;
-    // How often something was counted.
+    // Returns the value of one of the counters under /tally/.
     int64_t tally(const std::string& name) const;
 
   private:

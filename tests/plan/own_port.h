@@ -1,9 +1,4 @@
-// Ports of the loopback network for what a test starts, or plays itself.
-//
-//   OwnPort port;
-//   startHaproxy(port);              // or, to take connections itself:
-//   listen(port.fd(), 8);
-//
+// Reserved loopback ports for the servers and stubs that a test starts.
 #pragma once
 
 #include <netinet/in.h>
@@ -12,13 +7,12 @@
 
 namespace plan_test {
 
-// An address of the loopback network.
 sockaddr_in loopback(int port, const std::string& address = "127.0.0.1");
-// Where a socket is bound to.
+// Returns the port to which a socket is bound.
 int portOf(int fd);
 
-// A port of loopback that is given to nobody else while this lives. HAProxy and nginx may listen on
-// it all the same; two HAProxys that were given one port would share its visitors without a word.
+// A loopback port that stays reserved while this object lives. HAProxy and nginx can still listen
+// on it. Without the reservation, two HAProxys could get one port and silently share its traffic.
 class OwnPort {
   public:
     OwnPort();
@@ -27,7 +21,7 @@ class OwnPort {
     OwnPort& operator=(const OwnPort&) = delete;
 
     operator int() const { return number_; }
-    // A socket that is bound to it, and listens once it is asked to.
+    // Returns the socket that is bound to the port. The caller may listen() on it.
     int fd() const { return fd_; }
 
   private:

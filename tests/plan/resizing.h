@@ -1,13 +1,5 @@
-// A cluster in which pods may be resized in place: what a Deployment's controller, a ReplicaSet's
-// and the kubelets make of what the operator does, write by write.
-//
-//   Resizing cluster(app(...));
-//   cluster.settle();
-//   cluster.app = app(...);                       // other resources
-//   cluster.settle();
-//   EXPECT_EQ(cluster.podNames(), before);        // none was replaced
-//
-// Thread safety: one thread.
+// A simulated cluster for in-place pod resizing. It models how the Deployment controller, the
+// ReplicaSet controller and the kubelets react to each write of the operator.
 #pragma once
 
 #include <map>
@@ -24,29 +16,29 @@ class Resizing {
   public:
     explicit Resizing(const api::ScalableApp& app);
 
-    // One look of the operator, which dies after `writes` writes; the number that it made.
+    // Runs one reconcile, which crashes after `writes` writes. Returns the number of writes made.
     size_t operate(std::optional<size_t> writes = std::nullopt);
-    // One look of everybody else. False: nothing changed.
+    // Runs the controllers and kubelets once. Returns false if nothing changed.
     bool control();
-    // Until nothing changes any more; fails the test after fifty looks.
+    // Runs everything until nothing changes. Fails the test after fifty rounds.
     void settle();
 
     base::Json* find(const std::string& kind, const std::string& name);
     std::set<std::string> podNames() const;
     std::vector<const base::Json*> all(const std::string& kind) const;
-    // The cpu that is asked for, of every pod, of every live ReplicaSet and of every Deployment.
+    // Returns the distinct CPU requests of all pods, live ReplicaSets and Deployments.
     std::set<std::string> cpus() const;
-    int64_t podsAsked() const;  // pods that have been asked for what they do not have
+    int64_t podsAsked() const;  // Counts the pods whose resize is still pending.
 
     api::ScalableApp app;
     plan::Observed seen;
     plan::Plan last;
     std::vector<plan::EventIntent> events;
-    size_t writes = 0;  // of the operator, so far
-    // What the kubelets say of pods whose name begins so: a reason of PodResizePending, or
-    // nothing at all.
+    size_t writes = 0;  // The number of the operator's writes so far.
+    // Pods that kubelets do not resize, by name prefix. The value is the reason of their
+    // PodResizePending condition, or empty for no condition.
     std::map<std::string, std::string> kubelets;
-    // The Deployment's controller sees ReplicaSets as they were one look ago.
+    // If true, the Deployment controller sees the ReplicaSets of the previous round.
     bool lags = false;
     int rollouts = 0;
 

@@ -1,13 +1,8 @@
-// A fixture that drives a ModelCluster (model/README.md) in lockstep: one plan, then one step of every
-// pod. So pods are ready one step after they were asked for, and gone one step after they were deleted.
+// A fixture that drives a ModelCluster (model/README.md) in lockstep: one plan, then one step of
+// every pod. Pods are thus ready one step after their creation, and gone one step after deletion.
 //
-//   Simulation cluster(app(...));
-//   cluster.settle();
-//   cluster.spec(app(...));                 // a person changes the spec
-//   while (cluster.step()) { EXPECT_GE(cluster.available("web"), 4); }
-//
-// Between steps a test may change `seen`, from which the next plan is made. An object that it adds
-// stays as it is, such as a pod that never ends. Of the status, only the conditions return to `app`.
+// Between steps a test may change `seen`, from which the next plan is made. The model never changes
+// an object that the test adds. Only the conditions of the status are copied back to `app`.
 #pragma once
 
 #include <memory>
@@ -30,7 +25,7 @@ class Simulation {
     ~Simulation();
 
     void spec(const api::ScalableApp& next);
-    // False: nothing changed.
+    // Runs one plan and one step of every pod. Returns false if nothing changed.
     bool step();
     // Steps until nothing changes; fails the test after thirty.
     void settle();
@@ -39,12 +34,12 @@ class Simulation {
     bool has(const std::string& kind, const std::string& name) {
         return find(kind, name) != nullptr;
     }
-    // Those of a tier or a workload that the model has made, and that do not terminate. Oldest first.
+    // Returns the non-terminating pods that the model made for a tier or workload, oldest first.
     std::vector<base::Json*> pods(const std::string& group);
     int64_t available(const std::string& tier) const;
     std::vector<std::string> names(const std::string& kind) const;
 
-    // As in ModelCluster.
+    // These functions forward to ModelCluster.
     void addSecret(const std::string& name);
     void breakPods(const std::string& group);
     void holdNewPods(const std::string& group);

@@ -1,10 +1,5 @@
-// The operator as it runs, threads, watches, queue and all, on an API server in memory, from here
-// to the end of the block.
-//
-//   test::Running running(server);
-//   EXPECT_TRUE(server->waitFor([&] { ... }));
-//
-// Thread safety: as for a plain value.
+// Runs the whole operator, with its threads, watches and queue, against the in-memory API server
+// for the lifetime of a Running object.
 #pragma once
 
 #include <gtest/gtest.h>

@@ -1,10 +1,5 @@
-// A reconciler on an API server in memory, one pass at a time: the caches are filled from the
-// server before each pass, so that the test decides what the operator has seen.
-//
-//   World world;
-//   world.put(app());
-//   world.settle();
-//   EXPECT_TRUE(world.find("Deployment", "shop-web"));
+// Runs the reconciler against the in-memory API server, one pass at a time. The caches are filled
+// from the server before each pass, so the test decides what the operator has seen.
 #pragma once
 
 #include <memory>
@@ -29,41 +24,41 @@ class World : private reconcile::Pods {
 
     base::Json put(const base::Json& object);
     std::optional<base::Json> find(const std::string& kind, const std::string& name) const;
-    // What the app's status says of a condition; empty when it is not there.
+    // Returns a condition of the app's status; empty if it is absent.
     base::Json condition(const std::string& type) const;
-    // Changes the spec as a person does.
+    // Changes the spec as a user would.
     void editApp(const std::function<void(base::Json&)>& change);
 
     // Fills the caches from the server.
     void sync();
-    // The app's cache then shows this one, however old it is.
+    // Puts this version of the app into the cache, even if it is stale.
     void see(const base::Json& app);
     // From now on every Deployment is rolled out and all its pods are ready by the next sync.
     void servePods() { podsServe_ = true; }
-    // As the Deployment's controller makes it.
+    // Creates the web ReplicaSet as the Deployment controller would.
     void putReplicaSet();
-    // All is as the app wants it to be, and was looked at.
+    // Stores the app and reconciles until it is Ready and nothing changes.
     void bringToRest(const base::Json& object);
-    // One reconcile of ns/shop, without looking at the server first.
+    // Reconciles ns/shop once, without refreshing the caches first.
     runtime::Outcome reconcile();
     runtime::Outcome pass();
     // How often the status was written.
     size_t statusWrites() const;
-    // Passes until one writes nothing; answers how many wrote. Fails the test after ten.
+    // Runs passes until one writes nothing, and returns how many wrote. Fails the test after ten.
     int settle();
 
-    // Every child on the server without what differs from run to run (UIDs, versions, times).
+    // Returns all children on the server, without UIDs, versions and times, which vary by run.
     std::vector<base::Json> children() const;
 
     std::shared_ptr<ApiServer> server;
     FakeClock clock;
     std::vector<runtime::Event> events;
-    std::vector<std::pair<std::string, std::string>> written;  // what the gate was told
+    std::vector<std::pair<std::string, std::string>> written;  // Reported writes: scope, version.
     std::stop_source stop;
-    reconcile::PodAnswers answers;  // what pods say when they are asked, by the question's id
+    reconcile::PodAnswers answers;  // The pods' responses to polls, by poll ID.
     plan::Environment environment;
-    bool polling = false;  // the poller would be repeating the polls
-    int looks = 0;         // that went beyond what was at rest
+    bool polling = false;  // Whether the poller would be repeating the polls.
+    int looks = 0;         // Counts the reconciles that were not skipped as unchanged.
 
   private:
     void rollOut();

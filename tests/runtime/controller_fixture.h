@@ -1,14 +1,5 @@
-// A controller whose clock the test moves, and which tells when it has done all that it was given.
-//
-//   auto& c = make([&](const ObjectKey& which, const auto&) {
-//       if (!isMark(which)) {
-//           calls.add();
-//       }
-//       return Outcome::done();
-//   });
-//   c.enqueue(key);
-//   settle();
-//   EXPECT_EQ(calls.count(), 1);
+// A fixture with a controller on a fake clock. settle() enqueues a marker key and waits for it, so
+// the test's reconcile function must call isMark() for every key.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -28,7 +19,7 @@ using namespace std::chrono_literals;
 using kube::ObjectKey;
 using runtime::Outcome;
 
-// Counts something and lets a test wait for the count.
+// A counter whose value a test can wait for.
 class Counter {
   public:
     void add() {
@@ -65,13 +56,13 @@ class ControllerTest : public testing::Test {
         clock.advance(by);
         controller->wake();
     }
-    // Blocks until what was added before it has been taken, with one worker.
+    // Blocks until all keys enqueued earlier have been taken. This holds only with one worker.
     void settle() {
         int seen = marks.count();
         controller->enqueue({"mark", "mark"}, -1000);
         marks.wait(seen + 1);
     }
-    // The metrics once the workers are gone: a reconcile is counted after it has returned.
+    // Stops the controller and returns its metrics, which count a reconcile only after it returns.
     std::string stoppedText() {
         controller->stop();
         return metrics.text();

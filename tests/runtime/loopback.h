@@ -31,7 +31,7 @@ class Loopback {
     Loopback(const Loopback&) = delete;
     Loopback& operator=(const Loopback&) = delete;
 
-    // False when nothing came within the time.
+    // Waits for data to read. Returns false on timeout.
     bool readable(int milliseconds) const {
         pollfd file{socket_, POLLIN, 0};
         return poll(&file, 1, milliseconds) > 0;
@@ -40,7 +40,7 @@ class Loopback {
     void send(const std::string& bytes) const {
         ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
     }
-    // Until the other side closes.
+    // Reads until the peer closes the connection.
     std::string readAll() const {
         std::string out;
         std::array<char, 4096> buffer{};
@@ -49,7 +49,7 @@ class Loopback {
         }
         return out;
     }
-    // Until `end` was read (or the other side closes).
+    // Reads until `end` has arrived or the peer closes the connection.
     std::string readUntil(const std::string& end) const {
         std::string out;
         char c = 0;

@@ -1,4 +1,4 @@
-// A manager on the server in memory, for tests.
+// Options and a transport for tests that run a Manager against the in-memory API server.
 #pragma once
 
 #include <memory>
@@ -26,14 +26,14 @@ inline runtime::ManagerOptions managerOptions(std::shared_ptr<kube::Transport> t
     return out;
 }
 
-// The same with a lease that runs out soon.
+// Returns the options with a lease that expires quickly.
 inline runtime::ManagerOptions shortLease(runtime::ManagerOptions options) {
     options.leader.leaseDuration = std::chrono::milliseconds(3000);
     options.leader.renewDeadline = std::chrono::milliseconds(2000);
     return options;
 }
 
-// The way to the server in memory, for what changes some of the requests on it.
+// A transport that forwards to the in-memory server. Subclasses alter some of the requests.
 class ToServer : public kube::Transport {
   public:
     explicit ToServer(std::shared_ptr<ApiServer> server) : server_(std::move(server)) {}

@@ -20,7 +20,7 @@ inline base::Json podJson(const std::string& name, const std::string& app = "sho
             {"metadata", {{"namespace", "ns"}, {"name", name}, {"labels", {{"app", app}}}}}};
 }
 
-// A pod as a server has it.
+// Returns a pod with a UID and a resourceVersion, as a server stores it.
 inline base::Json pod(const std::string& name, const std::string& version,
                       const std::string& uid = "", const std::string& app = "shop") {
     auto json = podJson(name, app);

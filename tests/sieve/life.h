@@ -1,11 +1,5 @@
-// The life of an application, as a person lives it with it: made, changed in every way, damaged,
-// deleted. What each of the sieve's scenarios goes through.
-//
-//   for (const auto& step : sieve::life()) {
-//       step.act(server);  // step.name says what it was
-//   }
-//
-// Thread safety: as the server has it.
+// The steps that every sieve scenario runs: a user creates an application, changes it in every way,
+// damages it and deletes it.
 #pragma once
 
 #include <string>
@@ -22,7 +16,7 @@ struct Step {
 
 const std::vector<Step>& life();
 
-// The application.
+// Returns the key of the application.
 const kube::ObjectKey& shop();
 
 }  // namespace sieve

@@ -1,11 +1,5 @@
-// The operator's binary as a process of the test's own.
-//
-//   OperatorProcess process(kubeconfigPath, logPath);
-//   process.start();
-//   process.kill();        // SIGKILL: no goodbye of any kind
-//
-// It dies with the test. Thread safety: kill() and suspend() from any thread, everything else from
-// one.
+// Runs the operator's binary as a child process, which dies with the test. kill() sends SIGKILL.
+// Any thread may call kill() and suspend(); all other members belong to one thread.
 #pragma once
 
 #include <sys/types.h>
@@ -19,7 +13,7 @@ namespace sieve {
 
 class OperatorProcess {
   public:
-    // `pod`: its name as a replica that takes part in leader election; empty: it is alone.
+    // `pod` is the replica's name in leader election. If it is empty, there is no election.
     OperatorProcess(std::string kubeconfig, std::string log, std::string pod = "")
         : kubeconfig_(std::move(kubeconfig)), log_(std::move(log)), pod_(std::move(pod)) {}
     ~OperatorProcess();
@@ -31,12 +25,12 @@ class OperatorProcess {
     // Waits for the end of a process that was killed.
     void reap();
     bool killed() const { return killed_; }
-    // Nothing of it runs when this returns, until resume(); its clocks do.
+    // Freezes the process until resume(), and returns once it has stopped. Its clocks keep running.
     void suspend();
     void resume();
-    // Its exit code; nothing: it goes on, or did not end by itself.
+    // Returns the exit code, or nothing if the process still runs or did not exit by itself.
     std::optional<int> awaitExit(std::chrono::milliseconds patience);
-    // What it wrote, over all its lives.
+    // Returns the output of the process across all its restarts.
     std::string log() const;
 
   private:

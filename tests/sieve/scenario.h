@@ -1,14 +1,5 @@
-// One life of an application, with the operator's own binary at work on it: made, changed in every
-// way, damaged, deleted. Kubernetes' controllers are played by the scenario.
-//
-//   Scenario run("reference");
-//   for (size_t step = 0; step < sieve::life().size(); ++step) {
-//       run.act(step);
-//       ASSERT_TRUE(run.settle());
-//       states.push_back(run.state());
-//   }
-//
-// Thread safety: one thread per scenario; scenarios are independent of each other.
+// Runs the steps of life.h against the operator's real binary, and simulates the Kubernetes
+// controllers. Use each scenario from one thread. Scenarios are independent of each other.
 #pragma once
 
 #include <chrono>
@@ -27,7 +18,7 @@
 
 namespace sieve {
 
-// What the operator did, by kind ("deployments").
+// The number of objects that the operator created and deleted, by resource ("deployments").
 struct Counts {
     std::map<std::string, int> created;
     std::map<std::string, int> deleted;
@@ -37,57 +28,57 @@ struct Counts {
 
 class Scenario {
   public:
-    // `name` is of its files. Several replicas elect a leader, a single one needs none.
+    // `name` names the scenario's files. Leader election is used only with several replicas.
     explicit Scenario(const std::string& name, size_t replicas = 1);
     ~Scenario();
     Scenario(const Scenario&) = delete;
     Scenario& operator=(const Scenario&) = delete;
 
-    // What a person does in that step.
+    // Performs the user's action of that step.
     void act(size_t step);
-    // Until nothing moves any more; false: it goes on moving.
+    // Waits until nothing changes any more. Returns false if changes continue.
     bool settle();
-    // Until the cluster is in that state; false: it does not get there. A single operator that was
-    // killed is started again.
+    // Waits until the cluster has this state, and returns false if it never does. A single operator
+    // that was killed is restarted.
     bool settleAs(const std::string& state);
     bool settleWhen(const std::function<bool()>& holds);
-    // Until nothing moves any more and the cluster is in that state. On a busy machine an operator
-    // is silent as well before it has begun.
+    // Waits until nothing changes and the cluster has this state. Silence alone is not enough,
+    // because on a busy machine the operator may not have started yet.
     bool restAs(const std::string& state);
-    // Until every replica watches everything and has said its say about what it sees.
+    // Waits until every replica has opened all its watches and requests have ceased.
     bool awaitWatching();
 
-    // Every object but events and leases, without what differs from run to run.
+    // Returns all objects except events and leases, without the fields that vary by run.
     std::string state() const;
-    // Without events (see Scenario::events) and leases.
+    // Counts created and deleted objects, except events and leases.
     Counts counts() const;
-    // Events made, by reason.
+    // Counts the created events by reason.
     std::map<std::string, int> events() const;
-    // Requests of the operator that changed something.
+    // Counts the operator's requests that changed something.
     size_t mutations() const;
     std::vector<std::string> mutationsSince(size_t first) const;
     std::string log() const;
 
     test::ApiServer& server() { return *server_; }
     OperatorProcess& replica(size_t which) { return *replicas_[which].process; }
-    // Who holds the lease; nothing: nobody ever did.
+    // Returns the replica that holds the lease, or nothing if none ever did.
     std::optional<size_t> leader() const;
-    // What replicas wrote while another one held the lease. Without events: their thread may fall
-    // asleep between the look at the lease and the request.
+    // Returns the writes that replicas made while another held the lease. Events are excluded,
+    // because their thread may be suspended between checking the lease and sending the request.
     std::vector<std::string> trespasses() const;
-    // What a defective operator would do, for the checks of the checks.
+    // Deletes the Service in a replica's name, as a faulty operator would, to test the checks.
     void misbehave(size_t which = 0);
-    // Right after that write was done, before its answer. From another thread.
+    // Calls `act` on another thread after write number `write` is applied, before its response.
     void afterWrite(size_t write, std::function<void()> act);
-    // The same of replicas, with writes of reconciles alone: these wait for the answer, and are
-    // nowhere else.
+    // Like afterWrite(), but counts only the writes of reconciles, not events or leases. The
+    // reconcile is therefore waiting for the response while `act` runs.
     void afterReconciled(size_t write, std::function<void()> act);
     void kill(size_t which = 0);
     void start();
 
   private:
     struct Replica {
-        std::unique_ptr<test::HttpFront> front;  // of its own: it shows who asks
+        std::unique_ptr<test::HttpFront> front;  // One per replica, to identify the sender.
         std::unique_ptr<OperatorProcess> process;
     };
 
@@ -107,23 +98,23 @@ class Scenario {
     std::function<void()> act_;
 };
 
-// The undisturbed run, made once per process.
+// The results of a run without faults, computed once per process.
 struct Reference {
-    std::vector<std::string> states;    // after each step
-    std::vector<std::string> versions;  // of the server, then
-    std::vector<Counts> counts;         // until then
+    std::vector<std::string> states;    // The cluster's state after each step.
+    std::vector<std::string> versions;  // The server's version after each step.
+    std::vector<Counts> counts;         // The cumulative counts after each step.
     std::map<std::string, int> events;
     size_t mutations = 0;
-    size_t reconciled = 0;  // of these, without events
-    std::string problem;    // empty: it is good
+    size_t reconciled = 0;  // The number of mutations other than events.
+    std::string problem;    // Empty if the run succeeded.
 };
 const Reference& reference();
 
-// Runs job(0) .. job(count - 1), a few at a time; answers what they had to complain about.
+// Runs job(0) to job(count - 1), a few at a time, and returns the problems that they report.
 std::vector<std::string> inParallel(size_t count, const std::function<std::string(size_t)>& job,
                                     size_t atATime = 5);
 
-// Where two states part, for people.
+// Describes where two states differ, for failure messages.
 std::string difference(const std::string& expected, const std::string& actual);
 
 }  // namespace sieve

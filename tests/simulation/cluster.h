@@ -1,9 +1,5 @@
-// The cluster's content and the people who change it, in front of the operator's back.
-//
-//   Cluster cluster(world, network);
-//   cluster.act();                    // somebody does something
-//   cluster.tidy();                   // strangers' objects go: nothing stands in the way any more
-//   auto missing = cluster.wrong();   // empty: everything is as the parents ask
+// Simulates the users who change the cluster's objects while the operator runs. act() makes one
+// random change. tidy() removes foreign objects that would keep the operator from converging.
 #pragma once
 
 #include <string>
@@ -19,7 +15,7 @@ class Cluster {
 
     void act();
     void tidy();
-    // The first thing that is not as it should be; empty: nothing.
+    // Describes the first mismatch between parents and children; empty if there is none.
     std::string wrong() const;
 
   private:

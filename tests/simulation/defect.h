@@ -1,25 +1,25 @@
-// Mistakes that a test plants to see that the simulation finds them.
+// Bugs that a test can plant, to verify that the simulation detects them.
 #pragma once
 
 namespace simulation {
 
 enum class Defect {
     None,
-    ForgetsDirty,        // a change that comes while its key is worked on is dropped
-    RunsTwice,           // a second queue hands out the same keys
-    SkipsGate,           // a key runs although its own writes have not come back
-    Ignores410,          // a watch from a forgotten version goes on as if nothing was missed
-    DeletesWithoutUid,   // whatever has that name now goes
-    WritesWithoutLease,  // the gate of mutating requests is always open
-    ClockSleeps,         // the lease's clock stands still while the process is suspended
-    ReleasesTooEarly,    // the lease is given up before the workers have ended
-    ForgetsErrors,       // a failed reconcile counts as done
-    NoPace,              // a key that answers its own echo runs as often as it comes
-    AlwaysWrites,        // the status is written whether it changed or not
-    LosesDeletions,      // handlers are not told of objects that are gone
-    OverlooksStatus,     // the store misses what changed in a parent's status only
-    TellsOldNews,        // handlers are told once more of an object as it was before
-    NeverEnds,           // a process that is asked to end goes on watching
+    ForgetsDirty,        // A change that arrives while its key is reconciled is dropped.
+    RunsTwice,           // A second queue hands out the same keys.
+    SkipsGate,           // A key is reconciled before the cache shows its own writes.
+    Ignores410,          // A watch from an expired version continues without a new list.
+    DeletesWithoutUid,   // A delete has no UID precondition.
+    WritesWithoutLease,  // Mutating requests are sent without holding the lease.
+    ClockSleeps,         // The lease's clock stands still while the process is suspended.
+    ReleasesTooEarly,    // The lease is released before the workers have ended.
+    ForgetsErrors,       // A failed reconcile counts as done.
+    NoPace,              // A key that its own writes trigger again is not rate-limited.
+    AlwaysWrites,        // The status is written even if it has not changed.
+    LosesDeletions,      // Handlers are not notified of deleted objects.
+    OverlooksStatus,     // The store misses changes that affect only a parent's status.
+    TellsOldNews,        // Handlers are notified again of an object's previous version.
+    NeverEnds,           // A process keeps watching after it was asked to terminate.
 };
 
 }  // namespace simulation

@@ -1,12 +1,7 @@
-// A thread of control that runs only when it is told to, and gives up only where it says so.
+// A cooperative thread: it runs from a call of resume() until its body calls pause() or returns.
 //
-//   Fiber fiber([&] { before(); Fiber::pause(); after(); });
-//   fiber.resume();      // runs before()
-//   fiber.resume();      // runs after()
-//   EXPECT_TRUE(fiber.ended());
-//
-// A fiber must have ended before its object goes: what it holds is released by its own code.
-// Thread safety: none; all fibers of a program share one thread.
+// A fiber must end before its object is destroyed, because only its own code releases what it
+// holds. All fibers of a program share one thread.
 #pragma once
 
 #include <ucontext.h>
@@ -25,7 +20,7 @@ class Fiber {
 
     void resume();
     bool ended() const { return ended_; }
-    // Back to whoever resumed the running fiber.
+    // Suspends the running fiber and returns control to the caller of resume().
     static void pause();
 
   private:
@@ -38,7 +33,7 @@ class Fiber {
     ucontext_t own_{};
     ucontext_t resumer_{};
     bool ended_ = false;
-    // What sanitizers want to know of stacks that change.
+    // The state that sanitizers need to follow stack switches.
     void* ownFake_ = nullptr;
     void* resumerFake_ = nullptr;
     const void* resumerStack_ = nullptr;

@@ -1,4 +1,4 @@
-// The kinds of the simulated cluster: parents ask for children, one controller makes them.
+// The kinds of the simulated cluster. A parent specifies children, which one controller creates.
 #pragma once
 
 #include <string>

@@ -1,12 +1,8 @@
-// A controller in miniature, written against the runtime's public interface: a parent asks for
-// `spec.count` children that carry `spec.value`; its status tells how many are as asked.
+// A miniature controller that uses the runtime's public interface. A parent specifies `spec.count`
+// children with the value `spec.value`, and its status counts the children that match.
 //
-//   Model model(client, parents, children, defect);
-//   Outcome outcome = model.reconcile(key, context);
-//
-// It has the manners every controller needs: creates by fixed names, applies only what differs,
-// takes over nobody's object, deletes with the UID it means, writes its status only when it
-// changes.
+// It follows the usual controller rules: it uses fixed names, applies only differences, adopts no
+// foreign object, deletes with a UID precondition and writes the status only when it changes.
 #pragma once
 
 #include <deque>
@@ -41,7 +37,7 @@ class Model {
 
   private:
     runtime::Outcome bring(const kube::Object& parent, const runtime::ReconcileContext& context);
-    // The three below: why the run cannot go on; nothing: it can.
+    // The next three functions return an error message, or nothing on success.
     std::optional<std::string> make(const kube::Meta& parent, const kube::ObjectKey& key,
                                     const std::string& value,
                                     const runtime::ReconcileContext& context);
@@ -67,7 +63,8 @@ class Model {
         base::SteadyTime when;
     };
     std::map<kube::ObjectKey, Written> written_;
-    std::map<kube::ObjectKey, std::deque<base::SteadyTime>> runs_;  // of late
+    // The times of recent reconciles.
+    std::map<kube::ObjectKey, std::deque<base::SteadyTime>> runs_;
 };
 
 }  // namespace simulation

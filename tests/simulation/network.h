@@ -1,13 +1,8 @@
-// What lies between the simulated processes and the API server: delay, loss, and a record of every
-// write that reached the server, checked as it does.
+// The network between the simulated processes and the API server. It delays and loses requests, and
+// checks and records every write on arrival.
 //
-//   Network network(world, server);
-//   auto wire = std::make_shared<Wire>(network, "operator-1");
-//   kube::Client client(wire, {});          // the real client, on a fiber
-//   network.faults = Faults::drawn(world);
-//
-// A request is applied when it arrives, not when it is sent, and never twice. One that was sent
-// arrives within kLongestWay or not at all: what a lease can promise rests on that.
+// A request is applied when it arrives, and never twice. It arrives within kLongestWay or not at
+// all. The guarantees of the lease depend on this bound.
 #pragma once
 
 #include <functional>
@@ -23,28 +18,28 @@ namespace simulation {
 
 inline constexpr std::chrono::seconds kLongestWay{4};
 
-// Probabilities, per request or per watch.
+// The probability of each fault, per request or per watch.
 struct Faults {
-    double slow = 0;        // takes up to kLongestWay
-    double refused = 0;     // does not reach the server
-    double busy = 0;        // 429 or 503
-    double failed = 0;      // 500
-    double lostAnswer = 0;  // applied, then the connection breaks
-    double lateAnswer = 0;  // applied, then 504
-    double cut = 0;         // a watch ends soon, in one of several ways
-    double stall = 0;       // a watch is silent for up to 40 s: a replica that lags
-    double halfOpen = 0;    // a watch is silent until the client gives it up
-    double repeat = 0;      // a line of a watch comes twice
-    double errorLine = 0;   // a watch says 429, 500 or rubbish, and ends
+    double slow = 0;        // The request takes up to kLongestWay.
+    double refused = 0;     // The request does not reach the server.
+    double busy = 0;        // The response is 429 or 503.
+    double failed = 0;      // The response is 500.
+    double lostAnswer = 0;  // The request is applied, then the connection breaks.
+    double lateAnswer = 0;  // The request is applied, but the response is 504.
+    double cut = 0;         // A watch ends early, in one of several ways.
+    double stall = 0;       // A watch is silent for up to 40 s, like a lagging replica.
+    double halfOpen = 0;    // A watch is silent until the client abandons it.
+    double repeat = 0;      // A line of a watch arrives twice.
+    double errorLine = 0;   // A watch sends 429, 500 or garbage, and ends.
 
-    // Each kind of fault is in some runs and not in others.
+    // Draws random probabilities. Each kind of fault is enabled in only some runs.
     static Faults drawn(World& world);
 };
 
-// What a process is known to be about, for the checks.
+// What a process intends to do, against which the network checks its writes.
 struct Intention {
-    std::string identity;  // the holder of the lease that its writes need; empty: none needed
-    std::map<std::string, std::string> deleting;  // uid by path
+    std::string identity;  // The lease holder that its writes require; empty if none is.
+    std::map<std::string, std::string> deleting;  // The UID that each delete is meant for, by path.
 };
 
 class Network {
@@ -55,18 +50,18 @@ class Network {
     test::ApiServer& server() { return server_; }
 
     Faults faults;
-    bool outage = false;      // nobody answers
-    kube::ObjectKey lease{};  // what writes are checked against; no name: not at all
+    bool outage = false;      // While true, the server answers no request.
+    kube::ObjectKey lease{};  // The lease that writes must hold; unchecked if it has no name.
 
-    // Something has changed on the server: watches look again.
+    // Signals a change on the server, so that watches check for new events.
     void changed() { ++changes_; }
     uint64_t changes() const { return changes_; }
-    // Every watch ends, as by the server's time limit.
+    // Ends every watch, as the server's timeout does.
     void cutWatches() { ++cuts_; }
     uint64_t cuts() const { return cuts_; }
     // Called when a write was applied.
     std::function<void()> onWrite;
-    // Writes that were applied, those of leases apart.
+    // Returns the number of applied writes, excluding leases.
     size_t writes() const { return writes_; }
 
     kube::ApiResult<kube::HttpResponse> arrive(const std::string& who, const Intention& intention,
@@ -90,7 +85,7 @@ class Wire final : public kube::Transport {
 
     Intention& intention() { return *intention_; }
     void refuseStreamedLists() { streamedLists_ = false; }
-    // Lines for which it holds never arrive.
+    // Drops the watch lines for which `lost` returns true.
     void lose(std::function<bool(const std::string& line)> lost) { lost_ = std::move(lost); }
 
     kube::ApiResult<kube::HttpResponse> send(const kube::HttpRequest& request,
@@ -111,7 +106,7 @@ class Wire final : public kube::Transport {
     const std::string who_;
     bool streamedLists_ = true;
     std::function<bool(const std::string& line)> lost_;
-    // Outlives this object: requests may be on their way when a process ends.
+    // Shared, because requests may still be in flight when the process ends.
     std::shared_ptr<Intention> intention_ = std::make_shared<Intention>();
 };
 

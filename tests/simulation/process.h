@@ -1,13 +1,8 @@
-// One operator process: the runtime's cores on fibers, joined as the Manager joins their threads.
+// A simulated operator process. It runs the runtime's cores on fibers, connected as the Manager
+// connects their threads.
 //
-//   Process process(world, network, "operator-1", {.election = true});
-//   process.start();
-//   world.run(30s);
-//   process.terminate();        // as SIGTERM: drains, releases the lease
-//   world.runUntil([&] { return process.ended(); }, 1min);
-//
-// Its clocks are its own: another zero, and a wall clock that jumps. A suspended process does
-// nothing, but time goes on for it.
+// Each process has its own clocks, with a different origin and a wall clock that can jump. Time
+// keeps passing for a suspended process.
 #pragma once
 
 #include <memory>
@@ -41,7 +36,7 @@ class Process {
 
     void start();
     void terminate();                    // SIGTERM
-    void crash();                        // SIGKILL: nothing of it reaches the network any more
+    void crash();                        // SIGKILL: the process sends no further request.
     void suspend(World::Duration time);  // SIGSTOP, SIGCONT
     void jumpWall(World::Duration by) { leaseClock_.wallOffset += by; }
     bool ended() const { return fibers_ == 0; }
@@ -107,9 +102,9 @@ class Process {
     runtime::InformerCore children_;
     Model model_;
     runtime::ControllerCore controller_;
-    runtime::ControllerCore second_;  // of the defect that runs keys twice
-    std::stop_source end_;            // of the process
-    std::stop_source endWatches_;     // once the workers are gone
+    runtime::ControllerCore second_;  // Used only by Defect::RunsTwice.
+    std::stop_source end_;            // Stops the process.
+    std::stop_source endWatches_;     // Stops the watches after the workers end.
     std::stop_source endElection_;
     int fibers_ = 0;
     int workers_ = 0;
@@ -119,7 +114,7 @@ class Process {
     bool lost_ = false;
     bool crashed_ = false;
     base::SteadyTime suspendedUntil_{};
-    std::map<std::string, std::string> seen_;  // version by kind, key and uid: never goes back
+    std::map<std::string, std::string> seen_;  // The last version by kind, key and UID.
 };
 
 }  // namespace simulation

@@ -1,17 +1,14 @@
-// One run: a cluster with people in it, one or two operator processes, a network with faults, all
-// of it drawn from the seed; then calm, and the checks.
+// One simulated run: users who change a cluster, one or two operator processes and a faulty
+// network, all drawn from the seed. The faults then stop, and the final checks run.
 //
-//   auto result = simulate({.seed = 42});
-//   EXPECT_TRUE(result.violations.empty()) << result.story();
-//
-// What must hold in every run:
-// - one key is never reconciled twice at once, nor before its own writes have come back
-// - no write is applied unless its sender is the holder in the lease at that moment
-// - no object is deleted but the one that was meant, told by its UID
-// - handlers are told of an object's versions in order
-// - once the faults have ended, the cluster becomes what the parents ask for (no lost change)
-// - then nothing is written any more, not even after every watch has begun anew
-// - every store holds what the server has, whether it came by watches or by a list
+// These invariants must hold in every run:
+// - A key is never reconciled twice at once, nor before the cache shows its own writes.
+// - A write is applied only if its sender holds the lease at that moment.
+// - A delete removes only the intended object, identified by its UID.
+// - Handlers receive an object's versions in order.
+// - After the faults end, the cluster converges to what the parents specify.
+// - Nothing is written after that, even if every watch restarts.
+// - Every store matches the server, whether it was filled by watches or by a list.
 #pragma once
 
 #include <cstdint>
@@ -32,13 +29,13 @@ struct RunResult {
     uint64_t seed = 0;
     std::vector<std::string> violations;
     std::vector<std::string> trace;
-    uint64_t digest = 0;  // equal runs have equal ones
-    // What happened, so that a test can see that faults did happen.
+    uint64_t digest = 0;  // A hash of the run; identical runs have the same digest.
+    // Statistics, with which a test can verify that faults occurred.
     size_t writes = 0;
-    size_t terms = 0;     // times the lease changed hands
-    size_t restarts = 0;  // of processes
-    size_t relists = 0;   // after the first list of each store
-    double seconds = 0;   // of simulated time
+    size_t terms = 0;     // How often the lease changed hands.
+    size_t restarts = 0;  // How often a process restarted.
+    size_t relists = 0;   // The lists after the first one of each store.
+    double seconds = 0;   // The simulated duration.
 
     std::string story() const;
 };

@@ -1,14 +1,7 @@
-// Time, chance and order of one simulated run: everything that happens, happens because the world
-// let it, and the seed decides what comes first.
+// The scheduler, clock and random source of one simulated run. The seed determines every order.
 //
-//   World world(seed);
-//   world.spawn("worker", [&] { world.sleep(5ms); ... });
-//   world.later(20ms, [&] { server.drop(...); });
-//   world.run(60s);                       // one minute of its time, however long that takes
-//
-// Of all that could go on next (fibers whose condition holds, calls that are due) one is drawn.
-// Time stands still while something can go on and then leaps to the next moment at which something
-// can. Thread safety: none.
+// Each step picks at random among the fibers whose condition holds and the calls that are due. When
+// nothing can run, time jumps to the next moment at which something can. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -36,38 +29,38 @@ class World final : public base::Clock {
     base::SteadyTime steady() const override { return now_; }
     base::WallTime wall() const override;
 
-    // --- chance
+    // --- Random numbers
     uint64_t below(uint64_t limit);  // [0, limit)
     bool chance(double probability);
     Duration between(Duration least, Duration most);
     double fraction();  // [0, 1)
 
-    // --- what goes on
+    // --- Scheduling
     void spawn(const std::string& name, std::function<void()> body);
-    // `group` is asked whether the call may happen when it is due; if not it waits.
+    // Schedules a call and returns its ID. Once due, the call waits until `allowed` is true.
     uint64_t at(base::SteadyTime time, std::function<void()> call, Condition allowed = {});
     uint64_t later(Duration pause, std::function<void()> call) {
         return at(now_ + pause, std::move(call));
     }
     void cancel(uint64_t call) { calls_.erase(call); }
 
-    // --- of the running fiber
-    // Until the condition holds or (false) the time has come.
+    // --- Functions for the running fiber
+    // Waits until the condition holds. Returns false if `until` comes first.
     bool wait(const Condition& condition, std::optional<base::SteadyTime> until = {});
-    // The condition below must hold too before the fiber goes on: a suspended process.
+    // Keeps the fiber from running whenever `suspended` is true, as in a suspended process.
     void holdWhile(Condition suspended);
 
     void run(Duration time);
-    // Until the condition holds; false: not within that time.
+    // Runs until the condition holds. Returns false if `limit` passes first.
     bool runUntil(const Condition& condition, Duration limit);
-    // Until every fiber has ended; false: not within that time.
+    // Runs until every fiber has ended. Returns false if `limit` passes first.
     bool drain(Duration limit);
 
-    // --- what is told of it
+    // --- Trace and results
     bool traced() const { return traced_; }
     void trace(const std::string& line);
     const std::vector<std::string>& lines() const { return lines_; }
-    // One number for all that happened: equal runs have equal numbers.
+    // Returns a hash of everything that happened. Identical runs have the same digest.
     uint64_t digest() const { return digest_; }
     void violated(const std::string& what);
     const std::vector<std::string>& violations() const { return violations_; }
@@ -86,7 +79,7 @@ class World final : public base::Clock {
         Condition allowed;
     };
 
-    bool go();  // one thing; false: nothing can go on now
+    bool go();  // Runs one fiber or call. Returns false if nothing can run now.
     std::optional<base::SteadyTime> next() const;
 
     std::mt19937_64 random_;

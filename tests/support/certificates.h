@@ -1,8 +1,4 @@
-// Certificates made on the spot, for tests of TLS: no key is ever stored.
-//
-//   support::Authority authority("cluster-ca");
-//   auto server = authority.issue({.commonName = "api", .addresses = {"127.0.0.1"}});
-//   auto person = authority.issue({.commonName = "alice"});
+// Generates certificates for TLS tests at run time, so that no key is ever stored.
 #pragma once
 
 #include <memory>

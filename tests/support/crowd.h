@@ -1,12 +1,6 @@
-// Many clients at once: each keeps one connection and asks again as soon as it is answered, so that
-// the pace is that of the answers.
-//
-//   auto met = support::crowd({.to = {balancer.port()}, .clients = 16, .requests = 4000});
-//   EXPECT_EQ(met.failed, 0);
-//   std::cout << met.perSecond() << met.p50();
-//
-// One thread, in whose network namespace all connections are. Blocking: until all are answered, and
-// no longer than a minute.
+// A closed-loop load generator. Each client keeps one connection and sends its next request as soon
+// as the last is answered. All connections use the calling thread and its network namespace.
+// crowd() blocks until all requests are answered, for at most a minute.
 #pragma once
 
 #include <cstdint>
@@ -20,23 +14,23 @@
 namespace support {
 
 struct Crowd {
-    std::vector<Address> to;  // clients take turns at them, as connections of a Service do
-    std::vector<std::string> from = {};  // addresses of ours, in turns; none: the system chooses
+    std::vector<Address> to;  // Clients are spread over these servers in turn, as by a Service.
+    std::vector<std::string> from = {};  // Source addresses, used in turn; any if empty.
     std::string path = "/";
     int clients = 1;
-    int64_t requests = 1;  // of all of them together
-    // All clients have asked for the first time.
+    int64_t requests = 1;  // The total for all clients.
+    // Called once every client has sent its first request.
     std::function<void()> allAsked = nullptr;
 };
 
 struct Met {
-    int64_t ok = 0;      // 200
-    int64_t failed = 0;  // anything else, and what was cut off or came too late
+    int64_t ok = 0;      // The responses with status 200.
+    int64_t failed = 0;  // Other responses, broken connections and timeouts.
     double seconds = 0;
-    std::vector<double> milliseconds = {};       // of each that was answered, whatever it was
-    std::map<int, int64_t> statuses = {};        // how many of each
-    std::map<std::string, int64_t> bodies = {};  // of those with 200
-    std::vector<std::string> last = {};          // for each client the body of its last 200
+    std::vector<double> milliseconds = {};       // The latency of every response.
+    std::map<int, int64_t> statuses = {};        // The number of responses by status.
+    std::map<std::string, int64_t> bodies = {};  // The number of 200 responses by body.
+    std::vector<std::string> last = {};          // The body of each client's last 200 response.
 
     double perSecond() const { return static_cast<double>(ok) / seconds; }
     double percentile(double share) const;
@@ -46,8 +40,7 @@ struct Met {
 
 Met crowd(const Crowd& what);
 
-// Raises the limit of open files of this process, and of those that it starts, as far as allowed;
-// answers how many there may be.
+// Raises the open file limit of this process and its children to the maximum, and returns it.
 int64_t raiseOpenFiles();
 
 }  // namespace support

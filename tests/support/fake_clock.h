@@ -1,9 +1,4 @@
-// A clock that stands still until the test moves it.
-//
-//   test::FakeClock clock;
-//   clock.advance(15s);
-//
-// Thread safety: all members from any thread.
+// A thread-safe clock that stands still until the test advances it.
 #pragma once
 
 #include <chrono>

@@ -1,6 +1,4 @@
-// A file's content, for tests that compare files.
-//
-//   auto crd = support::contentOf(fs::path(CRDS) / "scalableapps.yaml");
+// Reads files for tests that compare them.
 #pragma once
 
 #include <filesystem>
@@ -10,7 +8,7 @@
 
 namespace support {
 
-// "" when it cannot be read.
+// Returns the file's content, or an empty string if it cannot be read.
 inline std::string contentOf(const std::filesystem::path& path) {
     std::ifstream in(path);
     std::stringstream text;

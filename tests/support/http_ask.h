@@ -1,11 +1,7 @@
-// One request over plain HTTP, and its whole answer.
+// Sends one plain HTTP request and returns the whole response.
 //
-//   auto answer = support::ask(8080, {.path = "/burn?ms=5", .from = "127.0.0.2"});
-//   EXPECT_EQ(answer.status, 200);
-//   EXPECT_EQ(support::ask({"10.91.1.5", 8404}, {.path = "/circuit"}).body, "...");
-//
-// On a connection of its own, in the network namespace of the thread that asks. Blocking: until the
-// answer is there, and 20 s without a byte of it at most.
+// Each request uses a new connection in the calling thread's network namespace. The call blocks
+// until the response is complete, or until 20 s pass without a byte.
 #pragma once
 
 #include <netinet/in.h>
@@ -28,12 +24,12 @@ sockaddr_in socketAddress(const Address& address);
 struct Ask {
     std::string method = "GET";
     std::string path = "/";
-    std::string from = "";     // an address of ours; empty: the system chooses
-    std::string headers = "";  // whole lines, each with its end
+    std::string from = "";     // The source address. If empty, the system chooses.
+    std::string headers = "";  // Whole header lines, each with its line ending.
 };
 
 struct Answer {
-    int status = 0;  // 0: none came
+    int status = 0;  // 0 if no response came.
     std::string head;
     std::string body;
 
@@ -41,7 +37,7 @@ struct Answer {
 };
 
 Answer ask(const Address& address, const Ask& what);
-// The same of whoever listens at a socket of this machine's file system.
+// Like ask(), but connects to the Unix socket at `path`.
 Answer askLocal(const std::string& path, const Ask& what);
 
 }  // namespace support

@@ -1,17 +1,9 @@
-// A small HTTP/1.1 server inside the test, on a loopback port of its own, that does exactly what
-// the test says: whole answers, streams in any pieces, cuts, resets, silence, TLS, a CONNECT proxy.
+// A small HTTP/1.1 server on loopback whose behaviour the test scripts: whole responses, streams in
+// any pieces, closed or reset connections, silence, TLS and a CONNECT proxy.
 //
-//   support::HttpStub server([](const support::StubRequest& request, support::StubReply& reply) {
-//       reply.send(200, R"({"kind":"Status"})");
-//   });
-//   config.server = server.url();
-//   ...
-//   EXPECT_EQ(server.requests().size(), 1U);
-//
-// The handler runs on the connection's own thread and may block (on a Gate, on awaitPeerGone): the
-// destructor cuts every connection and opens the way. A handler that returns without an answer
-// closes the connection. Thread safety: all members of HttpStub from any thread; StubReply only
-// inside its handler.
+// The handler runs on the connection's thread and may block (on a Gate or in awaitPeerGone). The
+// destructor closes every connection to unblock it. A handler that returns without a response
+// closes the connection. HttpStub is thread-safe. A StubReply is valid only inside its handler.
 #pragma once
 
 #include <chrono>
@@ -29,8 +21,8 @@
 
 namespace support {
 
-// Something that one thread waits for until another tells. False: not told within 10 seconds, which
-// is a failure of the test, never its way to succeed.
+// A signal that one thread waits for and another gives. wait() returns false after 10 seconds,
+// which a test must treat as a failure.
 class Gate {
   public:
     void open();
@@ -47,14 +39,14 @@ struct StubRequest {
     std::string target;
     std::multimap<std::string, std::string> headers;  // names in lower case
     std::string body;
-    int connection = 0;          // counts from 1
+    int connection = 0;          // The connection's number, from 1.
     int onConnection = 0;        // this request's place on its connection, from 1
-    std::string peerCommonName;  // of the client's certificate
+    std::string peerCommonName;  // The common name of the client's certificate.
     std::string serverName;      // SNI
 
-    // The first of that name; "" when there is none.
+    // Returns the first header with this name, or "" if there is none.
     std::string header(const std::string& name) const;
-    // All of that name, in the order in which they came.
+    // Returns all headers with this name, in order of arrival.
     std::vector<std::string> headersNamed(const std::string& name) const;
 };
 
@@ -63,18 +55,18 @@ class StubReply {
     using Headers = std::vector<std::pair<std::string, std::string>>;
     virtual ~StubReply() = default;
 
-    // A whole answer with Content-Length.
+    // Sends a complete response with Content-Length.
     void send(int status, std::string_view body, const Headers& headers = {});
-    // A streamed one: begin, any number of chunks, end.
+    // Starts a streamed response. Call chunk() any number of times, and then end().
     void begin(int status = 200, const Headers& headers = {});
     bool chunk(std::string_view bytes);
     void end();
-    // Bytes as they are, for breaking the protocol. False: the peer is gone.
+    // Sends raw bytes, for violating the protocol. Returns false if the peer is gone.
     virtual bool raw(std::string_view bytes) = 0;
-    // Closes now: regularly (FIN) or rudely (RST).
+    // close() ends the connection with FIN, and reset() with RST.
     virtual void close() = 0;
     virtual void reset() = 0;
-    // True once the peer closed its end; false after 10 seconds.
+    // Waits until the peer closes its end. Returns false after 10 seconds.
     virtual bool awaitPeerGone() = 0;
     // Whether the peer has closed its end; never blocks.
     virtual bool peerGone() = 0;
@@ -84,8 +76,8 @@ class StubReply {
 
 struct StubTls {
     Identity identity;
-    std::string clientAuthority;  // PEM; "": no client certificate is asked for
-    bool clientOptional = false;  // it is asked for, and who shows none comes in all the same
+    std::string clientAuthority;  // The CA of client certificates (PEM); if empty, none is needed.
+    bool clientOptional = false;  // Also accepts clients that present no certificate.
 };
 
 class HttpStub {
@@ -98,12 +90,12 @@ class HttpStub {
 
     int port() const;
     std::string url() const;  // "http://127.0.0.1:PORT", with TLS "https://..."
-    // In order of arrival.
+    // Returns the requests in order of arrival.
     std::vector<StubRequest> requests() const;
-    // For tests that run for long: later requests are answered, and not kept.
+    // Limits how many requests are recorded, for long tests. Later ones are still answered.
     void rememberAtMost(size_t count);
     int connections() const;
-    // False: fewer than `count` requests after 10 seconds.
+    // Waits for `count` requests. Returns false after 10 seconds.
     bool awaitRequests(size_t count) const;
     // Closes every connection that is open now, as a restarting server does.
     void dropConnections();

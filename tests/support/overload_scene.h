@@ -1,9 +1,6 @@
-// Visitors with a cookie and a crawler without one, each at a steady rate whatever the responses.
-//
-//   auto outcome = support::playOverload({.visitors = ten, .crawlers = one}, send);
-//   EXPECT_EQ(outcome.visitorsFailed, 0);
-//
-// Blocking: until every request has its response. `send` is called from many threads at once.
+// An open-loop overload scenario: visitors with a cookie and a crawler without one, each at a
+// steady rate. It blocks until every request is answered, and calls `send` from many threads at
+// once.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +17,7 @@
 namespace support {
 
 struct OverloadScene {
-    std::vector<std::string> visitors;  // their addresses
+    std::vector<std::string> visitors;  // The visitors' source addresses.
     std::vector<std::string> crawlers;
     int seconds = 6;
     int visitorsPerSecond = 10;
@@ -30,10 +27,10 @@ struct OverloadScene {
 struct OverloadOutcome {
     int visits = 0;
     int visitorsFailed = 0;
-    double p95Seconds = 0;  // of the visits that were served
+    double p95Seconds = 0;  // The 95th percentile latency of the served visits.
     int crawls = 0;
     int crawlsServed = 0;
-    int crawlsTurnedAway = 0;  // with 429
+    int crawlsTurnedAway = 0;  // The crawler's requests that got 429.
 
     void print(const std::string& title) const {
         std::printf(
@@ -43,7 +40,7 @@ struct OverloadOutcome {
     }
 };
 
-// `send` gets the request and its number among those of its kind.
+// `send` gets each request with its sequence number, counted separately for visits and crawls.
 inline OverloadOutcome playOverload(const OverloadScene& scene,
                                     const std::function<Answer(const Ask&, size_t)>& send) {
     using Clock = std::chrono::steady_clock;

@@ -1,4 +1,4 @@
-// Fills a store as an informer's list does.
+// Fills a store as an informer's list does, and returns the changes that the store reports.
 #pragma once
 
 #include <memory>
@@ -9,7 +9,6 @@
 
 namespace test {
 
-// It returns the changes that the store tells.
 inline std::vector<runtime::Store::Change> relist(runtime::Store& store,
                                                   const std::vector<kube::ObjectPtr>& objects,
                                                   const std::string& version) {

@@ -1,11 +1,5 @@
-// Every field of a ScalableApp's spec, read off the schema, with two good values each: a test that
-// walks over them covers a new field by itself.
-//
-//   for (const auto& field : test::specFields(schema)) {
-//       Json a = field.specs[0], b = field.specs[1];      // differ in field.path alone
-//   }
-//
-// Thread safety: pure functions.
+// Lists every field of a ScalableApp's spec from the schema, with two valid values each. A test
+// that iterates over the list covers new fields automatically.
 #pragma once
 
 #include <array>
@@ -19,27 +13,27 @@ namespace test {
 
 struct SpecField {
     std::string path;                   // "web.env[].valueFrom.secretKeyRef.key"
-    std::array<base::Json, 2> specs;    // whole specs, each with a value of the field
-    std::optional<base::Json> without;  // the same without it; nothing where it is required
-    // specs[0] has the default of the schema: it must mean the same as `without`.
+    std::array<base::Json, 2> specs;    // Two whole specs that differ only in this field.
+    std::optional<base::Json> without;  // The spec without the field, unless it is required.
+    // Whether specs[0] has the schema's default, and so must be equivalent to `without`.
     bool beginsWithDefault = false;
 };
 
-// Of a tier that holds data, or of what works on it: its children wait for servers.
+// Whether the field belongs to a data tier or its users, whose children wait for running servers.
 bool isOfDataTier(const SpecField& field);
 
-// What is declared in brokers, and how many workers there are, is decided by what brokers answer:
-// tests/plan/queue and tests/plan/workers play them.
+// Whether the field's effect depends on the brokers' responses, as declarations and worker counts
+// do. tests/plan/queue and tests/plan/workers simulate those responses.
 bool countsWithAnswersOnly(const SpecField& field);
 
-// A migration's Job stays as it is until it has failed or turns out to be unable to start.
+// Whether the field affects a migration's Job, which is unchanged until it fails or cannot start.
 bool isOfRunningJob(const SpecField& field);
 
-// Management has no children of its own: it decides whether there are any. What is only exported
-// has none at all.
+// Whether changing the field must change a child object. That is not so for `management`, which
+// only decides whether there are children, or for fields that are only exported.
 bool isAboutChildren(const SpecField& field);
 
-// The spec's schema in the definition that the folder of definitions has. Throws where it has none.
+// Returns the spec's schema from the CRD in `folder`. Throws if there is none.
 base::Json specSchema(const std::string& folder);
 
 std::vector<SpecField> specFields(const base::Json& schema);

@@ -1,13 +1,7 @@
-// What an API server has to do, as cases that run against any: the one in memory, the same over
-// HTTP, a real one.
+// Conformance cases for an API server. They run against the in-memory server, directly and over
+// HTTP, and against a real server. Each case runs in its own namespace.
 //
-//   for (const auto& one : conformance::cases()) {
-//       conformance::Subject subject(transport, "some-namespace");
-//       one.run(subject);          // EXPECT and ASSERT inside
-//   }
-//
-// A new case is a function `void name(Subject&)` and its name in the list at the end of its file.
-// Each runs in a namespace of its own. Thread safety: one thread.
+// To add a case, write a function `void name(Subject&)` and list it at the end of its file.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -34,7 +28,7 @@ struct Answer {
     int64_t generation() const;
 };
 
-// The path of an object or a collection of this namespace.
+// A resource kind, with the parts of its URL path.
 struct Kind {
     std::string prefix;  // "/api/v1", "/apis/apps/v1"
     std::string plural;
@@ -54,11 +48,11 @@ class Subject {
         : transport_(std::move(transport)), namespace_(std::move(ns)) {}
 
     const std::string& ns() const { return namespace_; }
-    // How long a watch that should have ended goes on; a server far away gets more.
+    // The timeout of each watch. A remote server needs a longer one.
     int patienceSeconds = 2;
-    // Makes versions until now too old for lists; empty where nobody can.
+    // Expires all resource versions so far for lists. Empty if the server cannot be compacted.
     std::function<void()> compact{};
-    // A kind of whose watches version 1 is too old; empty: any, after compact().
+    // Returns a kind whose watches reject version 1 as too old. If empty, cases call compact().
     std::function<Kind()> young{};
 
     std::string path(const Kind& kind, const std::string& name = "",
@@ -75,25 +69,25 @@ class Subject {
     Answer apply(const Kind& kind, const base::Json& object, const std::string& manager,
                  bool force = false, const std::string& subresource = "");
     Answer remove(const Kind& kind, const std::string& name, const base::Json& options = {});
-    // The events of a watch: until `count` came or `until` holds for one, the server ended it, or
-    // patience did. Bookmarks count when they end the initial events.
+    // Returns the events of a watch once `count` have arrived, or the watch has ended or timed out.
+    // The only bookmark that counts is the one that ends the initial events.
     std::vector<base::Json> watch(const Kind& kind, const std::string& query, size_t count);
 
-    // The status with which a watch begins; 200: it was accepted.
+    // Returns the HTTP status with which the server answers a watch request.
     int watchStatus(const Kind& kind, const std::string& query);
 
-    // An object of this namespace.
+    // Builds an object in this namespace.
     base::Json object(const Kind& kind, const std::string& name,
                       const base::Json& more = base::Json::object()) const;
     base::Json map(const std::string& name, const std::string& value,
                    const base::Json& labels = base::Json::object()) const;
     base::Json deployment(const std::string& name) const;
     base::Json service(const std::string& name) const;
-    // One that no node takes.
+    // Builds a pod that no node accepts.
     base::Json pod(const std::string& name, const base::Json& resources) const;
-    // The newest version of that kind's collection.
+    // Returns the newest resourceVersion of the kind's collection.
     std::string version(const Kind& kind = kMaps);
-    // Looks again until it holds, a minute at most.
+    // Polls until `check` is true, for at most a minute.
     bool eventually(const std::function<bool()>& check);
 
   private:
@@ -106,22 +100,22 @@ struct Case {
     void (*run)(Subject&);
 };
 std::vector<Case> cases();
-// As a parameter of a test.
+// Prints a case as a GoogleTest parameter.
 void PrintTo(const Case& one, std::ostream* out);
 
-// Equal whatever the order of fields.
+// Returns the value with sorted keys, so that comparisons ignore the order of fields.
 nlohmann::json sorted(const base::Json& value);
 
-// "ADDED a" of a watch event.
+// Summarizes a watch event as its type and the object's name, such as "ADDED a".
 std::string brief(const base::Json& event);
 std::vector<std::string> briefs(const std::vector<base::Json>& events);
 // The names of a list's items.
 std::vector<std::string> names(const Answer& list);
-// The fields that the manager owns by that operation; null: none.
+// Returns the fields that `manager` owns through `operation`, or null if there are none.
 base::Json owned(const base::Json& object, const std::string& manager,
                  const std::string& operation = "Apply", const std::string& subresource = "");
 
-// One per file of cases.
+// Each function returns the cases of one source file.
 std::vector<Case> objectCases();
 std::vector<Case> listCases();
 std::vector<Case> watchCases();

@@ -1,8 +1,5 @@
-// Every fault once, and what it may do to the cluster in support/cluster.h: the table that tests of
-// crashes, of deletion in mid run and of interruptions go over.
-//
-//   class Deleted : public ::testing::TestWithParam<FaultCase> {};
-//   INSTANTIATE_TEST_SUITE_P(All, Deleted, ::testing::ValuesIn(faultsThatHold()), nameOfCase);
+// One test case for each fault type, with its permitted effect on the cluster of support/cluster.h.
+// The tests of crashes, interruptions and deletion during a run iterate over these cases.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -17,25 +14,26 @@ namespace chaos::fake {
 struct FaultCase {
     const char* name = "";
     base::Json spec;
-    size_t dies = 0;  // pods that this fault kills
-    int off = 0;      // nodes that it switches off
-    int cut = 0;      // nodes that it cuts off
+    size_t dies = 0;  // The number of pods that the fault kills.
+    int off = 0;      // The number of nodes that it powers off.
+    int cut = 0;      // The number of nodes that it cuts off from the network.
     int restarts = 0;
-    // Nobody in this cluster enforces a policy: where people say so, the truth is that nothing was
-    // proved.
+    // Whether the simulated cluster enforces NetworkPolicies. Without that, a policy proves
+    // nothing.
     bool policies = false;
     const char* verdict = "Resilient";
 };
 
 const std::vector<FaultCase>& faultCases();
 const FaultCase& faultCase(const std::string& name);
-// Those that something has to be given back of.
+// Returns the faults that last for a time and have to be reverted.
 std::vector<FaultCase> faultsThatHold();
 
-// An application of six pods in three zones, two operators, and the experiment "try".
+// Creates an application with six pods in three zones, two operators and the experiment "try".
 void prepare(Cluster& cluster, const FaultCase& one);
 
-// Hit once at most, nothing left, and no pass without the fault. `when`: for people.
+// Expects that the fault was injected at most once, left nothing behind, and did happen if the run
+// passed. `when` labels the failure messages.
 void expectHitOnce(const Cluster& cluster, const FaultCase& one, const std::string& when);
 
 inline std::string nameOfCase(const ::testing::TestParamInfo<FaultCase>& one) {

@@ -1,6 +1,6 @@
-// The API server in memory with a small cluster behind it: deleted pods are replaced, a probe's pod
-// starts and writes its log, time stands still unless the test's loop moves it. The process that
-// drives the runs can be killed after any of its writes.
+// A small simulated cluster on the in-memory API server. Deleted pods are replaced, probe pods
+// start and write logs, and time advances only in the test's loop. The chaos process can be killed
+// after any of its writes.
 //
 //   Cluster cluster;
 //   cluster.addApp("shop", 3, true);
@@ -30,21 +30,22 @@
 
 namespace chaos::fake {
 
-// The process itself is the pod "chaos-0" of this namespace; without that pod it runs outside.
+// The namespace of the chaos process's pod "chaos-0". Without that pod, it runs outside the
+// cluster.
 inline constexpr const char* kChaosNamespace = "chaos-system";
 
 class Cluster {
   public:
-    // The switch of nodes: what is off shows its pods as not ready.
+    // A fake power switch for nodes. The pods of a node that is off become unready.
     class FakePower final : public Power {
       public:
         explicit FakePower(Cluster& cluster) : cluster_(cluster) {}
         base::Status set(const std::string& node, bool on, const std::stop_token& stop) override;
         std::set<std::string> off;
-        bool lies = false;  // says that it was done, and does nothing
+        bool lies = false;  // Reports success without switching anything.
         int switchedOff = 0;
-        std::vector<std::string> calls;  // "off node-1", as they were done
-        // In the thread of the switch, before it is thrown.
+        std::vector<std::string> calls;  // The calls in order, such as "off node-1".
+        // A hook that runs on the switching thread just before a node is switched.
         std::function<void(const std::string& node, bool on)> during;
 
       private:
@@ -58,28 +59,28 @@ class Cluster {
     Cluster& operator=(const Cluster&) = delete;
 
     void addNode(const std::string& name, const std::string& zone);
-    // A pod of somebody, ready.
+    // Adds a ready pod that belongs to another workload.
     void addNeighbour(const std::string& node, const base::Json& metadata);
-    // A disruption budget that wants so many pods healthy.
+    // Adds a PodDisruptionBudget for the application's web pods.
     void addBudget(const std::string& app, int desiredHealthy);
-    // Two pods that opted in, in namespace "system", on a node of their own; the first one leads.
+    // Adds two operator pods that allow chaos, in "system" on their own node. The first one leads.
     void addOperators();
-    // Marks, cordons, power, policies and pods of runs that are still there.
+    // Lists what runs have left behind: marks, cordons, powered-off nodes, policies and pods.
     std::vector<std::string> leftovers() const;
     void addApp(const std::string& name, int replicas, bool optedIn);
-    // A pod of that tier on each of the nodes. One that is deleted is replaced.
+    // Adds a pod of the tier on each of the nodes. Deleted pods are replaced.
     void addTier(const std::string& app, const std::string& tier,
                  const std::vector<std::string>& nodes);
-    // For a Dependency fault: a database, and the Deployment that a twin is copied from.
+    // Adds what a Dependency fault needs: a database, and the Deployment that its twin pod copies.
     void addDatabaseAndWebTemplate(const std::string& app);
     void experiment(const std::string& name, const base::Json& spec);
-    // Runs the process until every run is Done and nothing is left to do, at most `turns` looks.
+    // Runs the chaos process until all runs are Done and it is idle, for at most `turns` turns.
     void drive(int turns = 2000);
 
-    // The same until something holds, or until the process has died for good.
+    // Like drive(), but these stop when the condition holds or the process has died.
     void driveUntil(const std::function<bool()>& condition);
     void driveUntilDead();
-    // The process is down for so long, and a new one follows.
+    // Stops the chaos process and starts a new one after `down`.
     void restartAfter(std::chrono::seconds down);
     Swept sweep(bool all, std::optional<std::chrono::seconds> overdueBy = {});
 
@@ -92,46 +93,46 @@ class Cluster {
     FakePower power{*this};
     FakePower cable{*this};
     bool enforcesPolicies = true;
-    bool hasCable = true;        // a driver that cuts nodes off
-    bool sharesNodes = true;     // experiments may accept that others lose a node along
-    bool namesZones = true;      // applications carry the zone as a label of their pods
-    int restarts = 0;            // of containers, in place
-    bool kubeletSleeps = false;  // nothing becomes of another image name
-    std::string injectorFails;   // what an injector logs before it exits with 1; empty: it works
-    int64_t imageUser = 0;       // an injector of another user only reports this one; 0: any works
+    bool hasCable = true;        // A driver that disconnects nodes is available.
+    bool sharesNodes = true;     // Experiments may hit nodes that other workloads use.
+    bool namesZones = true;      // Application pods carry a zone label.
+    int restarts = 0;            // The number of in-place container restarts.
+    bool kubeletSleeps = false;  // The kubelet ignores changes of a pod's image.
+    std::string injectorFails;   // If set, injectors log this text and exit with 1.
+    int64_t imageUser = 0;       // If not 0, injectors of other users fail and log this UID.
     int thawExitCode = 0;
     std::string flushResult = "keys deleted: 7";
-    int64_t relayedConnections = 3;  // that the relay of a twin reports
+    int64_t relayedConnections = 3;  // The count that the twin pod's relay reports.
     bool twinIsReady = true;
-    bool operatorsElect = true;  // otherwise the Lease keeps its holder
+    bool operatorsElect = true;  // If false, the operators' Lease keeps its holder.
     probe::BurstProgress burst{.published = 100, .clearedMilliseconds = 3000};
     bool hasWebhook = false;
     std::set<std::string> unattended;             // runs that the process does not reconcile
-    int refuseEvictions = 0;                      // as a disruption budget does
-    std::function<void(probe::Second&)> traffic;  // may spoil a second of the probe
-    std::chrono::seconds stepClock{0};            // how far that of a step's pod is ahead
-    int wholeLogs = 0;                            // logs that were read from the beginning
-    int crashAfterWrite = -1;                     // -1: never
-    // Another process leads from then on; this one still looks, and may write no more.
+    int refuseEvictions = 0;                      // How many evictions a budget refuses.
+    std::function<void(probe::Second&)> traffic;  // Can alter each second of the probe's log.
+    std::chrono::seconds stepClock{0};            // How far a load step pod's clock is ahead.
+    int wholeLogs = 0;                            // Counts reads of a log from its start.
+    int crashAfterWrite = -1;                     // The write that kills the process, or -1.
+    // The write after which the process loses leadership. It still reads, but may not write.
     int leaderChangesAfterWrite = -1;
-    std::string forbidden;            // nobody may read what has this in its address
-    base::WallTime unreachableUntil;  // nobody reaches the API server before
-    int deleteAfterWrite = -1;        // of which experiment: the first
-    std::function<void()> eachTurn;   // after every look
-    std::function<void()> eachWrite;  // before the request after a write
+    std::string forbidden;            // Reads of URLs that contain this text are forbidden.
+    base::WallTime unreachableUntil;  // The API server is unreachable until this time.
+    int deleteAfterWrite = -1;        // The write that triggers deleting the first experiment.
+    std::function<void()> eachTurn;   // Runs after every turn of the process.
+    std::function<void()> eachWrite;  // Runs before the request that follows a write.
     bool powerFails = false;
-    // Whether pods of a node that is off are shown as not ready; else its grace is longer than the
-    // fault.
+    // Whether the pods of a powered-off node become unready. If false, the node's grace period
+    // outlasts the fault.
     bool outagesAreNoticed = true;
-    std::chrono::seconds bootTakes{0};  // from power on until its containers run
+    std::chrono::seconds bootTakes{0};  // The time from power-on until containers run.
     std::chrono::milliseconds downFor{2000};
-    std::vector<std::string> deleted;  // names of application pods that went, in order
+    std::vector<std::string> deleted;  // The names of deleted application pods, in order.
     std::vector<runtime::Event> events;
-    // Mutating requests of the process; switches are thrown in threads of their own.
+    // Counts the process's mutating requests. Atomic because power switches run on other threads.
     std::atomic<int> writes = 0;
     runtime::Metrics metrics;
 
-    // What the kubelets do with ephemeral containers, also while no chaos process runs.
+    // Advances ephemeral containers as kubelets do, even while no chaos process runs.
     void moveInjectors();
 
   private:
@@ -142,7 +143,7 @@ class Cluster {
     void deleteInTime();
     void changeLeaderInTime();
     void reconcileAll(Process& process, std::chrono::milliseconds& pause);
-    bool dies();  // counts a write; true: the process is dead before it
+    bool dies();  // Counts a write. Returns true if the process dies before making it.
     void move();
     void moveOwnPod(const base::Json& pod);
     void movePower();
@@ -164,20 +165,20 @@ class Cluster {
 
     std::mutex movesPower_;
     std::set<std::string> dark_;                    // nodes without power
-    std::map<std::string, base::WallTime> booted_;  // when nodes that were run containers again
+    std::map<std::string, base::WallTime> booted_;  // When each rebooted node runs pods again.
     std::unique_ptr<Process> process_;
     std::unique_ptr<Process> former_;
     std::mutex countsWrites_;
     std::atomic<bool> dead_ = false;
-    int told_ = 0;  // writes that eachWrite knows
+    int told_ = 0;  // The value of `writes` at the last call of eachWrite.
     int podNumber_ = 0;
     using AppAndTier = std::pair<std::string, std::string>;
     std::map<AppAndTier, int> wanted_;
     std::map<AppAndTier, base::WallTime> shortSince_;
-    std::map<std::string, base::WallTime> started_;  // probes and steps, by pod name
+    std::map<std::string, base::WallTime> started_;  // When each probe and step pod started.
     int wantedOperators_ = 0;
     std::set<std::string> known_;
-    std::map<std::string, std::string> images_;  // that containers run, by uid of the pod
+    std::map<std::string, std::string> images_;  // The running image, by pod UID.
 };
 
 }  // namespace chaos::fake

@@ -1,7 +1,4 @@
-// An HTTP server on loopback whose answers a test chooses per request, in order of arrival.
-//
-//   FlakyServer server([](int64_t n) { return n < 10 ? Answer::Ok : Answer::Status500; });
-//   server.port();
+// An HTTP server on loopback. A callback chooses each response by the request's sequence number.
 #pragma once
 
 #include <atomic>
@@ -21,7 +18,7 @@ enum class Answer {
     OkThenClose,
     Late,  // 200, after 1.2 s
     Long,  // 200, with kLongBody bytes
-    Split  // 200, the head and the body each by itself
+    Split  // 200, with the headers and the body sent separately
 };
 inline constexpr size_t kLongBody = 24U << 20U;
 
@@ -34,7 +31,7 @@ class FlakyServer {
 
     uint16_t port() const;
     int64_t connections() const;
-    int64_t open() const;  // connections, now
+    int64_t open() const;  // Returns the number of currently open connections.
     int64_t requests() const;
     // The request line and headers of the latest request.
     std::string lastRequest() const;

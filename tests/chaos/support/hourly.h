@@ -14,7 +14,7 @@ namespace chaos::fake {
 
 class Hourly {
   public:
-    // `spec`: a merge patch of the schedule's spec, as JSON.
+    // `spec` is a JSON merge patch for the schedule's spec.
     explicit Hourly(const std::string& spec = "{}") {
         cluster.addApp("shop", 3, true);
         setReady(true);
@@ -28,7 +28,7 @@ class Hourly {
         cluster.server->put(kChaosSchedules, object);
     }
 
-    // As a user does, so that the generation counts.
+    // Patches an object through the API as a user would, so that its generation increases.
     void patch(const kube::ResourceType& type, const std::string& name, const std::string& json) {
         const auto done = user.patch(type, {"ns", name}, kube::PatchType::MergePatch,
                                      base::parseJson(json).value(), {});
@@ -49,7 +49,7 @@ class Hourly {
                                                                            cluster.clock.wall()));
     }
 
-    // Lets the run of that hour end, and its schedule see it.
+    // Completes the run of that hour and lets the schedule observe the result.
     void runAt(std::chrono::hours hour, bool fails = false) {
         cluster.drive(1);
         jumpTo(hour);
@@ -77,7 +77,7 @@ class Hourly {
         const auto runs = cluster.runs();
         return runs.empty() ? "" : base::textAt(runs.back(), pointer);
     }
-    // "False Stopped: run ..."
+    // Returns the schedule's condition as "Status Reason: message".
     std::string condition(const char* type) const {
         const auto all = api::parseConditions(base::arrayAt(schedule(), "/status/conditions"));
         const auto* found = api::findCondition(all, type);

@@ -1,11 +1,5 @@
-// A PostgreSQL of the test's own: in a temporary folder, on loopback, as nobody where the test is
-// root, and gone with it.
-//
-//   PostgresServer server;
-//   if (!server.installed()) { GTEST_SKIP() << "no PostgreSQL"; }
-//   server.uri();                       // "postgresql://postgres@127.0.0.1:40123/postgres"
-//   server.ask("SELECT 1");             // "1": psql's plain output
-//   server.crash(); server.start();
+// A temporary PostgreSQL server on loopback, removed by the destructor. If the test runs as root,
+// the server runs as the user `nobody`. Skip the test unless installed() is true.
 #pragma once
 
 #include <cstdint>
@@ -27,15 +21,15 @@ class PostgresServer {
     bool installed() const { return !programs_.empty(); }
     std::string uri() const;
     std::string ask(const std::string& sql) const;
-    // Returns when it takes connections.
+    // Starts the server and waits until it accepts connections.
     void start();
-    // At once, as if it had lost its power.
+    // Stops the server abruptly, like a power failure.
     void crash();
 
   private:
     std::vector<std::string> as(std::vector<std::string> argv) const;
 
-    std::string programs_;  // their folder; empty: there are none
+    std::string programs_;  // The folder of PostgreSQL's programs; empty if not installed.
     std::string folder_;
     uint16_t port_ = 0;
     std::unique_ptr<e2e::Background> server_;

@@ -1,9 +1,5 @@
-// A RabbitMQ of the test's own: in a temporary folder, on loopback, and gone with it.
-//
-//   RabbitServer server;
-//   if (!server.installed()) { GTEST_SKIP() << "no RabbitMQ"; }
-//   server.uri();                    // "amqp://guest:guest@127.0.0.1:40123/"; it takes a while
-//   server.crash(); server.start();
+// A temporary RabbitMQ server on loopback, removed by the destructor. Skip the test unless
+// installed() is true.
 #pragma once
 
 #include <cstdint>
@@ -25,16 +21,16 @@ class RabbitServer {
     static bool installed();
     std::string uri() const;
     uint16_t port() const { return port_; }
-    // Returns at once.
+    // Starts the server without waiting. It takes a while to accept connections.
     void start();
-    // At once, as if it had lost its power.
+    // Stops the server abruptly, like a power failure.
     void crash();
 
   private:
     std::string folder_;
     uint16_t port_ = 0;
     std::vector<std::string> environment_;
-    std::unique_ptr<e2e::Background> names_;  // Erlang's own service, which would outlive the test
+    std::unique_ptr<e2e::Background> names_;  // Erlang's epmd, which must not outlive the test.
     std::unique_ptr<e2e::Background> server_;
 };
 

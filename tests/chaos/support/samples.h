@@ -1,5 +1,4 @@
-// Ready-made values for tests of the chaos layer: a spec, pods and a probe's series that are all
-// right, to be spoiled one by one.
+// Healthy sample values for chaos tests (a spec, pods and a probe series), which tests then modify.
 #pragma once
 
 #include <functional>
@@ -41,7 +40,7 @@ inline topology::App usualApp(int64_t replicas = 3) {
     return app;
 }
 
-// `patch`: a merge patch of the smallest valid ScalableApp, as JSON.
+// `patch` is a JSON merge patch for the smallest valid ScalableApp.
 inline topology::App parsedApp(const std::string& patch) {
     auto object =
         base::parseJson(R"({"metadata": {"name": "shop"}, "spec": {"web": {"image": "shop:1"}}})")
@@ -74,7 +73,7 @@ inline std::vector<topology::Pod> pods(int count) {
     return out;
 }
 
-// Deleted at 20.5 s, dead at 22 s.
+// Returns the evidence for a pod that was deleted at 20.5 s and dead at 22 s.
 inline run::Evidence deadTarget() {
     return {.uid = "uid-1",
             .name = "shop-web-1",
@@ -84,7 +83,7 @@ inline run::Evidence deadTarget() {
             .message = ""};
 }
 
-// `count` seconds of `rate` good answers each, from `start` on; `spoil` may change each second.
+// Returns `count` seconds with `rate` successful responses each. `spoil` can alter each second.
 inline probe::Series series(int64_t count, int64_t rate, base::WallTime start = kStart,
                             const std::function<void(probe::Second&)>& spoil = {}) {
     probe::Series out;
@@ -108,7 +107,7 @@ inline probe::Series series(int64_t count, int64_t rate, base::WallTime start = 
     return out;
 }
 
-// Turns that many of a second's good answers into errors.
+// Turns `count` of a second's successful responses into errors.
 inline void fail(probe::Second& second, int64_t count, probe::Outcome how) {
     second.outcomes[0] -= count;
     second.outcomes[static_cast<size_t>(how)] += count;

@@ -1,4 +1,5 @@
-// A World with a database and two workers, whose primary is killed, and ways to give it a weakness.
+// A World with a database and two workers, in which the run kills the database primary. Its helpers
+// give the application a weakness for the run to find.
 #pragma once
 
 #include <algorithm>
@@ -39,14 +40,14 @@ class Site : public World {
 
     void targetWebPod() { run.spec.target = {}; }
 
-    // Since the intent; negative before it.
+    // Returns the time since the run recorded its intent to inject the fault; negative before that.
     std::chrono::seconds age(base::WallTime moment) const {
         return run.status.intentAt
                    ? std::chrono::floor<std::chrono::seconds>(moment - *run.status.intentAt)
                    : -1s;
     }
 
-    // `count` requests fail in each second for which `when` holds, by its age.
+    // Fails `count` requests in each second whose age() satisfies `when`.
     void failWhile(const std::function<bool(std::chrono::seconds)>& when, int64_t count = 50,
                    probe::Outcome how = probe::Outcome::Status5xx) {
         traffic = [=, this](probe::Second& second, const World&) {
@@ -58,7 +59,7 @@ class Site : public World {
         };
     }
 
-    // Of that tier, which were there before the run.
+    // Counts the tier's pods that existed before the run.
     int64_t oldPods(const std::string& tier) const {
         return std::ranges::count_if(
             pods, [&](const topology::Pod& one) { return one.tier == tier && !one.createdAt; });
@@ -70,7 +71,7 @@ class Site : public World {
             .push_back(journey);
     }
 
-    // Ten orders a second, and a closing check that counts `difference` more than were placed.
+    // Adds ten orders a second, and a closing check whose total is off by `difference`.
     void countOrders(const std::function<int64_t()>& difference) {
         addJourney(R"({"name": "order", "steps": [{"name": "post", "path": "/orders"}]})");
         addJourney(R"({"name": "books", "closingCheck": true,
@@ -84,7 +85,7 @@ class Site : public World {
         };
     }
 
-    // "Failed NotRecovered", and the reasons of the findings.
+    // Finishes the run and returns its verdict and reason, followed by the reasons of its findings.
     std::string outcome() {
         runToEnd();
         const auto& status = run.status;

@@ -1,6 +1,4 @@
-// Times in tests, as people write them.
-//
-//   EXPECT_EQ(decided.due, at("2026-03-02T11:00:00Z"));
+// Parses timestamps such as "2026-03-02T11:00:00Z" for tests.
 #pragma once
 
 #include <gtest/gtest.h>

@@ -1,10 +1,5 @@
-// A cluster in a few lines, with its own time: pods that die and are replaced, a probe that loads
-// them, and a chaos process that may be killed after any write or any action.
-//
-//   World world;
-//   world.crashAfterWrite = 4;
-//   world.runToEnd();
-//   EXPECT_EQ(world.killed.size(), 1U);
+// A minimal simulation around one chaos run, with its own clock. It has pods that die and are
+// replaced, a probe that sends load, and a chaos process that can crash after any write or action.
 #pragma once
 
 #include <set>
@@ -26,24 +21,24 @@ class World {
         pods = chaos::fake::pods(3);
     }
 
-    // --- what a test may set
-    run::Run run;  // `run.status` is what is durable
+    // --- Settings for tests
+    run::Run run;  // Only `run.status` survives a crash.
     std::optional<topology::App> app = usualApp(3);
     std::vector<topology::Pod> pods;
-    std::chrono::milliseconds grace = 1500ms;  // from the delete to the pod's end
+    std::chrono::milliseconds grace = 1500ms;  // The time that a deleted pod takes to end.
     std::chrono::milliseconds replacement =
-        3000ms;  // from the delete until another serves; 0: never
+        3000ms;  // The time from a deletion until the replacement serves; 0 means never.
     std::chrono::milliseconds probeStart = 2000ms;
     std::optional<base::WallTime> probeDies;
-    std::function<void(probe::Second&, const World&)> traffic;  // may spoil a second
+    std::function<void(probe::Second&, const World&)> traffic;  // Can alter each probe second.
     std::function<void(World&)> eachLook;
-    std::chrono::milliseconds probeClock{0};  // how far it is ahead of ours
-    // What the ledger says, in which all is well, to be spoiled.
+    std::chrono::milliseconds probeClock{0};  // How far the probe's clock is ahead.
+    // A hook that can alter the ledger probe's log, which shows no problem by default.
     std::function<void(probe::Series&, const World&)> ledger;
-    // The log of the pod that adds a fault's load, when it has run for so many seconds.
+    // Returns the log of the pod that adds a fault's extra load, after it has run for `seconds`.
     std::function<probe::Series(base::WallTime start, int64_t seconds)> stepLog;
     std::chrono::seconds stepLasts{0};
-    // The last attempt of the closing check, once the probe's load has been stopped.
+    // Returns the closing check's last attempt, once the probe's load has stopped.
     std::function<probe::ClosingAttempt(const World&)> closing;
     std::map<std::string, int64_t> desired;
     std::optional<std::vector<topology::CpuUse>> cpu;
@@ -52,7 +47,7 @@ class World {
     int crashAfterAction = -1;
     std::chrono::milliseconds downFor = 2000ms;
 
-    // --- what happened
+    // --- Results
     base::WallTime now = kStart;
     std::set<std::string> killed;
     int deletes = 0;
@@ -60,8 +55,8 @@ class World {
     int acted = 0;
     bool probeThere = false;
     int probesMade = 0;
-    std::optional<base::WallTime> loadStoppedAt;  // for a closing check
-    std::optional<probes::PodRequest> stepPod;    // the last one that was created
+    std::optional<base::WallTime> loadStoppedAt;  // When load stopped for a closing check.
+    std::optional<probes::PodRequest> stepPod;    // The last load step pod that was created.
     int stepPodsMade = 0;
     std::vector<run::Phase> phases;
     std::vector<run::Note> notes;
@@ -109,7 +104,7 @@ class World {
         now += step.lookAgain.value_or(0ms) + 20ms;
     }
 
-    // Another process knows what is durable, and nothing else.
+    // Simulates a restart: the new process knows only the stored status.
     void crash() {
         lastLook_.reset();
         now += downFor;
@@ -158,7 +153,7 @@ class World {
         return seen;
     }
 
-    // It reads everything back each time that somebody looks.
+    // Returns the ledger probe's log, with a read-back of all writes as of now.
     probe::Series ledgerLog() const {
         auto start = ledgerCreated_ + probeStart;
         auto rate =
@@ -176,7 +171,7 @@ class World {
         return now >= probeCreated_ + probeStart && !(probeDies && now >= *probeDies);
     }
 
-    // Seconds reach the log 1.1 s after they are over.
+    // Returns the probe's log. Each second appears there 1.1 s after it ends.
     probe::Series log() {
         auto start = probeCreated_ + probeStart;
         auto rate = run.spec.load.requestsPerSecond;
@@ -284,7 +279,7 @@ class World {
             pods.back().readyChangedAt = now;
             pods.back().tier = birth.second.tier;
             pods.back().worker = birth.second.worker;
-            if (const auto& like = birth.second; !like.role.empty()) {  // it keeps its name
+            if (const auto& like = birth.second; !like.role.empty()) {  // A member keeps its name.
                 pods.back().name = like.name;
                 pods.back().role = "Replica";
             }
@@ -299,7 +294,7 @@ class World {
     std::vector<std::pair<std::string, base::WallTime>> deaths_;
     std::vector<std::pair<base::WallTime, topology::Pod>> births_;
     std::optional<base::WallTime> stepStart_;
-    std::string ledgerUid_;  // empty: there is none
+    std::string ledgerUid_;  // Empty if there is no ledger pod.
     base::WallTime ledgerCreated_;
     int64_t born_ = 0;
     base::WallTime probeCreated_;

@@ -1,11 +1,5 @@
-// One connection to the application's queue, as a program has it: it fails, and is opened anew.
-//
-//   Client client(std::getenv("QUEUE_URL"));
-//   client.publish("orders", "1");                       // true: a majority of the brokers has it
-//   auto message = client.next("orders", 500ms);         // a consumer that confirms by itself
-//   if (message) { work(message->body); client.confirm(*message); }
-//
-// Thread safety: one thread a client. Blocking: for the bounds below.
+// A client with one connection to the application's queue. After a failure it reconnects, as an
+// application would. Calls block until they finish or time out. Use each client from one thread.
 #pragma once
 
 #include <chrono>
@@ -27,16 +21,18 @@ class Client {
   public:
     explicit Client(std::string url) : url_(std::move(url)) {}
 
-    // False: nobody knows whether it is there. Publish it again, under the same id.
+    // Returns true once a majority of the brokers has the message. After false its fate is unknown,
+    // so publish it again with the same ID.
     bool publish(const std::string& queue, const std::string& body);
 
-    // Empty: there was none in time, or the connection has ended and the next call opens another.
+    // Returns the next message, or nothing after a timeout or a lost connection.
     std::optional<Message> next(const std::string& queue, std::chrono::milliseconds wait);
     bool confirm(const Message& message);
-    // Back into its queue, by basic.reject.
+    // Returns the message to its queue with basic.reject.
     bool reject(const Message& message);
 
-    // Without a queue type, as most libraries do. `locator`: as Spring AMQP's anonymous queues do.
+    // Declares a queue without a type, as most libraries do. `locator` adds the argument
+    // x-queue-master-locator, as Spring AMQP does for anonymous queues.
     bool declare(const std::string& queue, bool durable, bool locator);
 
   private:

@@ -1,9 +1,6 @@
-// The manifests of examples/regions as two namespaces of the local cluster: east in the zone z1 and
-// west in z2. Each reaches the other's database by a NodePort in that region's own zone, so that a
-// partition of the zones cuts the link.
-//
-//   ASSERT_NO_FATAL_FAILURE(setUpBoth("{}"));
-//   ASSERT_TRUE(verb(east_, {"switchover", "--to", "west"}, &west_).ok());
+// A fixture that runs examples/regions in two namespaces of the local cluster: east in zone z1 and
+// west in z2. Each reaches the other's database through a NodePort in the other's zone, so a
+// partition between the zones cuts the link.
 #pragma once
 
 #include <string>
@@ -17,8 +14,8 @@ struct Site {
     std::string region;
     std::string zone;
     std::string namespace_ = {};
-    std::string address = {};  // of a node
-    int nodePort = 0;          // of cluster 0; cluster 1 has the next
+    std::string address = {};  // The address of a node.
+    int nodePort = 0;          // The port of database cluster 0. Cluster 1 has the next port.
 };
 
 class TwoRegions : public VisitedTest {
@@ -26,19 +23,19 @@ class TwoRegions : public VisitedTest {
     void SetUp() override;
     void TearDown() override;
 
-    // `changes`: a merge patch of the spec.
+    // `changes` is a merge patch for the spec.
     base::Json manifest(const Site& site, const std::string& changes) const;
-    // As docs/regions.md says: east runs first, and west gets its Secrets.
+    // Sets up both regions as in docs/regions.md: east starts first, and west gets its Secrets.
     void setUpBoth(const std::string& changes) const;
     void copySecrets() const;
 
     static RunResult in(const Site& site, std::vector<std::string> arguments,
                         const std::string& input = "");
     static RunResult pluginIn(const Site& site, std::vector<std::string> arguments);
-    // `kubectl scalableapp region WORD shop WORDS...`
+    // Runs `kubectl scalableapp region WORD shop WORDS...`.
     static RunResult verb(const Site& site, std::vector<std::string> words,
                           const Site* peer = nullptr);
-    // On the region's leader. Returns the output or the error, without the last line break.
+    // Runs SQL on the region's leader. Returns the output or error without the last line break.
     static std::string sql(const Site& site, const std::string& statement);
     static std::string shown(const Site& site, const std::string& jsonPath);
     static std::string said(const Site& site, const std::string& type, const char* field);
@@ -46,10 +43,10 @@ class TwoRegions : public VisitedTest {
     static testing::AssertionResult reports(const Site& site, const std::string& state,
                                             const std::string& reason = "Serving");
     static testing::AssertionResult isReady(const Site& site);
-    // Expects the verdict Resilient, and prints the figures.
+    // Runs a region drill, expects that it succeeds without losing a write, and prints the figures.
     void drill() const;
 
-    std::string example_;  // a file of examples/regions for both; empty: each has its own
+    std::string example_;  // A file in examples/regions for both; if empty, each has its own.
     Site east_{.region = "east", .zone = "z1"};
     Site west_{.region = "west", .zone = "z2"};
 };

@@ -1,9 +1,5 @@
-// An S3 server in a namespace of its own, so that it outlives the namespace of the test.
-//
-//   class Backup : public e2e::WithBucket<e2e::DatabaseTest> {};
-//   startStore();
-//   apply(kBucketSecrets);
-//   apply(withDatabase("backup: {" + inBucket() + "}"));
+// A fixture with an S3 server in a separate namespace, so that it outlives the test's namespace.
+// Call startStore(), apply kBucketSecrets, and put inBucket() into the spec.
 #pragma once
 
 #include <filesystem>
@@ -58,7 +54,7 @@ class WithBucket : public Base {
     std::string storeNamespace() const { return this->ns() + "-s3"; }
     std::string file() const { return std::filesystem::temp_directory_path() / this->ns(); }
 
-    // Fields of `database.backup`.
+    // Returns the YAML fields of `database.backup` that point to this server.
     std::string inBucket() const {
         return "encryptionSecretName: backup-passphrase, s3: {endpoint: \"http://s3." +
                storeNamespace() + ".svc:9000\", bucket: backups, secretName: s3-keys}";

@@ -3,8 +3,8 @@
 
 namespace e2e {
 
-// Each write is a new customer, whose key comes from `app`, with an order. It prints the key once the
-// shard has acknowledged both, and psql's errors.
+// A pod that inserts customers with one order each, taking their keys from the database `app`. It
+// prints each key once the shard has acknowledged both rows, and also prints psql's errors.
 inline constexpr const char* kCustomers = R"yaml(apiVersion: v1
 kind: Pod
 metadata: {name: customers, labels: {scalableapp.dev/app: shop}}

@@ -1,5 +1,4 @@
-// An application with a database, and a program that writes to it and remembers what was
-// acknowledged.
+// A fixture with a database and a writer that records which writes were acknowledged.
 //
 //   apply(withDatabase());
 //   startWriter();
@@ -23,13 +22,13 @@ class DatabaseTest : public VisitedTest {
     };
 
     static std::string shop(const std::string& more);
-    // `more` is YAML flow content beside the storage.
+    // `more` has further fields of `database`, in YAML flow style.
     static std::string withDatabase(const std::string& more = "");
 
-    // Writes a number every tenth of a second, each by a connection of its own, and logs those that
-    // the database has acknowledged with the time.
+    // Starts a writer that inserts a number every 0.1 s, each on a new connection. It logs the
+    // acknowledged numbers with their time.
     void startWriter(const std::string& secret = "shop-database") const;
-    // Of the numbers above `after`.
+    // Returns the acknowledged numbers above `after`, and the longest gap between them.
     Acknowledged acknowledged(int after = 0) const;
     std::set<int> stored() const;
     static size_t missing(const std::set<int>& from, const std::set<int>& of);

@@ -1,6 +1,4 @@
-// A person at the shop's page, played by headless Chromium on a node of the local cluster.
-//
-//   EXPECT_TRUE(buysInBrowser(power({"netns", "kn1"}).out, clusterIp));
+// Drives the shop's page with headless Chromium, from a node of the local cluster.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -9,11 +7,11 @@
 
 namespace e2e {
 
-// The shop needs every tier and a ZONE. shop_page.py has the steps.
+// Makes a purchase by the steps in shop_page.py. The shop needs every tier and a ZONE variable.
 [[nodiscard]] testing::AssertionResult buysInBrowser(const std::string& netns,
                                                      const std::string& address);
 
-// The shop needs a bucket behind its load balancer. shop_picture.py has the steps.
+// Uploads a picture by the steps in shop_picture.py. The shop needs a bucket behind its balancer.
 [[nodiscard]] testing::AssertionResult uploadsInBrowser(const std::string& netns,
                                                         const std::string& address);
 

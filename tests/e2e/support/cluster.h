@@ -1,18 +1,9 @@
-// What an end-to-end test may do and see: kubectl, helm and the node switches of the local cluster.
-// Never our own client, so that one bug cannot hide another.
+// The fixture of end-to-end tests. It uses only kubectl, helm and the local cluster's node
+// controls. It never uses the project's own API client, so that one bug cannot hide another.
 //
-//   class Repair : public e2e::ClusterTest {};
-//   TEST_F(Repair, DeletedServiceComesBack) {
-//       apply(shopYaml());
-//       ASSERT_TRUE(becomesReady("shop"));
-//       kubectl({"delete", "service", "shop"});
-//       EXPECT_TRUE(eventually(20s, "the service is back",
-//                              [&] { return exists("service", "shop"); }));
-//   }
-//
-// Environment (set by tests/run): KUBECTL and HELM (commands), CLUSTER (tests/cluster/cluster;
-// empty on a cluster of your own: tests that need node power are skipped), SHOP_IMAGE, E2E_LOGS (a
-// folder).
+// tests/run sets these variables: KUBECTL and HELM (commands), SHOP_IMAGE, E2E_LOGS (a folder) and
+// CLUSTER (tests/cluster/cluster). On other clusters CLUSTER is empty, and tests that switch nodes
+// off are skipped.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -32,19 +23,19 @@ using namespace std::chrono_literals;
 
 inline constexpr const char* kSystemNamespace = "scalableapp-system";
 
-// True as soon as `check` is; polls without hurry. Says what it waited for when it gives up.
+// Polls until `check` is true. After `bound` it fails with a message that names `what`.
 [[nodiscard]] testing::AssertionResult eventually(std::chrono::seconds bound,
                                                   const std::string& what,
                                                   const std::function<bool()>& check);
-// True when `check` never turned false in `span`.
+// Succeeds if `check` stays true for the whole `span`.
 [[nodiscard]] testing::AssertionResult throughout(std::chrono::seconds span,
                                                   const std::string& what,
                                                   const std::function<bool()>& check);
 
 std::string shopImage();
 
-// A test in a namespace of its own (PodSecurity `restricted` enforced), removed at the end; on
-// failure its objects, events and logs are written to E2E_LOGS first.
+// Runs a test in its own namespace, which enforces the `restricted` Pod Security level and is
+// deleted afterwards. After a failure, its objects, events and logs are first saved to E2E_LOGS.
 class ClusterTest : public testing::Test {
   protected:
     void SetUp() override;
@@ -57,54 +48,56 @@ class ClusterTest : public testing::Test {
     // `shared_application` of tests/e2e/CMakeLists.txt removes it after the last one.
     void useSharedApplication(const std::string& name, const std::string& manifest);
 
-    // kubectl in this test's namespace.
+    // Runs kubectl in this test's namespace.
     RunResult kubectl(std::vector<std::string> args, const std::string& input = "",
                       std::chrono::seconds timeout = 60s) const;
-    // `kubectl scalableapp ARGS...` in this test's namespace, the plugin being the one just built.
+    // Runs the freshly built `kubectl scalableapp` plugin in this test's namespace.
     RunResult plugin(std::vector<std::string> args, std::chrono::seconds timeout = 60s) const;
-    // Waits until `status` or `release status` prints a kubectl command that begins so, and runs it.
+    // Waits until `status` or `release status` suggests a command with this beginning, and runs it.
     RunResult followAdvice(const std::string& beginning) const;
-    // kubectl without a namespace of its own.
+    // Runs kubectl without selecting a namespace.
     static RunResult cluster(std::vector<std::string> args, const std::string& input = "",
                              std::chrono::seconds timeout = 60s);
     static RunResult helm(std::vector<std::string> args, std::chrono::seconds timeout = 180s);
-    // The switches of the local cluster ("node", "off", "kn1"); skips nothing by itself.
+    // Runs a control command of the local cluster, such as {"node", "off", "kn1"}. It does not skip
+    // the test on other clusters, so check havePower() first.
     static RunResult power(std::vector<std::string> args, std::chrono::seconds timeout = 60s);
     static bool havePower();
     // Builds the oldest supported image of a server, such as "redis", for the local cluster. Other
     // clusters pull it.
     [[nodiscard]] static testing::AssertionResult loadOldest(const std::string& server);
 
-    // Applies as people do (kubectl apply) and asserts that it was taken.
+    // Runs `kubectl apply` and asserts that it succeeds.
     void apply(const std::string& yaml) const;
     RunResult tryApply(const std::string& yaml) const;
 
     std::optional<base::Json> get(const std::string& kind, const std::string& name) const;
     std::vector<base::Json> list(const std::string& kind, const std::string& selector = "") const;
-    // It is there, and nobody deletes it.
+    // Whether the object exists and is not being deleted.
     bool exists(const std::string& kind, const std::string& name) const;
-    // The server says that there is none; what only waits for its finalizers is not gone.
+    // Whether the server reports the object as not found. One that waits for finalizers is not
+    // gone.
     bool gone(const std::string& kind, const std::string& name) const;
     std::string field(const std::string& kind, const std::string& name,
                       const std::string& pointer) const;
 
-    // The condition of a ScalableApp: {} when absent.
+    // Returns a condition of a ScalableApp, or {} if it is absent.
     base::Json condition(const std::string& app, const std::string& type) const;
     bool conditionIs(const std::string& app, const std::string& type,
                      const std::string& status) const;
     [[nodiscard]] testing::AssertionResult becomesReady(const std::string& app,
                                                         std::chrono::seconds bound = 90s) const;
-    // The operator has seen the spec as it is now.
+    // Waits until the operator has observed the current generation of the spec.
     [[nodiscard]] testing::AssertionResult isSeen(const std::string& app = "shop") const;
-    // A merge patch, until it is seen.
+    // Applies a merge patch and waits until the operator has observed it.
     void change(const std::string& patch, const std::string& app = "shop") const;
-    // And until it is so.
+    // Like change(), but also waits until the application is Ready.
     void becomes(const std::string& patch, std::chrono::seconds bound = 240s) const;
-    // Pods of the tier that run and are ready, by name.
+    // Returns the tier's ready pods, sorted by name.
     std::vector<base::Json> readyPods(const std::string& app,
                                       const std::string& tier = "web") const;
 
-    // A minimal app; `web` is the YAML flow content of spec.web beside the image.
+    // Returns a minimal manifest. `web` has further fields of spec.web, in YAML flow style.
     static std::string appYaml(const std::string& name, const std::string& web,
                                const std::string& labels = "{}");
 

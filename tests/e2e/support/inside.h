@@ -1,16 +1,6 @@
-// Requests from a node of the local cluster: many at once, from many addresses, to pods and
-// Services by their addresses. What a visitor meets between himself and the pods is what is looked
-// at, with neither kubectl nor the API server in between.
-//
-//   class Balancing : public e2e::InsideTest {};
-//   TEST_F(Balancing, EachPodGetsTheSame) {
-//       apply(appYaml("shop", troublesome("replicas: 8")) + "  loadBalancer: {}\n");
-//       ASSERT_TRUE(becomesReady("shop"));
-//       auto met = crowd({.to = {pods("loadBalancer").front().at(8080)}, .requests = 800});
-//       EXPECT_EQ(met.bodies.size(), 8U);
-//   }
-//
-// Skipped without the local cluster. Needs root.
+// A fixture that sends requests from a node of the local cluster straight to pod and Service
+// addresses, many at once and from many source addresses. Tests thus see what a visitor sees, with
+// neither kubectl nor the API server in between. It needs root, and skips on other clusters.
 #pragma once
 
 #include <functional>
@@ -32,26 +22,26 @@ class InsideTest : public ClusterTest {
         std::string address;
         support::Address at(int port) const { return {address, port}; }
     };
-    // Ready pods of the application "shop" and nobody deletes them, by name.
+    // Returns the ready, non-terminating pods of a tier of "shop", sorted by name.
     std::vector<Pod> pods(const std::string& tier = "web") const;
     support::Address service(const std::string& name) const;
-    // Every balancer knows so many web pods by name, and none as a newcomer any more: a newcomer
-    // is served by another way until names tell of it, and changes place then.
+    // Waits until every balancer knows `count` web pods through DNS and none only as a new pod. A
+    // new pod is served through a separate server entry until DNS lists it, and then moves.
     [[nodiscard]] testing::AssertionResult allKnownByName(size_t count) const;
 
     support::Met crowd(const support::Crowd& what) const;
     support::Answer ask(const support::Address& address, const support::Ask& what = {}) const;
-    // So many addresses of the node that requests may come from; they go with the test.
+    // Adds `count` source addresses to the node and returns them. They are removed after the test.
     std::vector<std::string> addresses(int count);
 
-    // What there is to say of spec.web beside the image, for pods that misbehave when asked to.
+    // Extends the spec.web fields in `web` so that the pods accept trouble().
     static std::string troublesome(const std::string& web);
-    // From now on: "errors=60&delay=200".
+    // Makes the pod misbehave from now on as `what` says, such as "errors=60&delay=200".
     void trouble(const Pod& pod, const std::string& what) const;
     void troubleAll(const std::string& what) const;
     struct Counts {
         int64_t requests = 0;
-        int64_t mostAtOnce = 0;  // at the pod that had most, since this was last asked
+        int64_t mostAtOnce = 0;  // The peak concurrency of any one pod since the last call.
     };
     Counts counts() const;
 

@@ -1,7 +1,4 @@
-// Runs a command and waits for it, with a bound.
-//
-//   auto result = e2e::run({"kubectl", "get", "pods", "-o", "json"});
-//   ASSERT_EQ(result.exitCode, 0) << result.err;
+// Runs child processes for tests, with a timeout or in the background.
 #pragma once
 
 #include <chrono>
@@ -11,17 +8,17 @@
 namespace e2e {
 
 struct RunResult {
-    int exitCode = -1;  // 128+n: ended by signal n; 124: killed at the time-out
+    int exitCode = -1;  // 128+n after signal n, and 124 after a timeout.
     std::string out;
     std::string err;
     bool ok() const { return exitCode == 0; }
 };
 
-// No shell is involved. `input` goes to stdin.
+// Runs a command without a shell and waits for it. `input` goes to its stdin.
 RunResult run(const std::vector<std::string>& argv, const std::string& input = "",
               std::chrono::seconds timeout = std::chrono::seconds(60));
 
-// A process that goes on while the test does other things; killed when this ends.
+// A process that runs in the background until the destructor kills it.
 class Background {
   public:
     Background(const std::vector<std::string>& argv, const std::string& logFile);

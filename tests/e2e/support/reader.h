@@ -1,13 +1,8 @@
-// Reads objects as `kubectl get -o json` does, as often as a test likes: one `kubectl proxy`
-// answers for the whole process, where a kubectl for each look takes a fifth of a second of
-// processor time.
+// Reads objects like `kubectl get -o json`, but through one `kubectl proxy` for the whole process.
+// Starting kubectl for each read would cost 0.2 s of CPU time.
 //
-//   auto& reader = e2e::Reader::ofThisProcess(environment("KUBECTL", "kubectl"));
-//   auto pod = reader.get("pod", "shop", "shop-web-1");      // pod.status == 404: there is none
-//   auto both = reader.list("pods,hpa", "shop", "app=shop");  // {"items": [...]}
-//
-// Kinds are given as for kubectl: by any of their names, also with version and group. Blocking:
-// until the API server has answered. Not thread safe.
+// Kinds are named as for kubectl, optionally with version and group. Calls block until the API
+// server answers. The class is not thread-safe.
 #pragma once
 
 #include <memory>
@@ -22,12 +17,13 @@ namespace e2e {
 class Reader {
   public:
     struct Answer {
-        int status = 0;  // of HTTP; 0: none came, or nobody knows such a kind
+        int status = 0;  // The HTTP status; 0 if there was no response or the kind is unknown.
         base::Json body;
         bool ok() const { return status == 200; }
     };
 
-    // `kubectl`: the command, with its arguments. It ends with the process.
+    // Returns the shared reader, which lives until exit. `kubectl` is the command with its
+    // arguments.
     static Reader& ofThisProcess(const std::vector<std::string>& kubectl);
     ~Reader();
     Reader(const Reader&) = delete;

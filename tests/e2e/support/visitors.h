@@ -1,16 +1,6 @@
-// Visitors who come at a steady rate while the application "shop" changes under them, from inside
-// the cluster and by the Service's name: none of them may notice.
-//
-//   class Traffic : public e2e::VisitedTest {};
-//   TEST_F(Traffic, ARolloutFailsNobody) {
-//       apply(appYaml("shop", "replicas: 4"));
-//       ASSERT_TRUE(becomesReady("shop"));
-//       sendVisitors();
-//       change(R"({"spec":{"web":{"image":"shop:2"}}})");
-//       expectNobodyFailed("rollout");
-//   }
-//
-// Environment: OPERATOR_IMAGE, the image that holds scalableapp-probe; skipped without it.
+// A fixture that sends steady traffic to the Service of "shop" from inside the cluster, to check
+// that no request fails while the application changes. Tests are skipped unless OPERATOR_IMAGE
+// names the image that contains scalableapp-probe.
 #pragma once
 
 #include <cstdint>
@@ -26,18 +16,18 @@ struct Visitors {
     std::string path = "/";
     int requestsPerSecond = 200;
     int seconds = 900;
-    int timeoutMilliseconds = 2000;  // a later answer is none
-    std::string where = "{}";        // node labels
+    int timeoutMilliseconds = 2000;  // A later response counts as a failure.
+    std::string where = "{}";        // The node selector of the probe pod.
 };
 
-// What they met so far.
+// The results of the visitors' requests so far.
 struct Tally {
     int64_t sent = 0;
     int64_t ok = 0;
     int64_t longestGapMs = 0;
     int64_t probeLateMs = 0;  // A high value means that the machine was overloaded.
     int64_t lastSecond = 0;
-    int64_t lastFailure = 0;  // the second of it
+    int64_t lastFailure = 0;  // The second in which a request last failed.
     std::map<std::string, int64_t> errors;
 };
 
@@ -45,10 +35,10 @@ class VisitedTest : public ClusterTest {
   protected:
     void SetUp() override;
 
-    // Returns once the first of them are served.
+    // Starts the traffic and returns once the first requests have been served.
     void sendVisitors(const Visitors& visitors = {});
     Tally tally(const std::string& visitors = "visitors") const;
-    // After what was just done, and a few seconds more for what comes late.
+    // Expects that no request has failed, after waiting a few seconds for late failures.
     void expectNobodyFailed(const std::string& what);
 };
 

@@ -1,7 +1,4 @@
 // A simulated cluster for tests of the cache tier's plan.
-//
-//   cache_tier_test::Cluster cluster(R"({"purpose":"Session"})");
-//   cluster.settle();
 #pragma once
 
 #include <gtest/gtest.h>
@@ -34,12 +31,12 @@ inline api::ScalableApp appWith(const std::string& cache) {
     return parsed.ok() ? *parsed : api::ScalableApp{};
 }
 
-// What the API server, its controllers and the sentinels make of the plans.
+// Carries out plans as the API server, its controllers and the Redis sentinels would.
 class Cluster {
   public:
     explicit Cluster(const std::string& cache) : app(appWith(cache)) {}
 
-    // One reconcile, and what comes of it.
+    // Runs one reconcile and applies its plan.
     void step() {
         seen.answers = answers();
         last = plan::planApp(app, seen);
@@ -90,7 +87,7 @@ class Cluster {
         return api::findCondition(app.conditions, type);
     }
 
-    // A variable of the first container of a StatefulSet's or Deployment's pods.
+    // Returns an environment variable of the first container in a workload's pod template.
     std::string variable(const std::string& kind, const std::string& workload,
                          const std::string& name) {
         const auto* object = find(kind, workload);
@@ -108,7 +105,7 @@ class Cluster {
 
     Json podTemplate() { return (*find("StatefulSet", "shop-redis"))["spec"]["template"]; }
 
-    // Turns the running set into one with an older template, and one login for everything.
+    // Gives the running StatefulSet an older pod template, which has one login for everything.
     void becomeOlder() {
         auto& set = *find("StatefulSet", "shop-redis");
         set["metadata"]["annotations"]["scalableapp.dev/template-hash"] = "older";
@@ -127,7 +124,7 @@ class Cluster {
     plan::Observed seen;
     plan::Plan last;
     std::map<std::string, int> primaries{{"shop-redis", 0}, {"shop-sessions", 0}};
-    int behind = 0;  // replicas that are not in step
+    int behind = 0;  // The number of replicas that are not in sync.
     std::vector<std::string> gone;
 
   private:

@@ -1,4 +1,4 @@
-// The fixture of the tests that run real members: a set with some keys, and their logs on failure.
+// A fixture with real Redis members that hold some keys. It prints their logs if the test fails.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -36,7 +36,7 @@ class CacheMembers : public testing::Test {
         members_->start();
         ASSERT_TRUE(members_->settled());
         members_->fill(leader(), "key", kKeys);
-        // Redis replicates after it has answered: what is killed before that takes the keys along.
+        // Redis replicates asynchronously, so killing the primary too early would lose keys.
         for (int i = 0; i < 100 && !allHave(kKeys); ++i) {
             std::this_thread::sleep_for(std::chrono::milliseconds(100));
         }
@@ -68,7 +68,7 @@ class CacheMembers : public testing::Test {
 
     size_t leader() { return static_cast<size_t>(std::max(0, members_->primary())); }
 
-    // All three have all keys.
+    // Expects that all three members have all keys.
     void expectAll(int keys = kKeys) {
         ASSERT_TRUE(members_->settled());
         for (size_t i = 0; i < 3; ++i) {

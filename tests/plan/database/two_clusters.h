@@ -24,7 +24,7 @@ class TwoClusters : public LostStatus {
         furtherTags_ = {{"major", 15}};
     }
 
-    // A merge patch of the spec.
+    // Applies a merge patch to the spec and reconciles.
     void change(const std::string& patch) {
         spec_.merge_patch(*base::parseJson(patch));
         run("", spec_.dump());

@@ -1,8 +1,4 @@
 // Random edits of a spec, drawn from the schema.
-//
-//   const Edits edits(test::specSchema(CRDS));
-//   const Edit edit = edits.draw(spec, edits.drawSections(random), random);
-//   if (const auto next = edit.apply(spec)) { ... }
 #pragma once
 
 #include <cstdint>
@@ -20,7 +16,7 @@
 namespace model_test {
 
 struct Edit {
-    // Empty: an API server would refuse it for this spec, or it changes nothing.
+    // Returns the edited spec, or nothing if the edit is a no-op or an API server would reject it.
     std::function<std::optional<base::Json>(const base::Json& spec)> apply;
 };
 
@@ -28,38 +24,38 @@ Edit editByPatch(const std::string& mergePatch);
 
 Edit drawImage(std::mt19937& random);
 
-// So many seeds in a row try every field between them.
+// This many consecutive seeds together cover every field.
 inline constexpr uint32_t kSeedsForAllFields = 12;
 
 class Edits {
   public:
     explicit Edits(const base::Json& schema);
 
-    // A walk keeps to a few sections of the spec, so that their edits meet often.
+    // Picks a few sections of the spec for one walk, so that its edits often interact.
     std::vector<std::string> drawSections(std::mt19937& random) const;
-    // It applies to `spec`, and refers to this object.
+    // Returns an edit that is valid for `spec`. The edit holds a reference to this object.
     Edit draw(const base::Json& spec, const std::vector<std::string>& sections,
               std::mt19937& random) const;
 
-    // The fields that the walk of this seed has to change: neighbours in the schema.
+    // Returns the fields that this seed's walk must change. They are adjacent in the schema.
     std::vector<const test::SpecField*> shareOf(uint32_t seed) const;
-    // Empty: no value of the field fits `spec`.
+    // Returns an edit of `field`, or nothing if none of its values fits `spec`.
     std::optional<Edit> drawChange(const base::Json& spec, const test::SpecField& field,
                                    std::mt19937& random) const;
-    // Another value for a field that `spec` has. Empty: none was found.
+    // Returns an edit that changes a field which `spec` already sets, or nothing if none is found.
     std::optional<Edit> drawNewValue(const base::Json& spec, std::mt19937& random) const;
     std::set<std::string> changedFields(const base::Json& from, const base::Json& to) const;
-    // Those that are set in both.
+    // Returns the changed fields that are set in both specs.
     std::set<std::string> fieldsWithNewValue(const base::Json& from, const base::Json& to) const;
 
-    // Whether the schema's rules about the previous value allow it.
+    // Whether the schema's transition rules allow the change.
     bool allowsChange(const base::Json& from, const base::Json& to) const;
-    // Without those that the model leaves out.
+    // Returns the spec's fields, except those that the model does not cover.
     const std::vector<test::SpecField>& fields() const { return fields_; }
 
   private:
     struct Transition {
-        std::string within;  // it applies if both specs have this
+        std::string within;  // The rule applies only if both specs have this field.
         std::string pointer;
         bool mayGrow = false;
         base::Json byDefault;
@@ -77,7 +73,7 @@ class Edits {
     std::vector<Transition> transitions_;
     // By section: the objects that switch a tier or a feature on, such as "database.pooler".
     std::map<std::string, std::vector<std::string>> switches_;
-    // By section. The fields at the top of the spec share the section "".
+    // Field indexes by section. The top-level fields of the spec share the section "".
     std::map<std::string, std::vector<size_t>> sections_;
 };
 

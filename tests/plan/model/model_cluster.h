@@ -1,5 +1,5 @@
-// A cluster whose controllers and servers act one small step at a time, and of which the operator
-// sees each kind of object late. README.md says what it leaves out.
+// A model of a cluster whose controllers and servers act in small steps. The operator sees each
+// kind of object with a delay. README.md lists what the model leaves out.
 //
 //   ModelCluster cluster(R"({"web": {"image": "shop:1"}, "database": {"replicas": 0}})");
 //   cluster.settle();
@@ -23,12 +23,12 @@ namespace model_test {
 inline constexpr const char* kBrokenImage = "broken:1";
 inline constexpr const char* kFailingArgument = "--fail";
 inline constexpr const char* kCrashingImage = "crashing:1";
-// Somebody adds it to a Deployment, and an apply keeps it.
+// A variable that a user adds to a Deployment. The operator's apply keeps it.
 inline constexpr const char* kForeignVariable = "ADDED_BY_HAND";
 
 enum class PodState { Pending, Unready, Ready, NoImage, NoSecret, Crashing, Succeeded, Failed };
 
-// What makes a change slow without making it fail.
+// Conditions that slow a change down without making it fail.
 struct Obstacles {
     std::chrono::seconds podStart{0};
     std::chrono::seconds migration{0};
@@ -40,20 +40,20 @@ struct Obstacles {
 struct Stored {
     base::Json object = base::Json::object();
     std::map<std::string, std::string> labels = {};
-    std::string workload = {};  // of a pod or a ReplicaSet: "Deployment/shop-web"
-    std::string revision = {};  // a hash of the pod template that it has or was made from
+    std::string workload = {};  // The workload of a pod or ReplicaSet: "Deployment/shop-web".
+    std::string revision = {};  // A hash of the object's pod template.
     PodState state = PodState::Pending;
     bool terminating = false;
-    std::map<std::string, std::string> patchedAnnotations = {};  // an apply keeps them
+    std::map<std::string, std::string> patchedAnnotations = {};  // These survive an apply.
     int64_t version = 0;
-    base::WallTime stateSince = {};  // of a pod
-    std::string refusedSince = {};   // of a Deployment whose next pod exceeds the quota
-    bool isHandMade = false;         // by a test: no controller or kubelet looks after it
+    base::WallTime stateSince = {};  // When a pod entered its state.
+    std::string refusedSince = {};   // Since when the quota blocks a Deployment's next pod.
+    bool isHandMade = false;         // Added by a test; controllers and kubelets ignore it.
 
     bool isReady() const { return state == PodState::Ready && !terminating; }
     std::string name() const { return base::textAt(object, "/metadata/name"); }
     std::string tier() const;
-    // Of a pod: by its tier, or by the name of its workload.
+    // Whether a pod's tier or workload name is in `groups`.
     bool isInAnyOf(const std::set<std::string>& groups) const;
 };
 
@@ -62,78 +62,79 @@ using StoredByName = std::map<std::string, Stored>;
 class ModelCluster {
   public:
     explicit ModelCluster(const std::string& spec);
-    // Without an application, for follow().
+    // Creates a cluster without an application, for use with follow().
     ModelCluster() = default;
 
-    // ---- What happens to it
+    // ---- Changes and failures
 
     void edit(const std::string& patch);
     void replaceSpec(const base::Json& spec);
-    // As the plugin does it. The operator sees that Deployment at once.
+    // Restarts a Deployment as the plugin does. The operator sees the change at once.
     void restart(const std::string& deployment);
-    // As `kubectl set env` does it, to each Deployment of web pods and workers.
+    // Adds kForeignVariable to each web and worker Deployment, as `kubectl set env` does.
     void addForeignVariable();
-    // It dies in its next reconcile, after so many writes, and then starts without any answers.
+    // Crashes the operator after `writes` writes of its next reconcile. It loses its poll results.
     void crashOperatorAfter(int writes);
     void loseStatus();
-    // One that a person has to make, although it is named after the application.
+    // Adds a Secret that the user has to create, although it is named after the application.
     void addSecret(const std::string& name) { secrets_.try_emplace(name); }
-    // A group is a tier, or the name of a workload. Its pods are unready until they are mended.
+    // Makes the pods of a group (a tier or a workload name) unready until mendPods().
     void breakPods(const std::string& group) { broken_.insert(group); }
-    // Those that are ready stay so, and no other gets ready: a rollout stalls, and a Job runs on.
+    // Keeps the group's new pods from becoming ready, so a rollout stalls and a Job keeps running.
     void holdNewPods(const std::string& group) { held_.insert(group); }
     void mendPods(const std::string& group);
-    // Its servers answer no poll from now on.
+    // Makes the group's servers stop answering polls.
     void silence(const std::string& group) { silent_.insert(group); }
 
     // ---- Steps. Each returns false once nothing is left to do.
 
     bool stepAtRandom(std::mt19937& random);
-    // About two in three of those that have something to do, in any order.
+    // Steps about two thirds of the actors that have work, in random order.
     bool stepMost(std::mt19937& random);
     bool stepEverything();
-    // The operator acts only when nobody else does. Plans take most of the time.
+    // Lets the operator act only when all other actors are idle, because planning is slow.
     bool stepWithFewPlans();
     void settle();
-    // Lets time pass, and reconciles. False: the operator wrote nothing, and its status is the same.
+    // Advances time and reconciles. Returns false if nothing was written and the status is
+    // unchanged.
     bool reconcileAfter(std::chrono::milliseconds time);
-    // Until the next pod has overcome `obstacles`; empty: none waits for time.
+    // Returns the time until `obstacles` stop delaying the next pod, or nothing if no pod waits.
     std::optional<std::chrono::milliseconds> timeUntilNextPod() const;
 
-    // For a test that stands in for the operator, and has made `planned` from `seen`. Takes over the
-    // clock of `seen` and the test's changes to its objects, and carries the plan out. Each pod then
-    // takes one step, controllers and servers do all that they can, and `seen` gets the result.
+    // Carries out `planned`, which a test has made from `seen` in the operator's place. It first
+    // adopts the clock of `seen` and the test's changes to its objects. Each pod then takes one
+    // step, controllers and servers do all that they can, and `seen` gets the result.
     bool follow(const api::ScalableApp& app, const plan::Plan& planned, plan::Observed& seen);
 
-    // ---- What it is like
+    // ---- State
 
     const api::ScalableApp& app() const { return app_; }
     const base::Json& status() const { return status_; }
     const plan::Plan& lastPlan() const { return lastPlan_; }
     bool crashedInLastPlan() const { return crashedInLastPlan_; }
     bool isReady() const { return isTrue("Ready"); }
-    // For the present generation.
+    // Whether the condition is True for the current generation.
     bool isTrue(const std::string& condition) const;
     plan::Observed observe() const;
     const StoredByName& all(const std::string& kind) const;
     const Stored* find(const std::string& kind, const std::string& name) const;
     const std::map<std::string, StoredByName>& objects() const { return real_; }
     const std::map<std::string, base::Json>& secrets() const { return secrets_; }
-    // Patroni's, as they are in force.
+    // Returns the Patroni settings that are in effect.
     const base::Json& databaseSettings() const { return settings_; }
-    // The first write that an API server would have refused. Empty: none.
+    // Returns the first write that an API server would have rejected; empty if there was none.
     const std::string& refusal() const { return refusal_; }
-    // The ReplicaSets that web pods and workers really have, with "unready" if one of the pods is.
+    // Returns the ReplicaSets of the web and worker pods, with " unready" added for an unready pod.
     std::vector<std::string> runningTemplates() const;
 
-    // Autoscalers keep any count within their bounds. Otherwise they ask for their minimum.
+    // If true, autoscalers keep any count within their bounds. If false, they scale to the minimum.
     bool loadNeedsEveryPod = false;
-    // The load balancers report that they send the page of an interruption.
+    // If true, the load balancers report that they serve the interruption page.
     bool balancersSendPage = false;
     Obstacles obstacles;
     std::function<void()> afterEachPlan = [] {};
     std::function<void()> afterPodsChange = [] {};
-    // Stands for a fault in the planner.
+    // A hook that alters each plan, to simulate a bug in the planner.
     std::function<void(plan::Plan&)> distortPlan = [](plan::Plan&) {};
 
   private:
@@ -208,22 +209,22 @@ class ModelCluster {
     std::set<std::string> unseenKinds_;
     std::map<std::string, base::Json> secrets_;
     std::string refusal_;
-    std::set<std::string> broken_;  // groups of pods, as the next two
+    std::set<std::string> broken_;  // This set and the next two hold groups of pods.
     std::set<std::string> held_;
     std::set<std::string> silent_;
-    std::set<std::string> shownAnswers_;  // the ids that follow() has last put into `seen`
+    std::set<std::string> shownAnswers_;  // The poll IDs that follow() last put into `seen`.
     std::optional<int> writesUntilCrash_;
     bool crashedInLastPlan_ = false;
     bool hasJustStarted_ = false;
-    bool hasNews_ = true;  // for the operator, since its last plan
+    bool hasNews_ = true;  // Something has changed since the operator's last plan.
     bool podsChanged_ = false;
-    int64_t writes_ = 0;  // by anybody, to objects and servers
+    int64_t writes_ = 0;  // Counts all writes to objects and servers.
     int64_t created_ = 0;
 
     std::string primary_;
-    base::Json settings_;  // Patroni's
+    base::Json settings_;  // Patroni's settings.
     base::Json tags_ = {{"guard", {{"step", "Disarmed"}}}};
-    std::map<std::string, base::Json> declared_;  // in the brokers, by path
+    std::map<std::string, base::Json> declared_;  // The objects declared in the brokers, by path.
 };
 
 // The names of the Secrets from which a pod gets variables.

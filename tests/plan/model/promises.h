@@ -1,11 +1,5 @@
-// What must hold after every step of a ModelCluster, and when it has come to rest.
-//
-//   Promises promises(cluster);
-//   cluster.edit(...);
-//   promises.noteEdit();
-//   while (cluster.stepMost(random)) {}      // throws Violation
-//
-// The checks read objects and pods, and use none of the planner's decisions.
+// The invariants of a ModelCluster, checked after every step and once it has settled. A violation
+// throws from the step. The checks read only objects and pods, never the planner's decisions.
 #pragma once
 
 #include <map>
@@ -43,7 +37,7 @@ struct Violation : std::runtime_error {
 
 class Promises {
   public:
-    // Hooks itself into the cluster.
+    // Installs the checks as hooks of the cluster.
     explicit Promises(ModelCluster& cluster);
     Promises(const Promises&) = delete;
     Promises& operator=(const Promises&) = delete;
@@ -52,7 +46,7 @@ class Promises {
     void noteFailedPods() { since_.podsFailed = true; }
     // Somebody else has changed pod templates, so Ready has to be reached again.
     void noteForeignEdit() { readyGeneration_ = 0; }
-    // What earlier specs asked for excuses nothing from here on.
+    // Records that the cluster has settled, so earlier specs no longer excuse any violation.
     void noteRest();
 
   private:
@@ -62,13 +56,13 @@ class Promises {
         bool webHadNoPod = false;
         bool maintenance = false;
         bool recreate = false;
-        bool rollingUpdate = false;  // of an edit, and not of the spec at rest
+        bool rollingUpdate = false;  // Requested by an edit, not by the settled spec.
         bool mayDeleteVolumes = false;
         bool mayDeleteRedisVolumes = false;
         std::set<std::string> stoppable;  // workloads that may be without a pod
     };
 
-    // What a release that no web pod has had must still wait for.
+    // The steps that a release must pass before any web pod runs it.
     struct Holds {
         bool migration = false;
         bool canary = false;
@@ -96,7 +90,7 @@ class Promises {
     SinceRest since_;
     std::set<std::string> servicesWithoutMembers_;
     std::string storedRelease_;
-    std::optional<Holds> holdsAtCrash_;  // from storing that release until a plan completes
+    std::optional<Holds> holdsAtCrash_;  // Set from storing a release until a plan completes.
     std::map<std::string, std::set<std::string>> served_;  // by Service: the workloads behind it
     bool visitorsWereServed_ = false;
     bool webWasReady_ = false;
@@ -105,10 +99,10 @@ class Promises {
     std::set<std::string> secrets_;
     std::set<std::string> bindingVariables_{"SERVICE_BINDING_ROOT", kForeignVariable};
     std::map<std::string, std::string> processes_;  // by workload
-    std::set<std::string> releasedProcesses_;       // of web pods
+    std::set<std::string> releasedProcesses_;       // The processes that web pods have run.
     std::set<std::string> testedProcesses_;
-    std::set<std::string> migrations_;  // that have completed
-    std::string stalledMessage_;        // since the last edit
+    std::set<std::string> migrations_;  // The migrations that have completed.
+    std::string stalledMessage_;        // The Stalled message seen since the last edit.
     int64_t readyGeneration_ = 0;
     bool readyWithDroppedParts_ = false;
     std::map<std::string, std::string> readyRevisions_;  // by workload

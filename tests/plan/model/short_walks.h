@@ -1,4 +1,4 @@
-// Steps for walks that are written by hand.
+// Helpers for walks whose steps are fixed and not random.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -22,7 +22,7 @@ inline Step stepOf(const char* patch, int rounds = kUntilRest, Mishap mishap = M
     return {.edit = editByPatch(patch), .mishap = mishap, .rounds = rounds};
 }
 
-// In several orders of events.
+// Runs the steps with `orders` different orders of events, and fails on any violation.
 inline void expectEveryPromiseKept(std::vector<Step> steps, uint32_t orders = 2) {
     for (uint32_t seed = 1; seed <= orders; ++seed) {
         for (size_t i = 0; i < steps.size(); ++i) {

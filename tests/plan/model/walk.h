@@ -1,7 +1,4 @@
-// Takes a ModelCluster through a sequence of edits, and checks promises.h on the way.
-//
-//   const auto steps = drawWalk(edits, seed);
-//   if (const auto result = walk(steps); result.violation) { report(shortest(steps, ...)); }
+// A walk takes a ModelCluster through a sequence of edits and checks promises.h on the way.
 #pragma once
 
 #include <cstdint>
@@ -34,10 +31,10 @@ struct Step {
     Edit edit;
     // A field that is wrong in this step's manifest only: the pointer to an image, or "/migration".
     std::string broken = {};
-    bool crashes = false;  // the broken image can be pulled
+    bool crashes = false;  // The broken image can be pulled, but crashes.
     Mishap mishap = Mishap::None;
-    int rounds = kUntilRest;  // of ModelCluster::stepMost, before the next edit arrives
-    uint32_t seed = 1;        // for the order in which things happen
+    int rounds = kUntilRest;  // Calls of ModelCluster::stepMost before the next edit.
+    uint32_t seed = 1;        // Determines the order of events.
     // If set and true, a manifest that the operator has refused is taken back before this edit.
     std::function<bool(const base::Json& from, const base::Json& to)> mayUndo = {};
 };
@@ -45,9 +42,9 @@ struct Step {
 struct WalkResult {
     std::optional<Violation> violation;
     std::string story;                  // each manifest, and what happened after it
-    std::vector<base::Json> manifests;  // that the operator saw
-    int64_t edits = 0;                  // a manifest may have several
-    int64_t comparisons = 0;            // with a fresh application
+    std::vector<base::Json> manifests;  // The manifests that the operator saw.
+    int64_t edits = 0;                  // One manifest may contain several edits.
+    int64_t comparisons = 0;            // Comparisons with a freshly created application.
     size_t stepsTaken = 0;
 };
 
@@ -55,10 +52,10 @@ using Distortion = std::function<void(const ModelCluster&, plan::Plan&)>;
 
 std::vector<Step> drawWalk(const Edits& edits, uint32_t seed);
 
-// It begins with only `web.image`, and ends at rest with nothing broken.
+// Runs a walk. It starts with a spec of only `web.image`, and ends settled with nothing broken.
 WalkResult walk(const std::vector<Step>& steps, const Distortion& distortion = {});
 
-// Leaves out steps and mishaps for as long as the same rule is broken.
+// Shrinks a failing walk by dropping steps and mishaps as long as `rule` is still violated.
 std::vector<Step> shortestWalk(std::vector<Step> steps, const std::string& rule,
                                const Distortion& distortion = {});
 

@@ -16,10 +16,10 @@ namespace plan_test {
 
 inline constexpr const char* kKnown = "Cookie: session=1\r\n";
 
-// The parameter names the features that change the way of a request through HAProxy.
+// The test parameter selects features that change a request's path through HAProxy.
 class Queueing : public Balancing, public testing::WithParamInterface<std::string> {
   protected:
-    // One request at a time for each pod, and a queue of eight.
+    // Returns a model with one request at a time for each pod, and a queue of eight.
     static plan::HaproxyModel queueing() {
         auto out = model();
         out.balancers = 1;
@@ -43,7 +43,7 @@ class Queueing : public Balancing, public testing::WithParamInterface<std::strin
         return {.pool = {.name = "canary", .service = "shop-canary.ns"}};
     }
 
-    // Every visitor gets the canary, and a response after 100 ms is slow.
+    // Routes every visitor to the canary, and counts responses that take over 100 ms as slow.
     static void sendAllToCanary(const Balancer& balancer) {
         const auto now = std::chrono::system_clock::now();
         balancer.share(plan::shareText({.test = 7,
@@ -66,7 +66,7 @@ class Queueing : public Balancing, public testing::WithParamInterface<std::strin
         return report.value_or(plan::LoadReport{});
     }
 
-    // What the operator would count for `HighErrorRate`.
+    // Returns the response counts from which the operator computes `HighErrorRate`.
     static plan::Counts countsOf(const Balancer& balancer) {
         plan::Observed seen{.children = {}, .now = {}};
         seen.answers["loadBalancer/usage/lb"] = {200, balancer.admin("/usage").body};
@@ -78,7 +78,7 @@ class Queueing : public Balancing, public testing::WithParamInterface<std::strin
         return waiting_.back();
     }
 
-    // Returns once the request is at a pod or in the queue. `port`: of an edge in front.
+    // Sends a request and returns once it is at a pod or queued. `port` selects an edge in front.
     std::shared_future<Answer> enter(const Balancer& balancer, const support::Ask& request,
                                      std::optional<int> port = {}) {
         const auto underWay = [&] {

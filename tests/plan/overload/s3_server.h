@@ -1,4 +1,4 @@
-// A real versitygw on loopback with the buckets `uploads` and `other`, and what a browser sends it.
+// A real versitygw on loopback with the buckets `uploads` and `other`, and browser requests for it.
 #pragma once
 
 #include <memory>
@@ -17,7 +17,7 @@ class S3Server {
     S3Server& operator=(const S3Server&) = delete;
 
     int port() const { return port_; }
-    // Of "uploads/a.txt"; empty: there is no such file.
+    // Returns the content of a file such as "uploads/a.txt"; empty if it does not exist.
     std::string content(const std::string& file) const;
 
   private:
@@ -26,7 +26,7 @@ class S3Server {
     std::unique_ptr<e2e::Background> process_;
 };
 
-// A presigned path and query. `path` is encoded already.
+// Returns a presigned path and query. `path` must already be percent-encoded.
 std::string signedLink(const std::string& method, const std::string& path,
                        const std::string& host = "shop");
 
@@ -38,14 +38,14 @@ std::string signedForm(const std::string& key, const std::string& content);
 // A request whose body the test sends at its own pace.
 class Upload {
   public:
-    // `head`: the request line and the headers, except Content-Length and Connection.
+    // `head` has the request line and the headers, except Content-Length and Connection.
     Upload(int port, const std::string& head, size_t bytes);
     ~Upload();
     Upload(const Upload&) = delete;
     Upload& operator=(const Upload&) = delete;
 
     void write(const std::string& bytes) const;
-    // Waits for the response. 0: none came.
+    // Waits for the response and returns its status, or 0 if none came.
     int status() const;
 
   private:

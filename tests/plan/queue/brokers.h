@@ -1,7 +1,4 @@
-// Brokers as the API server shows them and as they answer, for tests of what follows them.
-//
-//   plan::Observed seen = seenWith(queued(), 3);                   // three brokers, all ready
-//   declared(seen, queued());
+// Builds the objects and poll responses of RabbitMQ brokers, for tests of the planner.
 #pragma once
 
 #include <string>
@@ -11,10 +8,10 @@
 
 namespace plan_test {
 
-// An app with the queue `orders`; `more`: further fields of `queue`.
+// Returns an app with the queue `orders`. `more` has further fields of `queue`.
 api::ScalableApp queued(const std::string& more = "{}", const std::string& spec = "{}");
 
-// Every object of the tier is there, and its pods, of which the first `ready` are ready.
+// Returns a state with all objects and pods of the queue tier. The first `ready` pods are ready.
 plan::Observed seenWith(const api::ScalableApp& app, int ready);
 
 base::Json broker(int number, bool ready);
@@ -23,17 +20,17 @@ base::Json claimOf(int number, bool member);
 void answer(plan::Observed& seen, const std::string& question, const std::string& body,
             int status = 200);
 
-// That broker reports the queue's length, as only its leader does.
+// Makes a broker report the queue's length, which only the queue's leader does.
 void leads(plan::Observed& seen, int number, const std::string& queue);
 
-// The answers of brokers of this release that have everything of this app, with its limits in force.
+// Sets the responses of brokers of version `series` that have all of the app's objects and limits.
 void declared(plan::Observed& seen, const api::ScalableApp& app,
               const plan::Series& series = {4, 3});
 
-// The answers of brokers that have nothing yet.
+// Sets the responses of brokers in which nothing is declared yet.
 void undeclared(plan::Observed& seen, const api::ScalableApp& app);
 
-// Every broker reports this version.
+// Makes every broker report this version.
 void runs(plan::Observed& seen, const std::string& version);
 
 }  // namespace plan_test

@@ -1,4 +1,4 @@
-// A fixture that plans the test of a release step by step in a simulated cluster.
+// A fixture that plans a canary test step by step in a simulated cluster.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@
 
 namespace plan_test {
 
-// Adds to Simulation the status as memory, and visitors: both balancers report the same counts.
+// Extends Simulation with a persistent status and visitor counts, the same from both balancers.
 class CanaryCluster : public testing::Test {
   protected:
     using Json = base::Json;
@@ -62,7 +62,7 @@ class CanaryCluster : public testing::Test {
         new_ = {};
     }
 
-    // False: nothing changed, and there was no event.
+    // Runs one reconcile. Returns false if nothing changed and no event was emitted.
     bool step() {
         if (podsReady_) {
             cluster_.mendPods(plan::kCanaryTier);
@@ -79,7 +79,7 @@ class CanaryCluster : public testing::Test {
         return changed || !cluster_.last.events.empty();
     }
 
-    // Twelve, or fewer if the others would be the same. The first takes in what the test has changed.
+    // Runs up to twelve steps, until nothing changes. The first step picks up the test's changes.
     void steps() {
         step();
         for (int i = 1; i < 12 && step(); ++i) {
@@ -122,7 +122,7 @@ class CanaryCluster : public testing::Test {
                    ? ""
                    : base::textAt(*deployment, "/spec/template/spec/containers/0/image");
     }
-    // Of web pods, workers and jobs.
+    // Returns the images of the web pods, the worker and the job.
     std::string images() {
         return image() + " " + image("shop-worker-mail") + " " +
                base::textAt(*cluster_.find("CronJob", "shop-job-report"),
@@ -158,7 +158,7 @@ class CanaryCluster : public testing::Test {
     std::vector<std::string> events_;
 
   private:
-    // The model has neither nodes nor restarts.
+    // Adds a node name and a restart count to the canary pods, because the model has neither.
     void describeCanaryPods() {
         for (auto* pod : cluster_.pods(plan::kCanaryTier)) {
             (*pod)["spec"]["nodeName"] = "node-canary";
