@@ -1,10 +1,5 @@
-// Asks runs to end before their time: the chaos process takes their fault back, and closes them as
-// Aborted.
-//
-//   chaos::abortRun(client, {"shop", "drain-1"}, "release", stop);
-//   auto asked = chaos::abortRuns(client, "", "release", stop);   // all that are not over
-//
-// Thread safety: that of the client. Blocking: until the API server has answered.
+// Aborts runs early. The chaos controller then reverts their faults and ends them as Aborted. Both
+// functions block until the API server responds.
 #pragma once
 
 #include <stop_token>
@@ -17,13 +12,13 @@ namespace chaos {
 
 struct Asked {
     std::vector<std::string> runs;      // "namespace/name"
-    std::vector<std::string> problems;  // who could not be asked, and why
+    std::vector<std::string> problems;  // the runs that could not be aborted, and why
 };
 
-// `why` is for the record of the run.
+// Requests the abort of one run. `why` is recorded in the run.
 kube::ApiResult<void> abortRun(kube::Client& client, const kube::ObjectKey& key,
                                const std::string& why, const std::stop_token& stop);
-// `namespace_`: empty: all.
+// Requests the abort of every unfinished run. An empty `namespace_` means all namespaces.
 Asked abortRuns(kube::Client& client, const std::string& namespace_, const std::string& why,
                 const std::stop_token& stop);
 

@@ -1,8 +1,5 @@
-// What a reconcile ends with when the API server said no: what is gone needs nothing more, all else
-// is tried again.
-//
-//   auto seen = client.get(kChaosRuns, key, stop);
-//   if (!seen) { return afterError(seen.error()); }
+// Returns the outcome of a reconcile after an API error. A deleted object needs no more work, and
+// every other error is retried.
 #pragma once
 
 #include "kube/errors.h"

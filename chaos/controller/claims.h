@@ -1,9 +1,5 @@
-// Locks by name that nobody waits for, so that a holder whose request hangs keeps no worker busy.
-//
-//   const auto claim = claims.take("shop-ns/shop", 2s);
-//   if (!claim) { come back later }
-//
-// Thread safety: from any thread. It must outlive its claims.
+// Named locks that never block, so that a holder whose request hangs keeps no other worker waiting.
+// The class is thread-safe, and an instance must outlive its claims.
 #pragma once
 
 #include <chrono>
@@ -21,7 +17,8 @@ class Claims {
   public:
     explicit Claims(const base::Clock& clock) : clock_(clock) {}
 
-    // Null if somebody else has it. It ends with the pointer, or after `longest`.
+    // Returns a claim on `name`, or null if the name is already claimed. The claim ends when the
+    // pointer is destroyed, or after `longest`.
     std::shared_ptr<void> take(const std::string& name, std::chrono::seconds longest);
 
   private:

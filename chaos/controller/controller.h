@@ -1,10 +1,7 @@
-// The chaos controller as a whole: which watches it needs, and how a change becomes a reconcile.
+// The chaos controller as a whole. It sets up the watches and maps each change to a reconcile.
+// Construct it before the manager's run(), and keep it alive until run() returns.
 //
-//   runtime::Manager manager(...);
-//   chaos::Controller parts(manager, {.namespaces = {}, .probeImage = "scalableapp:0.1.0"});
-//   return manager.run();
-//
-// Rights it needs (no wildcard, no exec, no Secrets), verbs in alphabetical order:
+// The controller needs these RBAC permissions (no wildcard, no exec, no Secrets):
 //   scalableapp.dev    chaosexperiments         get list watch
 //   scalableapp.dev    chaosexperiments/status  patch
 //   scalableapp.dev    chaosruns                create delete get list watch
@@ -20,21 +17,18 @@
 //   policy             poddisruptionbudgets     list
 //   events.k8s.io      events                   create patch
 //   coordination.k8s.io leases                  create get update   (in its own namespace)
-// What is only needed for faults that people allow (Site):
+// Optional faults need more. The member of run::Site that enables them is in parentheses:
 //   ""                 pods                     patch               (containers)
 //   ""                 pods/ephemeralcontainers patch               (freeze)
 //   ""                 nodes                    list patch          (nodes)
 //   ""                 pods/eviction            create              (nodes)
-//   ""                 pods                     list                (drivers: cluster-wide)
+//   ""                 pods                     list                (power, cables: cluster-wide)
 //   networking.k8s.io  networkpolicies          create delete get list  (networkPolicies)
 //   ""                 pods                     delete get list     (operators, in their namespace)
-//   coordination.k8s.io leases                  get                 (operators, theirs)
-// Where the API server enforces OwnerReferencesPermissionEnforcement: chaosexperiments/finalizers
-// and chaosruns/finalizers update (blockOwnerDeletion is false everywhere, so it is not needed
-// otherwise).
-//
-// Must outlive the manager's run().
-// Thread safety: the constructor only, before run().
+//   coordination.k8s.io leases                  get                 (operators, in their namespace)
+// With the admission plugin OwnerReferencesPermissionEnforcement, it also needs `update` on
+// chaosexperiments/finalizers and chaosruns/finalizers. Otherwise it does not, because
+// blockOwnerDeletion is false everywhere.
 #pragma once
 
 #include <string>
@@ -50,18 +44,19 @@
 
 namespace chaos {
 
-// Nearly all of them wait for the API server or a driver. The queue keeps an eighth of a loop's
-// workers for namespaces that have none, so a loop with fewer than eight can be blocked by one.
+// The default number of threads that reconcile runs. Most of them only wait for the API server or a
+// driver. The queue reserves an eighth of the workers for namespaces that have none, so with fewer
+// than eight, one namespace can block the others.
 inline constexpr int kDefaultRunWorkers = 32;
 
 struct ControllerOptions {
-    std::vector<std::string> namespaces;  // empty: all
+    std::vector<std::string> namespaces;  // empty for all namespaces
     std::string probeImage;
     int workers = kDefaultRunWorkers;
     run::Site site;
-    std::string powerCommand;    // empty: no driver
-    std::string networkCommand;  // empty: no driver
-    std::string webhookSecret;   // a folder; empty: no webhook
+    std::string powerCommand;    // empty if there is no power driver
+    std::string networkCommand;  // empty if there is no network driver
+    std::string webhookSecret;   // the mounted Secret's directory; empty for no webhook
 };
 
 class Controller {

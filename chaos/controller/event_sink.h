@@ -1,6 +1,4 @@
-// Where reconcilers send their events.
-//
-//   chaos::EventSink sink = [&](runtime::Event event) { recorder.record(std::move(event)); };
+// The callback through which reconcilers emit Kubernetes events.
 #pragma once
 
 #include <functional>

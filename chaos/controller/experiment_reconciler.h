@@ -1,23 +1,20 @@
-// The ChaosRuns of each generation of a ChaosExperiment, one after the other, and the experiment's
-// status from its runs.
+// Creates the ChaosRuns of each generation of a ChaosExperiment, one at a time, and derives the
+// experiment's status from them. Different keys can be reconciled concurrently.
 //
-// A run's name is <experiment>-<generation>, from the second of spec.runs on with "-r" and its
-// number behind it, and with "-r0" for the control run that goes before them: no two experiments
-// make the same, and whoever tries to start it a second time, after a crash or as a second process,
-// finds it there.
+// The first run is named <experiment>-<generation>. Later runs add "-r" and their number, and the
+// control run, which comes first, adds "-r0". The names are unique and deterministic, so a
+// restarted or second controller finds the existing run instead of starting another.
 //
-// Its spec is a copy that nobody changes, so an edited experiment starts a new run. The earlier one
-// goes on only if its fault has begun. Who wants it again as it is changes spec.runToken, which means nothing else.
-// Deleting the run aborts it, and it is not started again (the status remembers the generation).
-// Deleting the experiment takes its runs along through their owner reference.
+// A run's spec is an immutable copy, so editing the experiment starts a new run. The earlier run
+// continues only if its fault has begun. To repeat an experiment, a user changes spec.runToken.
+// Deleting a run aborts it, and the run is not recreated, because the status records the
+// generation. Deleting the experiment deletes its runs through their owner references.
 //
-// A run that was ended early ends its generation's series, whoever ended it, and so does a control
-// run that is not Resilient: what fails without any fault says nothing about one. So does a run
-// that has left the application broken. A change of the spec starts anew.
-// While people have it paused (annotation scalableapp.dev/pause: "true"), no run
-// is started. Of earlier generations the latest runs are kept (spec.runsHistoryLimit), of this one
-// all: its statistics are made of them.
-// Thread safety: reconcile from any thread, for different keys.
+// A generation's series stops after a run that ended early or left the application broken. It also
+// stops after a control run that is not Resilient, because an application that fails without a
+// fault proves nothing about one. A change of the spec starts a new series. No run starts while the
+// experiment has the annotation scalableapp.dev/pause: "true". All runs of the current generation
+// are kept for its statistics, and spec.runsHistoryLimit limits the older ones.
 #pragma once
 
 #include <cstdint>
@@ -42,30 +39,30 @@ class ExperimentReconciler {
                                const runtime::ReconcileContext& context);
 
   private:
-    // The run of the current generation exists afterwards, or the outcome says what to do, or
-    // `inTheWay` which run that is not ours has its name.
+    // Creates the next run of the current generation, if one is due. Returns an outcome only if the
+    // reconcile must end. Sets `inTheWay` if a run of another owner already has the name.
     std::optional<runtime::Outcome> start(const base::Json& experiment,
                                           std::vector<base::Json>& runs, std::string& inTheWay,
                                           const std::stop_token& stop);
     kube::ApiResult<void> prune(const base::Json& experiment, std::vector<base::Json>& runs,
                                 const std::stop_token& stop);
-    void tell(const base::Json& experiment, const base::Json& status);  // an event
+    void tell(const base::Json& experiment, const base::Json& status);  // emits an event
 
     kube::Client& client_;
     EventSink events_;
     const base::Clock& clock_;
 };
 
-// The reason of condition Complete where people deleted a run: no other follows.
+// The reason of the condition Complete after a user deleted a run. No further run follows.
 inline constexpr const char* kSeriesAborted = "Aborted";
-// And where a run that is not the experiment's has the name of its next one.
+// The reason of the condition Complete if a run of another owner has the next run's name.
 inline constexpr const char* kNameTaken = "NameTaken";
 
-// Pure: the numbers of the runs of one generation, in order; 0 is the control run.
+// Returns the run numbers of one generation, in order. 0 is the control run.
 std::vector<int64_t> ordinals(const base::Json& experiment);
 
-// Pure: the run of a number that an experiment asks for now (0: the control run), and the status
-// its runs (any order) give it.
+// These return the name and the object of the run with number `ordinal` (0 is the control run), and
+// the experiment's status from its `runs`, which may be in any order.
 std::string runName(const base::Json& experiment, int64_t ordinal);
 base::Result<base::Json> runOf(const base::Json& experiment, int64_t ordinal);
 base::Json experimentStatus(const base::Json& experiment, const std::vector<base::Json>& runs,

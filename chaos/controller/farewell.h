@@ -1,12 +1,9 @@
-// What is done instead of chaos before its release goes, so that no fault outlives whoever could
-// take it back: `scalableapp-chaos --abort-all`, the chart's hook.
+// Ends all chaos before the Helm release is uninstalled, so that no fault outlives the controller
+// that could revert it. The chart's hook runs this as `scalableapp-chaos --abort-all`.
 //
-//   chaos::Farewell farewell(client, clock, {}, {.nodes = true, .policies = true}, drivers);
-//   farewell.wait(stop);     // true: nothing holds anything any more
-//
-// Every run is asked to end. The process that drives them has kPatience to do so; what it leaves,
-// or all where there is none any more, is taken back from here.
-// Thread safety: one thread. Blocking: until answered or stopped.
+// Every run is aborted, and the chaos controller gets kPatience to end the runs. This class then
+// reverts whatever remains, or everything if no controller is running. All calls block, and must
+// come from one thread.
 #pragma once
 
 #include <chrono>
@@ -24,13 +21,13 @@ class Farewell {
   public:
     static constexpr std::chrono::seconds kPatience{30};
 
-    // `namespaces`: empty: all.
+    // An empty `namespaces` means all namespaces.
     Farewell(kube::Client& client, const base::Clock& clock, std::vector<std::string> namespaces,
              const SweepOptions& sweep, Drivers drivers);
 
-    // What is still to be waited for, for people; empty: nothing holds anything any more.
+    // Returns a message for each thing that is still pending, or none once all faults are reverted.
     std::vector<std::string> look(const std::stop_token& stop);
-    // Looks every second, and tells the log of what it waits for. False: stopped before the end.
+    // Calls look() every second and logs what is pending. Returns false if `stop` ends the wait.
     bool wait(const std::stop_token& stop);
 
   private:

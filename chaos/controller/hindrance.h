@@ -1,12 +1,6 @@
-// Why runs do not go on, told once when it begins, once when it becomes another reason, and once
-// when it is over. The three reasons ask different things of people: nothing, a look at the API
-// server, a right or a credential.
-//
-//   Hindrance hindrance;
-//   if (auto line = hindrance.met(error)) base::logWarning(*line, {{"error", error.str()}});
-//   if (hindrance.passed(wrote)) base::logInfo(Hindrance::kOver);
-//
-// Thread safety: any function from any thread.
+// Tracks why runs cannot make progress, so that the log gets one line when a problem begins,
+// changes or ends. The three causes need different responses: none (this process is not the
+// leader), a check of the API server, or a new permission or credential. The class is thread-safe.
 #pragma once
 
 #include <atomic>
@@ -27,10 +21,10 @@ class Hindrance {
         "the API server refuses what chaos runs need; they resume when it allows it";
     static constexpr std::string_view kOver = "chaos runs resume";
 
-    // The line for the log; empty: that is known already, or nobody's trouble (a cancelled call).
+    // Returns the line to log for `error`. Returns none for a known problem or a cancelled call.
     std::optional<std::string_view> met(const kube::ApiError& error);
-    // True when something was met before and is over now. `wrote`: a write was accepted; a process
-    // that does not lead may still read.
+    // Returns true if an earlier problem has now ended. `wrote` says that a write succeeded, which
+    // matters because a process that is not the leader can still read.
     bool passed(bool wrote);
 
   private:

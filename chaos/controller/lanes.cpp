@@ -13,7 +13,7 @@ Lanes::~Lanes() {
         const std::lock_guard lock(mutex_);
         closed_ = true;
     }
-    jobs_.clear();  // the future of an asynchronous job waits for it
+    jobs_.clear();  // destroying a std::async future waits for its job
 }
 
 void Lanes::start(const std::string& name, std::function<void()> job) {

@@ -1,8 +1,6 @@
-// Runs jobs on threads of their own, at most one for each name. One that hangs delays no other name.
-//
-//   lanes.start("shop-ns", [] { ... });   // does nothing while that name's last job goes on
-//
-// Thread safety: start from any thread, also from a job. The destructor waits for all jobs.
+// Runs named jobs on separate threads, so that a job that hangs delays no job of another name.
+// start() does nothing while a job of the same name is still running. Any thread can call start(),
+// including a job. The destructor waits for all jobs.
 #pragma once
 
 #include <functional>

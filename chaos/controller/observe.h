@@ -1,13 +1,9 @@
-// Looks at the cluster for a run with live reads, so that no decision rests on a cache that is
-// behind. The exception is the pods of a large application (pod_reader.h).
+// Reads the cluster state that a run needs. The reads are live, so that no decision rests on a
+// stale cache. The only exception is the pods of a large application (pod_reader.h).
 //
-//   chaos::Observer observer(client, clock);
-//   auto seen = observer.look(run, run::needs(run.status), stop);
-//   if (!seen) { ... }   // the API server did not answer: nothing is decided
-//
-// A run reads a handful of objects, a few times a second while its fault moves; without runs
-// nothing is read at all.
-// Thread safety: look from any thread. Blocking: until answered or stopped.
+// A run reads a few objects, several times a second while its fault is active. Without runs,
+// nothing is read. look() is thread-safe, and blocks until the API server responds or `stop` is
+// requested.
 #pragma once
 
 #include <map>
@@ -62,7 +58,7 @@ class Observer {
                                        const std::stop_token& stop);
     kube::ApiResult<run::ProbeSeen> ownPod(const run::Run& run, const std::string& name,
                                            const std::stop_token& stop);
-    // `lines`: the last ones alone; 0: all.
+    // Reads the last `lines` lines of a pod's log, or the whole log if `lines` is 0.
     kube::ApiResult<std::optional<probe::Series>> logOf(const run::Run& run, const std::string& pod,
                                                         int lines, const std::stop_token& stop);
     kube::ApiResult<void> lookAtProbe(const run::Run& run, run::Seen& seen,
@@ -78,7 +74,7 @@ class Observer {
     kube::ApiResult<void> readLog(const run::Run& run, const run::ProbeSeen& pod,
                                   const std::string& name, int lines,
                                   std::optional<probe::Series>& into, const std::stop_token& stop);
-    // Empty: its node names none, or is gone.
+    // Returns the node's zone, or "" if the node has no zone label or no longer exists.
     kube::ApiResult<std::string> zoneOf(const std::string& node, const std::stop_token& stop);
     uint64_t chance();
 
@@ -89,13 +85,13 @@ class Observer {
     std::mutex mutex_;
     struct Zone {
         std::string name;
-        base::SteadyTime until;  // of this knowledge
+        base::SteadyTime until;  // when this cache entry expires
     };
     std::map<std::string, Zone> zoneOfNode_;
     std::random_device entropy_;
 };
 
-// Why a probe's pod does not run, from its status: "ImagePullBackOff: ...", "Unschedulable: ...".
+// Parses the status of a probe pod, including why it is not running ("ImagePullBackOff: ...").
 run::ProbeSeen parseProbe(const base::Json& pod);
 
 }  // namespace chaos

@@ -19,7 +19,8 @@ constexpr std::chrono::minutes kNoZone{1};
 
 }  // namespace
 
-// Before the fault, all that could be its nodes; from the intent on, those it named.
+// Reads the nodes that a fault can affect: all candidates until the run has chosen its targets, and
+// afterwards only the chosen nodes.
 ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
                                       const std::stop_token& stop) {
     for (const auto& effect : run.status.effects) {
@@ -42,7 +43,7 @@ ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
         {.labelSelector = zone.empty() ? "" : std::string(topology::kZoneLabel) + "=" + zone},
         stop);
     if (!list && list.error().is(ErrorKind::Forbidden)) {
-        return {};  // without the right there are no nodes for us, and the fault says so
+        return {};  // without the permission no node is visible, which the fault reports
     }
     if (!list) {
         return base::failWith(list.error());
@@ -53,7 +54,7 @@ ApiResult<void> Observer::lookAtNodes(const run::Run& run, run::Seen& seen,
     return {};
 }
 
-// Node by node: a cluster may have more pods than are worth carrying for the sake of one.
+// Lists the pods on one node. A list of all pods in the cluster could be very large.
 ApiResult<void> Observer::lookAtTenants(const std::string& node, run::Seen& seen,
                                         const std::stop_token& stop) {
     auto list = client_.list(kPods, {.fieldSelector = "spec.nodeName=" + node}, stop);
@@ -119,7 +120,7 @@ ApiResult<void> Observer::lookAtOperators(const run::Run&, run::Seen& seen,
             return base::failWith(zone.error());
         }
         pod.zone = std::move(*zone);
-        // Identities begin with the pod's name.
+        // The holder identity of the Lease begins with the leader's pod name.
         pod.role = holder.starts_with(pod.name) ? "Leader" : "Standby";
         seen.operators.push_back(std::move(pod));
     }
@@ -134,7 +135,7 @@ ApiResult<void> Observer::lookAtPolicy(const run::Run& run, run::Seen& seen,
         seen.policyUid = (*got)->meta().uid;
         return {};
     }
-    // Without the right there is none of ours, unless it was made while there was a right.
+    // Without the permission, the run can have a NetworkPolicy only if it created one earlier.
     const auto& effects = run.status.effects;
     bool made = std::ranges::any_of(
         effects, [](const run::Effect& effect) { return effect.kind == effects::kIsolation; });
@@ -168,7 +169,7 @@ ApiResult<std::string> Observer::zoneOf(const std::string& node, const std::stop
     if (zoneOfNode_.size() >= kMaxNodes) {
         zoneOfNode_.clear();
     }
-    // A node keeps its zone; one that names none may be told later.
+    // A node's zone never changes, but a node without a zone may get its label later.
     zoneOfNode_[node] = {zone, zone.empty() ? clock_.steady() + kNoZone : base::SteadyTime::max()};
     return zone;
 }

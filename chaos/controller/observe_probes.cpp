@@ -16,7 +16,8 @@ namespace {
 using kube::ApiResult;
 using kube::ErrorKind;
 
-// The last seconds of a probe that looks at as many places as it may, one line each.
+// The length of a log's tail. It covers the last seconds of a probe with the maximum number of
+// views, each of which writes one line a second.
 constexpr int kTailLines = 300;
 
 std::string waitingText(const base::Json& pod) {
@@ -40,7 +41,8 @@ std::string waitingText(const base::Json& pod) {
     return base::stringAt(pod, "/status/message").value_or("");
 }
 
-// A pod whose container crashes again and again has the phase Running, or Pending for an init container.
+// Describes a container that keeps crashing, or returns "". The pod's phase does not show a crash
+// loop: it stays Running, or Pending for an init container.
 std::string crashText(const base::Json& pod) {
     for (const char* list : {"/spec/initContainers", "/spec/containers"}) {
         for (const auto& container : base::arrayAt(pod, list)) {
@@ -123,7 +125,8 @@ ApiResult<void> Observer::lookAtTwin(const run::Run& run, run::Seen& seen,
     if (run.status.phase > run::Phase::SteadyState) {
         return {};
     }
-    // The template, because a running pod has what admission has injected, and would get it twice.
+    // The twin is copied from the Deployment's template. A running pod already contains what
+    // admission webhooks inject, and a copy would get that twice.
     const auto deployments =
         client_.list(kDeployments,
                      {.namespace_ = run.namespace_,
@@ -166,8 +169,8 @@ ApiResult<std::optional<probe::Series>> Observer::logOf(const run::Run& run, con
         log.error().is(ErrorKind::Cancelled)) {
         return base::failWith(log.error());
     }
-    // Any other refusal: its container has not started, or its node does not answer. The run waits
-    // for it, but not for ever.
+    // Any other error means that the container has not started, or that its node does not respond.
+    // The run waits for the log for a limited time.
     return std::optional<probe::Series>();
 }
 
@@ -211,7 +214,7 @@ ApiResult<void> Observer::readInjectorLogs(const run::Run& run, run::Seen& seen,
             if (!log && log.error().is(ErrorKind::Forbidden)) {
                 return base::failWith(log.error());
             }
-            injector.log = log ? *log : "";  // the run asks again until the fault's deadline
+            injector.log = log ? *log : "";  // the run retries until the fault's deadline
         }
     }
     return {};

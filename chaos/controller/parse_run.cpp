@@ -1,4 +1,4 @@
-// A ChaosRun object as the value that the state machine takes.
+// Converts a ChaosRun object into the run::Run that the state machine takes.
 #include "api/labels.h"
 #include "api/object.h"
 #include "chaos/controller/run_reconciler.h"
@@ -63,7 +63,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
     out.restored = !topology::labelOf(object, kRestoreLabel).empty();
     out.spec = std::move(*spec);
     if (out.withoutFault) {
-        // What the fault is to bring about cannot come without it.
+        // A control run has no fault, so drop the expectations that only a fault can meet.
         auto& scaling = out.spec.expectations.autoscaling;
         scaling.scaling = scaling.scaling == "Required" ? "Ignore" : scaling.scaling;
         scaling.reactWithinSeconds.reset();
@@ -74,7 +74,7 @@ base::Result<run::Run> parseRun(const base::Json& object) {
         auto& failover = out.spec.expectations.failover;
         failover = failover == "Required" ? "Ignore" : failover;
         if (!verdict::asksAnything(out.spec)) {
-            // What is left to prove: that the load alone does no harm.
+            // With no expectation left, the run must still prove that the load alone is harmless.
             out.spec.expectations.webErrorPercent = out.spec.steadyState.webErrorPercent;
         }
     }

@@ -1,11 +1,6 @@
-// Holding back what starts runs: a ChaosExperiment or a ChaosSchedule that is annotated
-// scalableapp.dev/pause: "true" starts none. The annotation is no part of the spec, so that it
-// survives whoever applies that again and again.
-//
-//   if (chaos::isPaused(experiment)) { start nothing }
-//   auto paused = chaos::pauseAll(client, stop);     // `chaos abort --all`
-//
-// Thread safety: pure, and a client. Blocking: until the API server has answered.
+// Pauses ChaosExperiments and ChaosSchedules, for `chaos abort --all`. An object with the
+// annotation scalableapp.dev/pause: "true" starts no runs. The annotation is not part of the spec,
+// so it survives tools that keep applying the spec.
 #pragma once
 
 #include <stop_token>
@@ -18,15 +13,16 @@
 namespace chaos {
 
 struct Paused {
-    std::vector<std::string> done;      // for people, with the command that ends it
-    std::vector<std::string> problems;  // what may still start something, and why
+    std::vector<std::string> done;      // the paused objects, each with the command to resume
+    std::vector<std::string> problems;  // the objects that may still start a run, and why
 };
 
-// Empty unless Flux deploys the object, which removes an annotation that kubectl or the plugin has added.
+// Returns a warning if Flux deploys the object, and otherwise "". Flux removes annotations that
+// kubectl or the plugin has added.
 std::string fluxNoteOn(const base::Json& object, const std::string& annotation,
                        const std::string& value);
 
-// Every schedule, and every experiment with runs that are not started yet.
+// Pauses every schedule, and every experiment that still has runs to start. The call blocks.
 Paused pauseAll(kube::Client& client, const std::stop_token& stop);
 
 }  // namespace chaos

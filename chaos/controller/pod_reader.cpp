@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::chrono::seconds kPodWatchLasts{1};
 constexpr std::chrono::milliseconds kPodWatchSlack{500};
-// A watch that has been of no use for this long is dropped. A failed one is not retried sooner.
+// A watch that has been unused for this long is dropped. A failed watch is not retried sooner.
 constexpr std::chrono::seconds kPodWatchExpires{5};
 
 ReadPod readPodOf(const kube::ObjectPtr& object) {
@@ -40,7 +40,8 @@ class PodReader::Watch {
             std::jthread([this, &client](const std::stop_token& stop) { follow(client, stop); });
     }
 
-    // Empty from the first doubt on, because the caller then lists, and must not see older pods later.
+    // Returns the watched pods, or nullopt for good once the watch has failed or seemed stuck. The
+    // caller then lists the pods, and must not get older data from this watch afterwards.
     std::optional<std::vector<ReadPod>> pods() {
         const std::lock_guard lock(mutex_);
         failed_ = failed_ || clock_.steady() > provedAt_ + kPodWatchLasts + kPodWatchSlack;
@@ -109,7 +110,8 @@ class PodReader::Watch {
 
 kube::ApiResult<std::vector<ReadPod>> PodReader::read(const run::Run& run,
                                                       const std::stop_token& stop) {
-    // In the other phases a run chooses its targets, or has to see its own writes.
+    // Only Observing and Verifying use a watch. In other phases a run chooses its targets or must
+    // see its own writes, so it needs a fresh list.
     const bool observes =
         run.status.phase == run::Phase::Observing || run.status.phase == run::Phase::Verifying;
     if (!observes) {

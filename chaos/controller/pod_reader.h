@@ -1,11 +1,9 @@
-// Reads an application's pods for a run, which may look at them four times a second.
+// Reads an application's pods for a run, which may poll them four times a second.
 //
-//   auto pods = reader.read(run, stop);
-//
-// It lists them, except while a run only observes a large application: then it lists them once and
-// follows a watch. The server ends that watch every second, which proves that it is not stuck.
-// Without that proof the pods are listed again, so a watch cannot hide a change.
-// Thread safety: from any thread, for different runs. Blocking: until answered or stopped.
+// The reader normally lists the pods. While a run only observes a large application, the reader
+// lists once and then follows a watch. The server ends that watch every second, which proves that
+// it is not stuck. Without that proof the pods are listed again, so a watch cannot hide a change.
+// Calls block, and can be concurrent for different runs.
 #pragma once
 
 #include <map>
@@ -25,7 +23,7 @@ inline constexpr size_t kFewestWatchedPods = 100;
 
 struct ReadPod {
     kube::ObjectPtr object;
-    topology::Pod pod;  // without its zone
+    topology::Pod pod;  // the parsed object, without its zone
 };
 
 class PodReader {
@@ -34,7 +32,7 @@ class PodReader {
 
     kube::ApiResult<std::vector<ReadPod>> read(const run::Run& run, const std::stop_token& stop);
 
-    // Makes the next read a list. False if the run had no watch.
+    // Drops the run's watch, so that the next read lists the pods. Returns false if there was none.
     bool forget(const run::Run& run);
 
   private:

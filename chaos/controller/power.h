@@ -1,22 +1,18 @@
-// The switches of nodes: their power, and their network cable. What throws them is a command that
-// people give, because every cloud and every rack has another one:
+// Drivers that switch a node's power or network off and on. Every cloud and data centre does this
+// differently, so the administrator supplies a command:
 //
-//   COMMAND... off NODE      returns 0 once the node has lost its power for certain
-//   COMMAND... on NODE       returns 0 once it is on its way up
-//   COMMAND... cut NODE      returns 0 once nothing comes from or to the node any more
-//   COMMAND... heal NODE     returns 0 once it is connected again
+//   COMMAND... off NODE      returns 0 once the node is certain to have no power
+//   COMMAND... on NODE       returns 0 once the node is booting
+//   COMMAND... cut NODE      returns 0 once no traffic reaches or leaves the node
+//   COMMAND... heal NODE     returns 0 once the node is connected again
 //
-// All may be repeated. NODE is the name of the Kubernetes node. examples/chaos/power-command.sh
-// shows one; the local cluster's own is `tests/cluster/cluster node`.
+// All four must be idempotent. NODE is the name of the Kubernetes node. For examples, see
+// examples/chaos/power-command.sh and `tests/cluster/cluster node`.
 //
-//   chaos::PowerCommand power("tests/cluster/cluster node", 120s);
-//   auto done = power.set("kn1", false, stop);      // error: how it ended; the log has what it said
-//   chaos::PowerCommand cable("tests/cluster/cluster node", 120s, {.on = "heal", .off = "cut"});
-//
-// The command is split at spaces and run as it is, without a shell; its name comes from the flags
-// of this process, never from an object of the cluster. Thread safety: set from any thread; a node
-// is switched by one at a time (a run and the sweep may both find it due). Blocking: until the
-// command ends or its time is over, and before that until the node is free.
+// The command is split at spaces and run without a shell. It comes from this process's flags, never
+// from a cluster object. set() is thread-safe, and serializes calls for the same node, because a
+// run and the sweep may both switch it. set() blocks until the command ends or times out. Its error
+// says how the command ended, and the command's output goes to the log.
 #pragma once
 
 #include <chrono>
@@ -38,7 +34,7 @@ class Power {
     virtual base::Status set(const std::string& node, bool on, const std::stop_token& stop) = 0;
 };
 
-// What a process has of them; null: it has none.
+// The power driver and the network driver of this process. Each is null if it is not configured.
 struct Drivers {
     Power* power = nullptr;
     Power* cable = nullptr;
@@ -62,13 +58,13 @@ class PowerCommand final : public Power {
     SwitchWords words_;
     std::mutex mutex_;
     std::condition_variable_any freed_;
-    std::set<std::string> busy_;  // nodes
+    std::set<std::string> busy_;  // the nodes that are being switched
 };
 
-// Those that a process is given by its flags; an empty command: it has none.
+// Owns the drivers that the command-line flags configure. An empty command means no driver.
 class DriverCommands {
   public:
-    // How long one switch may take: a driver may have to wait for a cloud.
+    // The timeout of one driver command, which may have to wait for a cloud provider.
     static constexpr std::chrono::seconds kTimeout{120};
 
     DriverCommands(const std::string& power, const std::string& network);

@@ -1,8 +1,5 @@
-// The labels of a ChaosRun: what it was made from, and its application until it is over.
-//
-//   metadata["labels"] = runLabels(kExperimentLabel, name, app);
-//
-// Thread safety: pure.
+// Builds the labels of a ChaosRun. One names the experiment or schedule that created the run. The
+// other names the application, and is removed when the run ends.
 #pragma once
 
 #include <algorithm>
@@ -16,7 +13,8 @@ namespace chaos {
 inline base::Json runLabels(const char* maker, const std::string& name, const std::string& app) {
     base::Json labels{{maker, name}};
     auto plain = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'); };
-    // What no application can be called no label can be either: the run says that it is not found.
+    // An invalid application name would be an invalid label too. Omit the label, so that the run
+    // can be created and report that the application was not found.
     bool possible = !app.empty() && plain(app.front()) && plain(app.back()) &&
                     std::all_of(app.begin(), app.end(),
                                 [&](char c) { return plain(c) || c == '-' || c == '.'; });

@@ -1,13 +1,9 @@
-// Drives one ChaosRun: looks, asks the machine, writes the status, then acts. Nothing is decided
-// here.
+// Reconciles one ChaosRun: reads the cluster, calls the state machine, writes the status, and then
+// executes the actions. The state machine (run/machine.h) makes all decisions.
 //
-//   chaos::RunReconciler runs(client, {.probeImage = flag}, sink, metrics, clock);
-//   manager.controller("chaosrun", {},
-//                      [&](auto& key, auto& context) { return runs.reconcile(key, context); });
-//
-// Every status write carries the resourceVersion it was decided on: of two processes that decide on
-// the same state, one is refused and looks again.
-// Thread safety: reconcile from any thread, for different keys.
+// Every status write carries the resourceVersion that the decision was based on. If two processes
+// decide on the same state, one gets a conflict and reads again. Different keys can be reconciled
+// concurrently.
 #pragma once
 
 #include <map>
@@ -32,7 +28,7 @@ namespace chaos {
 struct RunOptions {
     std::string probeImage;
     run::Site site;
-    Drivers drivers;  // those of site.power and site.cables; they outlive the reconciler
+    Drivers drivers;  // for site.power and site.cables; must outlive the reconciler
 };
 
 class RunReconciler {
@@ -44,13 +40,13 @@ class RunReconciler {
                                const runtime::ReconcileContext& context);
 
   private:
-    // What one turn leaves to the next that follows at once. Nothing depends on it: who does not
-    // know it asks again.
+    // The data that one turn passes to the turn that follows immediately. Losing it is harmless,
+    // because the state machine then repeats its requests.
     struct Left {
         std::vector<run::ActionResult> results;
         std::vector<std::string> tenantsOf;
     };
-    // One look and what follows from it. Nothing: go on at once.
+    // Reads the cluster once and executes one step. Returns nullopt to take another turn at once.
     std::optional<runtime::Outcome> turn(run::Run& run, std::string& version, Left& left,
                                          const runtime::ReconcileContext& context);
     kube::ApiResult<run::Seen> look(const run::Run& run, std::vector<std::string> tenantsOf,
@@ -80,9 +76,10 @@ class RunReconciler {
     EventSink events_;
     runtime::Metrics& metrics_;
     Observer observer_;
-    // From "nobody else disturbs this application" to the write that says we do.
+    // Locks held from the check that no other run disturbs the application until the status write
+    // that starts this run.
     Claims starting_;
-    // Of runs that go on: the last look whose outcome is written down.
+    // The time of an active run's last poll whose result was saved in the status.
     struct Look {
         std::string uid;
         base::WallTime at;
@@ -92,7 +89,7 @@ class RunReconciler {
     Hindrance hindrance_;
 };
 
-// Error: the field that is not as the CustomResourceDefinition promises.
+// Parses a ChaosRun. The error names the field that violates the CustomResourceDefinition.
 base::Result<run::Run> parseRun(const base::Json& object);
 
 }  // namespace chaos

@@ -1,13 +1,7 @@
-// Starts the runs of a ChaosSchedule when they are due. What is due is decided in
-// schedule/decide.h; here are the reads and the writes, in the order that survives a crash: the run
-// first (its name is made of the scheduled time, so a second start finds it there), then
-// lastScheduleTime, then what is to be removed.
-//
-//   chaos::ScheduleReconciler schedules(client, sink, metrics, clock);
-//   manager.controller("chaosschedule", {}, [&](auto& key, auto& context) {
-//       return schedules.reconcile(key, context); });
-//
-// Thread safety: reconcile from any thread, for different keys.
+// Starts the runs of a ChaosSchedule when schedule/decide.h finds them due. The order of the writes
+// survives a crash: first the run, then lastScheduleTime, then the deletions. A run's name contains
+// its scheduled time, so a second attempt finds the existing run. Different keys can be reconciled
+// concurrently.
 #pragma once
 
 #include <map>
@@ -27,7 +21,7 @@ namespace chaos {
 
 class ScheduleReconciler {
   public:
-    // `notifies`: a webhook sends what the status lists in `pendingNotifications`.
+    // `notifies` is true if a webhook sends the status's `pendingNotifications`.
     ScheduleReconciler(kube::Client& client, EventSink events, runtime::Metrics& metrics,
                        const base::Clock& clock, bool notifies = false);
 
@@ -37,7 +31,7 @@ class ScheduleReconciler {
   private:
     kube::ApiResult<void> lookAtApp(const kube::ObjectKey& app, schedule::Seen& seen,
                                     const std::stop_token& stop);
-    // Nothing: it was done. Otherwise how the reconcile ends.
+    // Executes the decision. Returns nullopt on success, or the outcome that ends the reconcile.
     std::optional<runtime::Outcome> carryOut(const base::Json& object,
                                              const schedule::Decision& decision,
                                              const std::stop_token& stop);
@@ -55,7 +49,7 @@ class ScheduleReconciler {
     bool notifies_;
 };
 
-// The run of a schedule for one of its times.
+// Builds the ChaosRun that a schedule starts for the time `due`.
 base::Result<base::Json> runOfSchedule(const base::Json& schedule, base::WallTime due);
 
 }  // namespace chaos

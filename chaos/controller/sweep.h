@@ -1,14 +1,10 @@
-// Takes back what faults left behind: marks and taints of nodes, cordons, power, NetworkPolicies,
-// whose deadline is over or whose run is gone, finished or being deleted. It needs nothing but what
-// is written on the objects themselves.
+// The sweep reverts what faults have left behind: node marks, taints, cordons, powered-off nodes
+// and NetworkPolicies. It does so once the fault's deadline has passed, or its run is gone,
+// finished or being deleted. The sweep needs only the data on the affected objects.
 //
-//   chaos::Sweep sweep(client, clock, {.power = power});
-//   auto swept = sweep.once({.all = false}, stop);   // every few seconds, by the leading process
-//   swept.reverted;                                  // what was taken back, for people
-//
-// `all` takes back everything, whatever its deadline: `kubectl scalableapp chaos abort --all`.
-// `overdueBy` leaves to the chaos process what is not long overdue: the operator's own sweep.
-// Thread safety: from any thread. Blocking: until answered or stopped.
+// The leader sweeps every few seconds. With `all`, the sweep ignores deadlines, as `kubectl
+// scalableapp chaos abort --all` does. With `overdueBy`, which the operator's own sweep sets, it
+// reverts only what is that long overdue. Calls block and are thread-safe.
 #pragma once
 
 #include <chrono>
@@ -27,22 +23,23 @@ namespace chaos {
 
 struct SweepOptions {
     bool all = false;
-    std::string namespace_{};  // of NetworkPolicies; empty: all
+    std::string namespace_{};  // the namespace of the NetworkPolicies; empty for all
     bool nodes = true;
     bool policies = true;
-    // Deleted runs that still wait for a chaos process are let go: their marks are found without
-    // them. With `all` also the others, once nothing is left to take back.
+    // Whether to remove the finalizer of deleted runs that still wait for a chaos controller. The
+    // sweep finds their leftovers without them. With `all`, other runs lose the finalizer too, once
+    // nothing is left to revert.
     bool runs = true;
     std::optional<std::chrono::seconds> overdueBy{};
-    std::string thawImage{};  // for pods that a Freeze left stopped; empty: pods are not checked
+    std::string thawImage{};  // the image that resumes frozen pods; empty to skip pods
 };
 
 struct Swept {
     std::vector<std::string> reverted;
-    std::vector<std::string> problems;  // what could not be taken back, and why
+    std::vector<std::string> problems;  // what could not be reverted, and why
 };
 
-// What is to be done about one object. It sends requests to no other namespace than this one.
+// The cleanup of one object. `take` sends requests only to `namespace_`.
 struct SweepStep {
     std::string namespace_;
     std::function<void(Swept&, const std::stop_token&)> take;
@@ -50,19 +47,20 @@ struct SweepStep {
 
 class Sweep {
   public:
-    // Without a driver, nodes that need one are left to somebody who has it.
+    // Nodes that need a missing driver are left to a process that has the driver.
     Sweep(kube::Client& client, const base::Clock& clock, Drivers drivers);
     Swept once(const SweepOptions& options, const std::stop_token& stop);
-    // Only lists, for a caller that takes the steps side by side. They refer to this object.
+    // Returns the steps without executing them, for a caller that runs them in parallel. The steps
+    // refer to this Sweep.
     std::vector<SweepStep> find(const SweepOptions& options, Swept& out,
                                 const std::stop_token& stop);
 
   private:
-    // Why it may be taken back now; empty: its run still needs it.
+    // Returns why a run's leftover may be reverted now, or "" if the run still needs it.
     std::string due(const SweepOptions& options, const std::string& namespace_,
                     const std::string& run, const std::string& uid, base::WallTime deadline,
                     const std::stop_token& stop);
-    // What keeps the switches of a node from being thrown back; empty: they are.
+    // Restores a node's power and network. Returns the reason for a failure, or "" on success.
     std::string switchOn(const std::string& node, const effects::Mark& mark,
                          const std::stop_token& stop);
     void sweepNode(const SweepOptions& options, const kube::Object& item, Swept& out,

@@ -1,12 +1,7 @@
-// Sweeps (sweep.h) every few seconds for as long as this process leads, and tells what it found in
-// its log and its metrics. The chaos process does so for all that runs left behind; the operator,
-// where the chart lets it, only for what is long overdue, in case that no chaos process is there.
-//
-//   chaos::SweepLoop loop(manager, {.namespaces = {}, .sweep = {.nodes = true}, .every = 5s},
-//                         {.power = power});
-//   return manager.run();
-//
-// Must outlive the manager's run(). Thread safety: the constructor only, before run().
+// Runs the sweep (sweep.h) every few seconds while this process is the leader, and reports the
+// results in the log and the metrics. The chaos controller sweeps everything that runs left behind.
+// If the chart allows it, the operator sweeps what is long overdue, in case no chaos controller
+// runs. Construct the loop before the manager's run(), and keep it alive until run() returns.
 #pragma once
 
 #include <chrono>
@@ -19,8 +14,8 @@
 namespace chaos {
 
 struct SweepLoopOptions {
-    std::vector<std::string> namespaces;  // empty: all
-    SweepOptions sweep;                   // its namespace is set by the loop
+    std::vector<std::string> namespaces;  // empty for all namespaces
+    SweepOptions sweep;                   // the loop sets `sweep.namespace_`
     std::chrono::seconds every{5};
 };
 

@@ -20,8 +20,8 @@ namespace {
 constexpr std::chrono::seconds kWebhookTimeout{10};
 constexpr std::chrono::seconds kWebhookRetry{30};
 
-// A code span, in which Mattermost reads no Markdown and no mention. Slack reads its mentions and
-// links even there, and they need angle brackets.
+// Wraps text in a Markdown code span, in which Mattermost ignores markup and mentions. Angle
+// brackets are replaced, because Slack parses mentions and links even inside a code span.
 std::string asCodeSpan(const std::string& text) {
     std::string out = "`";
     for (const char c : base::oneLine(text)) {
@@ -122,7 +122,7 @@ base::Status WebhookReconciler::post(const base::Json& message, const std::stop_
                                       .timeout = kWebhookTimeout},
                                      stop);
     if (!response) {
-        // The transport's errors name the host, and not the path, which is the secret.
+        // The transport's error is safe to log. It names the host, but not the secret path.
         base::logWarning("the webhook's receiver did not respond",
                          {{"error", response.error().message}});
         return base::fail("the receiver did not respond: the chaos controller's log says why");

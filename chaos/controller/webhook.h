@@ -1,11 +1,8 @@
 // Sends the pending notifications of each ChaosSchedule to the cluster's webhook.
 //
-//   chaos::WebhookReconciler webhook(client, "/etc/webhook", sink);
-//   manager.controller("chaoswebhook", {}, ...);
-//
-// It is a controller of its own, so a slow receiver delays nothing else. A message leaves the status
-// once the receiver has accepted it: a crash at that moment sends it twice, and none is lost.
-// Thread safety: reconcile from any thread, for different keys.
+// This is a separate controller, so a slow receiver delays nothing else. A message is removed from
+// the status only after the receiver has accepted it, so a crash can duplicate a message but not
+// lose one. Different keys can be reconciled concurrently.
 #pragma once
 
 #include <stop_token>
@@ -19,7 +16,7 @@
 
 namespace chaos {
 
-// The request's body, for an item of `status.pendingNotifications`.
+// Returns the request body for an item of `status.pendingNotifications`.
 base::Json webhookMessage(const kube::ObjectKey& schedule, const base::Json& notification);
 
 class WebhookReconciler {
@@ -32,7 +29,7 @@ class WebhookReconciler {
                                const runtime::ReconcileContext& context);
 
   private:
-    // The error has no part of the URL, because the schedule's readers see it.
+    // Sends one message. The error omits the URL, because all readers of the schedule can see it.
     base::Status post(const base::Json& message, const std::stop_token& stop) const;
 
     kube::Client& client_;
