@@ -1,15 +1,10 @@
-// What a fault changes and somebody has to give back: a mark on a node, power, its cable, a pod
-// that makes load, a NetworkPolicy. One file per kind; the table of kinds is in effect.cpp.
+// An effect is a change that a fault makes and that must be reverted: a node mark, a node's power
+// or network, a pod that adds load, or a NetworkPolicy. effect.cpp has the table of kinds. A run
+// applies its effects in order, and undoes them in reverse order.
 //
-//   for (auto& effect : status.effects) {
-//       if (auto why = effects::hindered(effect, scene); !why.empty()) { give up }
-//       if (auto action = effects::apply(effect, scene)) { ...ask for it... } else { it is there }
-//   }
-//   ... reverse order: effects::undo(effect, scene)
-//
-// Both look at what is there before they ask for anything, so that they can be repeated by any
-// process after any crash. Every effect carries the run's deadline on itself, where a sweep finds
-// it without the run (sweep.h). Thread safety: pure.
+// apply() and undo() check the observed state before they return an action, so any process can
+// repeat them after a crash. Every affected object carries the run's deadline, so the sweep
+// (controller/sweep.h) can revert it without the run.
 #pragma once
 
 #include <optional>
@@ -25,11 +20,12 @@ struct Scene {
     const run::Seen& seen;
 };
 
-// The next action to bring it into force; empty: it is in force, as far as can be seen.
+// Returns the next action that applies the effect, or nullopt once it is seen to be in force.
 std::optional<run::Action> apply(const run::Effect& effect, const Scene& scene);
-// Why it can never come into force: the node is gone, or another run's. Empty: nothing is known.
+// Returns why the effect can never be applied, such as a node that is gone or held by another run.
+// Returns "" if no obstacle is known.
 std::string hindered(const run::Effect& effect, const Scene& scene);
-// The next action to take it back; empty: nothing of it is left.
+// Returns the next action that reverts the effect, or nullopt once nothing of it is left.
 std::optional<run::Action> undo(const run::Effect& effect, const Scene& scene);
 
 }  // namespace chaos::effects

@@ -25,7 +25,7 @@ const Injector* freezerOfRun(const topology::Pod* pod, const Scene& scene) {
     return last != nullptr && last->runUid == scene.run.uid ? last : nullptr;
 }
 
-// The rest of the log's line that starts with `prefix`; empty: there is none.
+// Returns the rest of the injector's log line that starts with `prefix`, or "" if there is none.
 std::string injectorLine(const Injector& injector, const std::string& prefix) {
     std::istringstream lines(injector.log);
     for (std::string line; std::getline(lines, line);) {
@@ -36,7 +36,8 @@ std::string injectorLine(const Injector& injector, const std::string& prefix) {
     return "";
 }
 
-// Where only the image names the target's user, the first injector reports it for a second one.
+// Returns the user for a second injector, if the first one ran as the wrong user and logged the
+// right one. That happens when only the image names the target's user.
 std::optional<topology::ProcessUser> userForRetry(const topology::Pod& pod, const Injector& last) {
     std::istringstream words(injectorLine(last, freeze::kOtherUser));
     int64_t uid = 0;
@@ -53,7 +54,8 @@ bool leftNothingStopped(const Injector& injector) {
     return injector.exitCode && *injector.exitCode <= kCouldNotStart;
 }
 
-// Supervisors such as Patroni keep running, as they do when a real server hangs.
+// Returns the server program to freeze in a tier's pods. Supervisors such as Patroni keep running,
+// as they do when a real server hangs.
 std::string serverOfTier(const std::string& tier) {
     return tier == "Database" ? "postgres"
            : tier == "Pooler" ? "pgbouncer"
@@ -79,7 +81,7 @@ run::AddInjector injectorFor(const topology::Pod& pod, const Injector& wanted,
     if (wanted.user.gid) {
         security["runAsGroup"] = *wanted.user.gid;
     }
-    // Names are unique in a pod, so the API server refuses a repeated request.
+    // Container names are unique in a pod, so the API server rejects a repeated request.
     const auto name = (wanted.thaws ? "chaos-thaw-" : "chaos-freeze-") +
                       std::to_string(target.ephemeralContainers);
     return {.pod = pod.name,

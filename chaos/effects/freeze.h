@@ -1,6 +1,6 @@
-// The effect of Freeze on one pod: an ephemeral container stops processes (chaos/freeze), and
-// resumes them at its deadline. An earlier end, or an injector that was killed, takes a second
-// container that thaws them. If that fails too, the pod is deleted. Thread safety: pure.
+// The effect of a Freeze on one pod. An ephemeral container, the injector (chaos/freeze), stops
+// processes and resumes them at its deadline. If the fault ends early or the injector is killed, a
+// second container resumes them. If that fails too, the pod is deleted.
 #pragma once
 
 #include <optional>
@@ -15,16 +15,16 @@ inline constexpr const char* kEphemeralContainers = "ephemeralcontainers";
 std::optional<run::Action> applyFreeze(const run::Effect& effect, const Scene& scene);
 std::optional<run::Action> undoFreeze(const run::Effect& effect, const Scene& scene);
 std::string whyNotFrozen(const run::Effect& effect, const Scene& scene);
-// Whether the injector died while its target lives on, so that the state of the fault is unknown.
+// Whether the injector died while its target still runs, which leaves the fault's state unknown.
 bool injectorDied(const run::Effect& effect, const Scene& scene);
 
-// The latest injector that freezes; null: there is none.
+// Returns the pod's latest injector that freezes (not thaws), or null if there is none.
 const topology::Injector* lastFreezer(const topology::Pod& pod);
-// AddInjector, AwaitEffect or KillPod; empty: nothing in the pod is frozen, or will be.
-// `mayAdd`: false if the API server has refused the thawing container.
+// Returns the next action that thaws a pod (AddInjector, AwaitEffect or KillPod), or nullopt if
+// nothing is or will be frozen. `mayAdd` is false if the API server rejected the thawing container.
 std::optional<run::Action> nextThawStep(const topology::Pod& pod, base::WallTime now, bool mayAdd);
 
-// A JSON patch for the subresource.
+// Returns the JSON patch that adds an injector through the ephemeralcontainers subresource.
 base::Json injectorPatch(const run::AddInjector& add, const std::string& image);
 
 }  // namespace chaos::effects

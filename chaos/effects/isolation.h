@@ -1,11 +1,9 @@
-// A NetworkPolicy that lets nothing in and nothing out of an application's pods of one zone. It is
-// owned by the run, so that it goes with it at the latest, and carries its deadline.
+// A NetworkPolicy that blocks all traffic to and from an application's pods in one zone. The run
+// owns the policy, so it is deleted with the run at the latest. The policy carries the run's
+// deadline.
 //
-//   client.create(kNetworkPolicies, effects::isolationPolicy(run), stop);
-//
-// It selects by the labels that every pod of the application has from the start; no pod is changed.
-// Works only where the cluster's network enforces policies, and may leave connections alone that
-// are open already. Thread safety: pure.
+// It selects pods by labels that they always have, so no pod is changed. It works only if the
+// cluster's network enforces policies, and may not affect connections that are already open.
 #pragma once
 
 #include <string>

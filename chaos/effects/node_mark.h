@@ -1,15 +1,7 @@
-// A node under a fault: cordoned, tainted, and an annotation that says by whom, until when, and
-// what the node was like before. One patch sets all of it, one takes all of it back, each with the
-// version of the node that it was decided on: what other people changed meanwhile is never
-// overwritten.
-//
-//   auto patch = effects::markPatch(node, {.run = "shop/zone-1", .uid = uid, .deadline = at,
-//                                          .cordoned = node.unschedulable});
-//   ...
-//   if (auto mark = effects::markOf(node)) { patch = effects::unmarkPatch(node, *mark); }
-//
-// Given back exactly: a node that was cordoned before stays so; taints of others stay.
-// Thread safety: pure.
+// Marks a node that is under a fault with a cordon, a taint and an annotation. The annotation
+// records the run, its deadline and the node's previous state. One patch sets all three, and one
+// removes them. Each patch carries the node's resourceVersion, so it never overwrites concurrent
+// changes. A node that was cordoned before the fault stays cordoned, and other taints are kept.
 #pragma once
 
 #include <optional>
@@ -25,16 +17,17 @@ inline constexpr const char* kTaint = "scalableapp.dev/chaos";
 
 struct Mark {
     std::string run;  // namespace/name
-    std::string uid;  // of the run
+    std::string uid;  // the run's UID
     base::WallTime deadline;
-    bool cordoned = false;  // it was unschedulable before the fault
-    bool power = false;     // its power is switched off with it
-    bool cable = false;     // it is cut off with it
+    bool cordoned = false;  // the node was unschedulable before the fault
+    bool power = false;     // the fault also powers the node off
+    bool cable = false;     // the fault also disconnects the node's network
     bool operator==(const Mark&) const = default;
 };
 
 std::string write(const Mark& mark);
-// Empty: there is none, or nobody can read it (then people have to look).
+// Returns the node's mark, or nullopt if it has none. An unreadable mark also gives nullopt, and
+// needs manual attention.
 std::optional<Mark> markOf(const topology::Node& node);
 
 base::Json markPatch(const topology::Node& node, const Mark& mark);
