@@ -39,7 +39,8 @@ std::string effectText(const api::ChaosDependency& dependency) {
     return dependency.effect == "Reset" ? "reset" : "silenced";
 }
 
-// The relay starts first, so the application could not listen on a port that the relay has.
+// Describes a port conflict between the relay and the application, or returns "". The relay starts
+// first, so the application could not listen on a port that the relay uses.
 std::string portConflict(const Scene& scene, const api::ChaosDependency& dependency) {
     const auto& app = scene.seen.app.value();
     std::set<int64_t> own{app.webPort};
@@ -110,7 +111,7 @@ class Dependency final : public Fault {
         return std::nullopt;
     }
 
-    // The twin stands for every web pod: it is its readiness that the fault can take.
+    // Returns only the twin. It represents every web pod, and the fault can make only it unready.
     std::vector<topology::Pod> subjects(const Scene& scene) const override {
         return scene.seen.twinPod ? std::vector{*scene.seen.twinPod} : std::vector<topology::Pod>();
     }
@@ -160,12 +161,13 @@ class Dependency final : public Fault {
             return;
         }
         pod.url = probes::urlOfPod(*seen.twinPod, seen.app.value().webPort, run.spec.load.path);
-        // What web pods get from the Service.
+        // Send the Host header that web pods get from requests to the Service.
         pod.headers.try_emplace("Host", run.spec.app + "." + run.namespace_ + ".svc");
         pod.places.clear();
     }
 
-    // The probe needs the twin's address, and would count its start as errors.
+    // The probe waits for the twin to be ready. It needs the twin's address, and would count failed
+    // requests during the twin's start as errors.
     std::optional<Refusal> unprepared(const Scene& scene) const override {
         const auto& seen = scene.seen;
         if (seen.twinPod && seen.twinPod->serving()) {
@@ -176,7 +178,7 @@ class Dependency final : public Fault {
                            (seen.twin.problem.empty() ? "" : ": " + seen.twin.problem)};
     }
 
-    // The pods of a rollout start first, and then the twin.
+    // Allows two startup times, because the pods of a rollout start first, and then the twin.
     std::chrono::seconds preparation(const topology::App& app) const override {
         return std::chrono::seconds(2 * app.startupSeconds);
     }
@@ -212,7 +214,8 @@ class Dependency final : public Fault {
                    " passed the relay during the fault: choose a path or a journey that uses it. A "
                    "client that uses an IP address, Sentinel or a proxy bypasses the relay";
         }
-        // Background work has connections too. With the other effects, a quick fallback looks the same.
+        // Relayed connections may belong to background work, so check that requests met the delay.
+        // Other effects allow no such check, because a quick fallback would look the same.
         const auto& all = run.status.measurements;
         if (all && all->delayedRequests == 0 && !requestsNoticed(*all) && !broken(run.status)) {
             const auto& dependency = run.spec.fault.dependency.value();
@@ -223,7 +226,8 @@ class Dependency final : public Fault {
         return "";
     }
 
-    // The probe visits the twin even then, but a Service would have had no pod left.
+    // Fails the run if the twin became unready. The probe still reaches an unready twin, but a real
+    // Service would have had no pod left.
     std::optional<Refusal> broken(const run::Status& status) const override {
         if (status.twinPodUid.empty() || status.readyLowest >= status.readyBefore) {
             return std::nullopt;
@@ -239,7 +243,7 @@ class Dependency final : public Fault {
                           const run::Status& status) const override {
         const auto& all = status.measurements.value();
         const auto dependency = spec.fault.dependency.value_or(api::ChaosDependency());
-        // A short delay disappears in the noise that the general rule allows for.
+        // Check the delay directly, because unusedWarning() would treat a short delay as noise.
         const bool metTheDelay =
             100 * all.delayedRequests.value_or(0) > all.during.requests &&
             std::chrono::microseconds(all.before.p99Microseconds) < delayOf(dependency);

@@ -1,11 +1,5 @@
-// How a run knows for certain that a pod died of it.
-//
-//   faults::Look look = faults::look(evidence, pods, intentAt, now);
-//   if (look == faults::Look::Apply) { delete or evict it, with the UID as precondition }
-//
-// t0 of every recovery time is the observed death, not the request: a pod that is given its grace
-// goes on serving for a while.
-// Thread safety: pure.
+// Tracks the evidence that a run's own action killed a target pod. Recovery times start at the
+// observed death, not at the delete request, because a pod keeps serving during its grace period.
 #pragma once
 
 #include <vector>
@@ -17,12 +11,12 @@ namespace chaos::faults {
 
 enum class Look { Apply, Wait };
 
-// Brings one target's evidence up to what is seen now and says whether it is still to be hit.
-// `pods` is a list taken after the intent became durable. A target that is gone without this run
-// having seen its own delete counts as Missed: somebody else may have taken it.
-// Its target among them; null: it is not there.
+// Returns the evidence's target among `pods`, or null if it is not there.
 const topology::Pod* podOf(const run::Evidence& evidence, const std::vector<topology::Pod>& pods);
 
+// Updates one target's evidence from `pods`, which were listed after the run saved its targets.
+// Returns Apply if the target still has to be deleted or evicted. A target that disappears before
+// the run sees its own delete counts as Missed, because something else may have removed it.
 Look look(run::Evidence& evidence, const std::vector<topology::Pod>& pods, base::WallTime intentAt,
           base::WallTime now);
 

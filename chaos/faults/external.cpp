@@ -20,7 +20,8 @@ bool exceedsChance(int64_t earlier, int64_t later, double share) {
     return surprise(earlier, 1 - share) + surprise(later, share) > std::log(kOdds);
 }
 
-// Only what stands out from the steady state counts, which may have had errors of its own.
+// Whether clients saw clearly more errors or latency than in the steady state, which may have had
+// errors of its own.
 bool clientsNoticed(const run::Measurements& all) {
     constexpr int64_t kNoiseMicroseconds = 50'000;
     const auto& before = all.before;
@@ -59,7 +60,7 @@ class External final : public Fault {
         return std::nullopt;
     }
 
-    // Without the pods of jobs, whose end is no sign of a fault.
+    // Returns the application's pods except those of Jobs, whose end is no sign of a fault.
     std::vector<topology::Pod> subjects(const Scene& scene) const override {
         auto pods = scene.seen.pods;
         std::erase_if(pods, [](const topology::Pod& pod) {
@@ -71,7 +72,8 @@ class External final : public Fault {
         return wantedByWholeApp(scene);
     }
 
-    // The number of ready pods does not fall in a rollout, so it cannot show the end of one.
+    // Whether a rollout, if there was one, has finished. The number of ready pods cannot show that,
+    // because it does not fall during a rollout.
     bool restored(const Scene& scene) const override {
         return scene.run.status.newTemplateHash.empty() || !scene.seen.app ||
                !scene.seen.app->reconciling;

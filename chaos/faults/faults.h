@@ -1,5 +1,4 @@
-// The faults there are, each in a file of its own. faults.cpp lists them.
-// Thread safety: stateless.
+// Accessors for all faults. Each fault has its own file, and faults.cpp lists them.
 #pragma once
 
 #include "chaos/faults/fault.h"

@@ -10,10 +10,11 @@
 namespace chaos::faults {
 namespace {
 
-// They cannot be removed from a pod, and a run adds up to three.
+// A pod with this many ephemeral containers is not targeted. Such containers cannot be removed, and
+// a run adds up to three.
 constexpr size_t kMaxEphemeralContainers = 30;
 
-// Empty: the pod can be frozen.
+// Returns why the pod cannot be frozen, or "" if it can.
 std::string whyNotFreezable(const topology::Pod& pod, base::WallTime now) {
     if (pod.injection.hostPid) {
         return "shares the processes of its node (hostPID)";
@@ -91,7 +92,7 @@ class ProcessFreeze final : public Fault {
         }
         auto out = planOf(scene, choose(from, static_cast<size_t>(target.count), seed));
         out.driver = type();
-        out.prediction.errorPercent = 100;  // depends on how soon the pod is taken out
+        out.prediction.errorPercent = 100;  // the rate depends on how soon the pod is removed
         if (scene.run.spec.fault.percent.value_or(100) < 100) {
             out.prediction.failover.reset();
             out.prediction.message.insert(0, "if the slow pods are taken out, ");

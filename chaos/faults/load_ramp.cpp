@@ -10,7 +10,7 @@
 namespace chaos::faults {
 namespace {
 
-// The run's steady load included. Precondition: spec.fault.ramp.
+// Returns the request rate of a step, including the run's steady load. Requires spec.fault.ramp.
 int64_t rateOfStep(const api::ChaosExperimentSpec& spec, int64_t number) {
     return spec.load.requestsPerSecond + number * spec.fault.ramp->stepRequestsPerSecond;
 }

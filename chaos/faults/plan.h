@@ -1,10 +1,5 @@
-// The arithmetic that faults share: who may be hit, what would remain, whether that is enough.
-//
-//   Plan plan = faults::planOf(scene, targets);     // prediction by tier and zone
-//   faults::checkCaps(plan, scene, candidates);     // blast radius
-//   faults::checkCapacity(plan, scene);             // minimums, unless an outage is expected
-//
-// Thread safety: pure.
+// Planning helpers that faults share. They choose the target pods, predict the remaining capacity,
+// and check the plan against the blast radius (checkCaps) and the tiers' minimums (checkCapacity).
 #pragma once
 
 #include <string>
@@ -14,11 +9,11 @@
 
 namespace chaos::faults {
 
-// Pods that may be chosen: not ended, not being deleted, of that zone and role where one is named;
-// in the order of their names, so that a seed means the same pods however the list arrived.
+// Returns the pods that may be targeted: not ended, not being deleted, and in `zone` and `role` if
+// those are set. They are sorted by name, so that a seed always selects the same pods.
 std::vector<topology::Pod> candidates(std::vector<topology::Pod> pods, const std::string& zone,
                                       const std::string& role);
-// Those of the target's zone, role and worker.
+// Returns the candidates that match the target's zone, role and worker.
 std::vector<topology::Pod> candidates(std::vector<topology::Pod> pods,
                                       const api::ChaosTarget& target);
 
@@ -26,45 +21,45 @@ std::vector<run::Target> choose(const std::vector<topology::Pod>& candidates, si
                                 uint64_t seed);
 run::Target targetOf(const topology::Pod& pod);
 
-// Of the tier that spec.target names.
+// Returns the pods of the tier that spec.target names.
 std::vector<topology::Pod> tierPods(const Scene& scene);
 
-// What would remain without the targets: of each tier, and in each zone of the tier that
-// spec.target names.
+// Returns a plan that predicts the ready pods left without the targets, for each tier and for each
+// zone of the tier that spec.target names.
 Plan planOf(const Scene& scene, std::vector<run::Target> targets);
 
-// How much of what visitors ask the targets answered before, at most and in percent: what fails as
-// long as nobody has noticed that they are gone. Of a zone's own visitors, where their zone goes on
-// (a Service may keep them in it), and of all visitors, on their way through each tier.
+// These return the highest percentage of requests that the targets served, which fail until the
+// loss is detected. shareInZone() is for the clients of the worst zone, because a Service may keep
+// clients in their zone. shareOfAll() is for all clients, summed over the tiers.
 int64_t shareInZone(const Plan& plan);
 int64_t shareOfAll(const Plan& plan);
 
-// What remains in one number, and in each zone, for faults that hit every tier.
+// Sums the prediction over all tiers, in total and by zone, for faults that hit every tier.
 void overWholeApp(Plan& plan, const Scene& scene);
 std::optional<int64_t> wantedByWholeApp(const Scene& scene);
 
-// Each keeps the first refusal: a plan that is refused stays so.
+// These functions refuse a plan. A plan that is already refused keeps its first refusal.
 void refuse(Plan& plan, const std::string& reason, const std::string& message);
 void checkCaps(Plan& plan, const Scene& scene, int64_t pods);
 void checkCapacity(Plan& plan, const Scene& scene);
 
-// The nodes of a zone; a refusal where one of them is under another fault.
+// Returns the nodes of a zone.
 std::vector<topology::Node> nodesIn(const Scene& scene, const std::string& zone);
-// `lost`: the effect that takes something from each node (kNodePower, kNodeCable); null: the mark
-// alone. A refusal where others would lose it too, as far as it is known who is there.
+// Adds a mark for each node to the plan, and the effect `lost` (kNodePower or kNodeCable) unless it
+// is null. Refuses the plan if a node is under another fault, or if known neighbours would be hit.
 void markNodes(Plan& plan, const Scene& scene, const std::vector<topology::Node>& nodes,
                const char* lost);
 
-// For faults of whole nodes: spec.target.count of those that carry pods such as spec.target names,
-// with everything of the application that is on them. `lost` as above.
+// Plans a fault of whole nodes. It chooses spec.target.count nodes with pods that match
+// spec.target, and targets all of the application's pods on them. `lost` is as for markNodes().
 Plan planOfNodes(const Scene& scene, uint64_t seed, const char* lost);
 
-// Why this process cannot do it here; empty: it can.
+// These return a refusal if this process may not change nodes, or has no power driver.
 std::optional<Refusal> needsNodes(const run::Site& site);
 std::optional<Refusal> needsPower(const run::Site& site);
 
-// Why nobody but the driver says that something was cut off: neither readiness nor visitors
-// noticed. Empty: one of them did.
+// Returns a message that begins with `what` if neither readiness probes nor clients noticed the
+// fault, so that only the driver's word supports it. Otherwise returns "".
 std::string unfelt(const run::Run& run, const std::string& what);
 
 std::string quoted(const std::string& text);

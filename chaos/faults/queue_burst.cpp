@@ -25,7 +25,7 @@ std::optional<Refusal> unfitQueue(const topology::App& app, const api::ChaosBurs
                                         ": no worker consumes it, so the messages would stay "
                                         "there: choose a queue that spec.workers names"};
     }
-    // A full queue refuses the application's own messages.
+    // Leave half of the queue free, because a full queue rejects the application's own messages.
     const auto& limit = found->second.maxLength;
     if (const auto most = limit.value_or(0) / 2; limit && burst.messages > most) {
         return Refusal{"TooManyMessages",
@@ -107,7 +107,7 @@ class QueueBurst final : public Fault {
         return "";
     }
 
-    // A worker rejects a message much faster than it processes one.
+    // Warns if the workers rejected most messages, which is much faster than processing them.
     std::string unreached(const api::ChaosExperimentSpec&,
                           const run::Status& status) const override {
         const auto queue = status.burst ? status.burst->queue : std::nullopt;

@@ -1,13 +1,8 @@
-// Another name for the same image.
+// Finds another name for the same image, such as docker.io/library/shop:1 for shop:1, or
+// reg.example/shop:1@sha256:0a1b... for reg.example/shop:1.
 //
-//   respelled("shop:1", "sha256:0a1b...")                     // docker.io/library/shop:1
-//   respelled("reg.example/shop:1", "reg.example/shop@sha256:0a1b...")
-//                                                             // reg.example/shop:1@sha256:0a1b...
-//
-// A kubelet that finds another image name in a pod ends the container and starts it anew, in the
-// same pod. With a name that means the same bytes nothing else changes: that is what ContainerKill
-// lives by.
-// Thread safety: pure.
+// When a container's image name changes, the kubelet restarts the container in the same pod.
+// ContainerKill uses an equivalent name to cause a restart that changes nothing else.
 #pragma once
 
 #include <optional>
@@ -15,8 +10,8 @@
 
 namespace chaos::faults {
 
-// `imageId` as the pod's status has it: what was pulled, or a bare digest. Empty: there is none
-// that certainly means the same.
+// Returns an equivalent image name, or nullopt if no name is certain to mean the same image.
+// `imageId` comes from the pod's status, and is the pulled reference or a bare digest.
 std::optional<std::string> respelled(const std::string& image, const std::string& imageId);
 
 }  // namespace chaos::faults

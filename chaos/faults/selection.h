@@ -1,10 +1,5 @@
-// Who gets hit: a uniform sample that anybody can draw again from the seed that the run recorded.
-//
-//   std::vector<size_t> hit = faults::sample(pods.size(), 2, seed);   // indexes, ascending
-//
-// Every subset of that size is equally likely. The same seed and size give the same sample on every
-// machine and with every compiler: the generator is written out here.
-// Thread safety: pure.
+// Selects a fault's targets as a uniform random sample, which is reproducible from the run's seed.
+// The generator is implemented here, so a seed gives the same sample on every machine and compiler.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +8,7 @@
 
 namespace chaos::faults {
 
-// `count` of the indexes 0..size-1, ascending; all of them when count >= size.
+// Returns `count` of the indexes 0..size-1 in ascending order, or all of them if count >= size.
 std::vector<size_t> sample(size_t size, size_t count, uint64_t seed);
 
 }  // namespace chaos::faults

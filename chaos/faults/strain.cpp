@@ -20,14 +20,16 @@ std::chrono::seconds precisionOf(const Strain& strain) {
     return strain.kind == StrainKind::CpuLimit ? kCpuSampleInterval : kPodTimePrecision;
 }
 
-// Workers answer no requests, and may be busy at any request rate.
+// Returns the tier with this label, or null for workers. Workers serve no requests, and may be busy
+// at any request rate.
 const topology::Tier* requestTier(const std::string& label) {
     return label == "workers" ? nullptr : topology::tierLabelled(label);
 }
 
 void addStrain(Strain strain, std::vector<Strain>& strains) {
     for (auto& known : strains) {
-        // After a longer pause it is a new strain: the tier had recovered in between.
+        // Extend a recent strain. After a longer pause the tier had recovered, so the strain is
+        // new.
         if (known.tier == strain.tier && known.kind == strain.kind &&
             strain.from <= known.to + 2 * precisionOf(strain)) {
             if (strain.to >= known.to + kExtendEvery) {

@@ -1,9 +1,4 @@
-// Signs of overload in an application's pods, and the tier that showed them first.
-//
-//   faults::noteStrains(seen, rampStart, ramp.strains);          // at every look
-//   auto first = faults::firstToGiveWay(ramp, stepStart, stepEnd);
-//
-// Thread safety: pure functions.
+// Detects strains (signs of overload) in an application's pods, and the tier that showed one first.
 #pragma once
 
 #include <string>
@@ -13,7 +8,7 @@
 
 namespace chaos::faults {
 
-// Adds what began after `since`, and extends what goes on.
+// Adds the strains that began after `since`, and extends ongoing ones. Call it at every poll.
 void noteStrains(const run::Seen& seen, base::WallTime since, std::vector<run::Strain>& strains);
 
 struct FirstTier {
@@ -21,7 +16,7 @@ struct FirstTier {
     std::string evidence;
 };
 
-// `from` and `to`: the step that exceeded a bound.
+// Returns the first overloaded tier in the ramp step [from, to], which exceeded a bound.
 FirstTier firstToGiveWay(const run::RampResult& ramp, base::WallTime from, base::WallTime to);
 
 }  // namespace chaos::faults

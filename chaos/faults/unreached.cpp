@@ -11,7 +11,7 @@ namespace {
 constexpr const char* kEdgeTier = "CDN";
 
 bool isSentTo(const run::Status& status, const std::string& tier) {
-    // A stored run may have no such list.
+    // A stored run may lack `requestTiers`. Assume the usual request path in that case.
     return status.requestTiers.empty()
                ? tier == "Web" || tier == "LoadBalancer" || tier == kEdgeTier
                : std::ranges::count(status.requestTiers, tier) > 0;
@@ -36,7 +36,8 @@ std::vector<std::string> requestedPaths(const api::ChaosLoad& load) {
     return out;
 }
 
-// Behind edges, the first view is of their origin. A retry explains a few failures there, not many.
+// Warns if the edge caches hid failures of their origin, which is the first view. Retries can
+// explain a few failures at the origin, but not many.
 std::string hiddenByEdgesWarning(const run::Status& status) {
     constexpr int64_t kFewOneIn = 20;
     const auto& all = status.measurements.value();

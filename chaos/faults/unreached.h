@@ -1,9 +1,4 @@
-// Whether a run's load has met its fault. A good verdict says little if it has not.
-//
-//   status.requestTiers = faults::requestTiers(scene, plan.targets);   // with the intent
-//   auto warning = faults::unusedWarning({"Database"}, status);        // once it has measurements
-//
-// Thread safety: pure functions.
+// Checks whether a run's load reached its fault. If it did not, a good verdict says little.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +9,11 @@
 
 namespace chaos::faults {
 
-// The tiers that the run's requests are sent to. What the application uses to answer them is not known.
+// Returns the tiers that receive the run's requests. The servers that the application uses to
+// answer them are unknown.
 std::vector<std::string> requestTiers(const Scene& scene, const std::vector<run::Target>& targets);
 
-// The tiers that lose a pod, by the prediction.
+// Returns the tiers that are predicted to lose a pod.
 std::vector<std::string> tiersHit(const run::Status& status);
 
 // Whether something was more than twice as frequent during the fault as in the steady state.
@@ -26,10 +22,10 @@ bool isMoreFrequent(int64_t before, int64_t during, const run::Measurements& all
 // Whether the requests failed more often, or were slower, than in the steady state.
 bool requestsNoticed(const run::Measurements& all);
 
-// A warning unless the requests are known to use one of the `disturbed` tiers or servers.
+// Returns a warning unless the requests are known to use one of the `disturbed` tiers or servers.
 std::string unusedWarning(const std::vector<std::string>& disturbed, const run::Status& status);
 
-// A warning if the edges may have answered all the requests that a fault has added.
+// Returns a warning if the edge caches may have served all the requests that a fault added.
 std::string cachedLoadWarning(const run::Status& status);
 
 }  // namespace chaos::faults
