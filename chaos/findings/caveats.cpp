@@ -34,7 +34,8 @@ void addJourneyCaveats(const api::ChaosExperimentSpec& spec, const run::Measurem
     }
 }
 
-// Behind SourceIPHash the probe is one client, and all of its sessions are on one pod.
+// Whether all sessions may have been on a pod that was not replaced. With SourceIPHash, the probe
+// counts as one client, so all of its sessions are on one pod.
 bool mayHaveSparedSessions(const api::ChaosExperimentSpec& spec, const run::Status& status,
                            const topology::App& app) {
     const auto deleted = std::ranges::count_if(status.podChanges, [](const run::PodChange& pod) {
@@ -83,7 +84,7 @@ void addWorkerCaveats(const run::Status& status, const topology::App& app,
 
 std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Status& status,
                             const faults::Fault* fault) {
-    // What a finding or lasting harm shows was reached, whatever the requests met.
+    // A finding or lasting harm proves that the fault had an effect, whatever the requests saw.
     const bool showedSomething = !status.findings.empty() ||
                                  status.reason == "ClosingCheckFailed" ||
                                  (status.recovery && !status.recovery->harm.empty());
@@ -91,7 +92,7 @@ std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Sta
         showedSomething) {
         return "";
     }
-    // Requests never wait for a worker that takes jobs. A count of those jobs tests it.
+    // Requests never wait for a worker, but a closing check that counts jobs does test the worker.
     const bool countsJobs = spec.target.tier == "Workers" && status.recovery &&
                             status.recovery->closing && !status.recovery->closing->counts.empty();
     return countsJobs ? "" : fault->unreached(spec, status);

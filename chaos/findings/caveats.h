@@ -1,4 +1,4 @@
-// Why a verdict may say less than it seems to. Thread safety: pure.
+// Caveats explain why a verdict may prove less than it seems to.
 #pragma once
 
 #include <string>
@@ -8,11 +8,12 @@
 
 namespace chaos::findings {
 
-// Empty unless the load may never have met the fault. `fault`: null in a control run.
+// Returns a caveat if the load may never have reached the fault. `fault` is null in a control run.
 std::string unreachedCaveat(const api::ChaosExperimentSpec& spec, const run::Status& status,
                             const faults::Fault* fault);
 
-// Of a run with a verdict. `app`: null if it is not known, as for a run that stored no caveats.
+// Returns all caveats of a run that has a verdict. `app` is null if the application is unknown, as
+// when the caveats are recomputed for a stored run.
 std::vector<std::string> caveatsOf(const api::ChaosExperimentSpec& spec, const run::Status& status,
                                    const faults::Fault* fault, const topology::App* app);
 

@@ -19,7 +19,8 @@ bool onlyReplacedWebPods(const Observation& seen) {
     const bool replaced = std::ranges::any_of(changes, [](const run::PodChange& pod) {
         return pod.worker.empty() && (pod.deletedAt || pod.readyAt);
     });
-    // A node's or a zone's fault also takes proxies away, and an autoscaler may act in any run.
+    // Replaced web pods alone are not enough: a node or zone fault also removes proxies, and an
+    // autoscaler may act in any run.
     const bool isOfWebPods = seen.fault.reach() == faults::Reach::TargetTier
                                  ? seen.spec.target.tier == "Web"
                                  : !seen.status.newTemplateHash.empty();
@@ -46,7 +47,7 @@ std::vector<NewPod> newWebPods(const Observation& seen) {
             }
         }
         added.aloneFrom = std::max(added.readyAt, lastGone.value_or(added.readyAt));
-        // A pod that terminates gets no further requests.
+        // A terminating pod gets no new requests, so its capacity is missing from its deletion on.
         added.missingFrom = lastDeleted.value_or(added.readyAt);
         out.push_back(std::move(added));
     }

@@ -1,4 +1,4 @@
-// The checks, and what they share. Internal to findings/.
+// The checks for weaknesses, and their shared helpers. Internal to findings/.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace chaos::findings {
 
-// The evidence, in one sentence. Empty: the check has seen nothing, or cannot tell.
+// Each check returns its evidence in one sentence, or "" if it found nothing or cannot decide.
 std::string jobsLost(const Observation& seen);
 std::string jobsDoneTwice(const Observation& seen);
 std::string clientDoesNotReconnect(const Observation& seen);
@@ -27,25 +27,26 @@ std::string cacheStampede(const Observation& seen);
 std::string cpuLimit(const Observation& seen);
 std::string slowWhenNew(const Observation& seen);
 
-// "Database and Cache"; empty if the fault took no server away.
+// Returns the servers that the fault took away, such as "Database and Cache", or "" for none.
 std::string serversOf(const Observation& seen);
 
-// Whether the fault did nothing to the requests but replace web pods, so that no lost server and no
-// added load explains what they met.
+// Whether the fault only replaced web pods, so that neither a lost server nor added load can
+// explain failed or slow requests.
 bool onlyReplacedWebPods(const Observation& seen);
 
 // A web pod that became ready during the run.
 struct NewPod {
     std::string name;
     base::WallTime readyAt;
-    // The pods that it replaces have stopped, so that their last requests are not blamed on it.
+    // When the pods that this pod replaces had stopped. Earlier errors may come from those pods.
     base::WallTime aloneFrom;
     base::WallTime missingFrom;  // from here until `readyAt` the other pods had all the load
 };
-// None unless onlyReplacedWebPods.
+// Returns the new web pods, or none unless onlyReplacedWebPods() holds.
 std::vector<NewPod> newWebPods(const Observation& seen);
 
-// The public series, and the views that go straight to web pods. Only those with a header.
+// Returns the public series and those of the views that go directly to web pods. A series without a
+// header is omitted.
 std::vector<const probe::Series*> seriesOfWebPods(const Observation& seen);
 
 int64_t countOf(const probes::Window& window, probe::Outcome outcome);

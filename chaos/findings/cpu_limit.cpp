@@ -1,4 +1,4 @@
-// A CPU limit that is the first thing to give way in a ramp.
+// Detects that a CPU limit is the first bottleneck in a load ramp.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -10,7 +10,8 @@ std::string cpuLimit(const Observation& seen) {
     if (!ramp || ramp->steps.empty()) {
         return "";
     }
-    // A throttled pod often fails its health check before the metrics show why.
+    // Accept a CPU strain at any time. A throttled pod often fails its health check before the
+    // metrics show the cause.
     const auto strain = std::ranges::find_if(ramp->strains, [&](const run::Strain& one) {
         return one.kind == run::StrainKind::CpuLimit && one.tier == ramp->firstTier;
     });

@@ -1,4 +1,4 @@
-// A web pod or a worker whose process ends while a server is away.
+// Detects a web pod or a worker that crashes while a server is unavailable.
 
 #include "chaos/findings/checks.h"
 #include "chaos/model/programs.h"

@@ -1,4 +1,4 @@
-// Requests in progress that the graceful stop of a web pod cuts off.
+// Detects requests in progress that are cut off when a web pod is stopped gracefully.
 
 #include <algorithm>
 #include "chaos/findings/checks.h"
@@ -8,7 +8,7 @@
 namespace chaos::findings {
 namespace {
 
-// A request is counted in the second in which it began.
+// How far to look back before a pod's stop, because a request counts in the second it began.
 constexpr std::chrono::seconds kLongestRequest{11};
 
 }  // namespace

@@ -16,8 +16,8 @@ struct Check {
     const char* remedy;
 };
 
-// These rest on how quickly the application responds or recovers, which says nothing about it while the machines
-// are so short of CPU that the run's own observers stall.
+// Whether a check depends on response or recovery times. Those times are meaningless while the
+// machines are so short of CPU that the run's own observers stall.
 bool restsOnTiming(const Check& check) {
     constexpr std::array kOfTiming{
         clientDoesNotReconnect, workerDoesNotReconnect, stuckUntilRestarted,
@@ -26,7 +26,8 @@ bool restsOnTiming(const Check& check) {
     return std::ranges::count(kOfTiming, check.evidence) > 0;
 }
 
-// The worst first: lost data, then lasting outages, then what a fault or a rollout costs.
+// All checks, the most severe first: lost data, lasting outages, and then temporary errors or
+// delays.
 constexpr std::array kChecks{
     Check{"JobsLost", jobsLost,
           "acknowledge a job only when it is done, so that the jobs of a killed worker are "

@@ -1,10 +1,8 @@
-// From what a run has measured to the weaknesses of the application, by name.
+// Derives findings, which are named weaknesses of the application, from a run's measurements.
 //
-//   status.findings = findings::withNewFindings(status.findings, {spec, status, fault, app, series});
-//
-// A check is one file in this folder, one line in checks.h and one in the table of findings.cpp. It
-// rests on behaviour alone, and says nothing if another cause would look the same.
-// Thread safety: pure.
+// Each check has a file in this folder, a line in checks.h and a line in the table of findings.cpp.
+// A check relies only on observed behaviour, and reports nothing if another cause would look the
+// same.
 #pragma once
 
 #include <string_view>
@@ -16,16 +14,16 @@ namespace chaos::findings {
 
 struct Observation {
     const api::ChaosExperimentSpec& spec;
-    const run::Status& status;  // with `intentAt`, `observedUntil` and `measurements`
+    const run::Status& status;  // must have `intentAt`, `observedUntil` and `measurements`
     const faults::Fault& fault;
     const topology::App& app;
-    const probe::Series& series;  // without a header if it cannot be trusted
+    const probe::Series& series;  // has no header if the probe's data cannot be trusted
 };
 
-// `known` and what the checks find in addition, the worst first.
+// Returns `known` plus the new findings of all checks, the most severe first.
 std::vector<run::Finding> withNewFindings(std::vector<run::Finding> known, const Observation& seen);
 
-// Lower is worse. A reason of a later release comes last.
+// Returns a finding's rank, where lower is more severe. An unknown reason ranks last.
 size_t rankOf(std::string_view reason);
 
 }  // namespace chaos::findings

@@ -1,4 +1,5 @@
-// A health check that fails while a server is away, and so takes every web pod out of service.
+// Detects a health check that fails while a server is unavailable, and so makes every web pod
+// unready.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -7,7 +8,8 @@
 namespace chaos::findings {
 namespace {
 
-// Twice what the default readiness probe needs. Pods that fail later have been overloaded.
+// The time within which pods must turn unready for this finding: twice what the default readiness
+// probe needs. Pods that fail later were overloaded.
 constexpr std::chrono::seconds kUnreadyWithin{25};
 
 }  // namespace

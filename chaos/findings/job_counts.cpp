@@ -1,4 +1,5 @@
-// Jobs that are lost or done twice: the closing check counts other than the journeys did.
+// Detects jobs that are lost or done twice, by comparing the closing check's counts with the
+// journeys.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -7,7 +8,7 @@
 namespace chaos::findings {
 namespace {
 
-// Workers that are only slow keep raising the count.
+// How long a count must be unchanged before jobs count as lost. Slow workers keep raising it.
 constexpr std::chrono::seconds kCountStoodFor{8};
 
 const run::Closing* failedClosing(const Observation& seen) {
@@ -18,7 +19,7 @@ const run::Closing* failedClosing(const Observation& seen) {
                : nullptr;
 }
 
-// Jobs for a worker that has lost its server are missing too, but are not lost.
+// Whether missing jobs may still be queued for a worker that lost its server, and so are not lost.
 bool jobsMayStillWait(const Observation& seen) {
     const auto& status = seen.status;
     const bool replaced =

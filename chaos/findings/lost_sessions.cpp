@@ -1,4 +1,4 @@
-// Sessions that are kept in the memory of a web pod.
+// Detects sessions that are kept in a web pod's memory, and so are lost with the pod.
 
 #include "chaos/findings/checks.h"
 #include "chaos/model/harm.h"
@@ -16,8 +16,8 @@ std::string sessionsDieWithPod(const Observation& seen) {
     const auto window =
         probes::over(seen.series, *status.intentAt - run::kClocksApart, *status.observedUntil);
     const auto lost = tallyOf(window, probe::kLostSessions);
-    // A pod that rejects everybody rejects new sessions too. A few of those may have begun on the
-    // old pod just before it stopped.
+    // Rule out a pod that rejects all requests, which would also reject new sessions. Allow a few
+    // such rejections, because sessions may have begun on the old pod just before it stopped.
     const auto others = countOf(window, probe::Outcome::Status4xx) +
                         countOf(window, probe::Outcome::Unexpected) - lost;
     if (lost == 0 || others > lost + 2) {

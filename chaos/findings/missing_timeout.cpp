@@ -1,4 +1,4 @@
-// A client that waits for a silent server for longer than visitors do.
+// Detects an application that waits for an unresponsive server longer than its own clients wait.
 
 #include <algorithm>
 #include <tuple>
@@ -26,13 +26,15 @@ std::string missingTimeout(const Observation& seen) {
     if (!appliedAt || !revertedAt) {
         return "";
     }
-    // A request's second is that of its start, and the fault may end before its timeout.
+    // Skip the fault's last seconds. A request counts in the second in which it began, and the
+    // fault may end before the request times out.
     const auto from = *appliedAt + kBreakerOpensWithin;
     const auto to = *revertedAt - run::kClocksApart - kLastSecondsOfSilence;
     const auto window = probes::over(seen.series, from, to);
     const auto usual = run::usualIn(seen.series, seen.status);
     const auto timeouts = countOf(window, probe::Outcome::Timeout);
-    // A circuit breaker lets a request through now and then, which times out in few of the seconds.
+    // Require timeouts in most seconds. A circuit breaker's trial requests time out only now and
+    // then.
     const auto secondsWithTimeouts = std::ranges::count_if(
         probes::eachSecond(seen.series, from, to),
         [](const auto& one) { return countOf(one, probe::Outcome::Timeout) > 0; });

@@ -1,4 +1,5 @@
-// Programs that stay broken when their servers are back, and work again once they are replaced.
+// Detects pods that stay broken after their servers are back, and work again once they are
+// replaced.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -10,7 +11,8 @@ namespace {
 
 constexpr std::chrono::seconds kLongestBackOff{60};
 
-// A process that has restarted has no old connection: it was waiting in the kubelet's back-off.
+// Whether a pod of `worker` ("" for web pods) crashed. A restarted process has no stale connection,
+// so its outage came from the kubelet's back-off and not from a failure to reconnect.
 bool anyCrashed(const Observation& seen, const std::string& worker) {
     return std::ranges::any_of(seen.status.podChanges, [&](const run::PodChange& pod) {
         return pod.worker == worker && run::hasCrashed(pod);

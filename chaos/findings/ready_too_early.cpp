@@ -1,4 +1,4 @@
-// A new web pod that passes its health check, and answers pages with errors for a while.
+// Detects a new web pod that passes its health check but returns errors for a while.
 #include <algorithm>
 
 #include "chaos/findings/checks.h"
@@ -12,7 +12,8 @@ namespace {
 constexpr std::chrono::seconds kFirstSecondsOfErrors{8};
 constexpr int64_t kFewestErrorSeconds = 3;
 
-// Without those that the pod which has gone explains: a proxy's 502 and 504, and lost sessions.
+// Counts error responses, except 429 and those that the removed pod explains: a proxy's 502 and
+// 504, and lost sessions.
 int64_t errorResponsesIn(const probes::Window& window) {
     using enum probe::Outcome;
     int64_t out = countOf(window, Status5xx) + countOf(window, Status4xx) +
@@ -29,7 +30,8 @@ int64_t secondsWithErrors(const probe::Series& series, base::WallTime from, base
                                  [](const auto& one) { return errorResponsesIn(one) > 0; });
 }
 
-// An overloaded site refuses requests too, and then others wait for too long.
+// Whether requests timed out unusually often. An overloaded site also returns errors, but unlike a
+// pod that is ready too early, it causes timeouts as well.
 bool wasOverloaded(const Observation& seen, base::WallTime from, base::WallTime to) {
     const auto window = probes::over(seen.series, from, to);
     const auto usual = run::usualIn(seen.series, seen.status);
@@ -41,7 +43,7 @@ bool wasOverloaded(const Observation& seen, base::WallTime from, base::WallTime 
 }  // namespace
 
 std::string readyTooEarly(const Observation& seen) {
-    // Errors that never end have another cause than a start.
+    // Errors that never end are not caused by a pod's startup.
     const auto& recovery = seen.status.recovery;
     if (!recovery || !recovery->since || !recovery->harm.empty()) {
         return "";
@@ -54,7 +56,8 @@ std::string readyTooEarly(const Observation& seen) {
             const auto from = pod.aloneFrom + std::chrono::seconds(1);
             const auto window = probes::over(*series, from, from + kFirstSecondsOfErrors);
             const auto usual = run::usualIn(*series, seen.status);
-            // The other pods were overloaded without it.
+            // Errors that began before the pod was ready mean that the remaining pods were
+            // overloaded.
             const bool beganEarlier =
                 secondsWithErrors(*series, pod.missingFrom + run::kClocksApart,
                                   pod.readyAt - run::kClocksApart) > 1;

@@ -1,4 +1,4 @@
-// A new web pod that answers slowly for its first seconds, while the older ones stay quick.
+// Detects a new web pod that responds slowly in its first seconds, while the older pods stay fast.
 #include <algorithm>
 #include <array>
 
@@ -12,11 +12,12 @@ namespace {
 constexpr std::chrono::seconds kFirstSecondsOfPod{15};
 constexpr std::chrono::seconds kOnsetWithin{7};
 constexpr int64_t kFewestSlowSeconds = 6;
-// On a busy node, the latency of a healthy site varies by less.
+// A slow request takes at least this multiple of the usual median. The latency of a healthy site on
+// a busy node varies by less.
 constexpr int kLeastTimesTheMedian = 4;
 
-// Requests by their latency: from 0.5, 1, 2, 4 and 8 s, and timeouts. An export that always takes
-// 8 s then hides no page that takes 1 s.
+// Counts slow requests in latency bands that start at 0.5, 1, 2, 4 and 8 s, plus one for timeouts.
+// With separate bands, an export that always takes 8 s cannot hide a page that now takes 1 s.
 using SlowBands = std::array<int64_t, 6>;
 
 SlowBands slowBandsOf(const probes::Window& window, const probes::Window& usual,
@@ -43,7 +44,7 @@ int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
     const auto before = slowBandsOf(usual, usual, withTimeouts);
     int64_t out = 0;
     for (size_t band = 0; band < now.size(); ++band) {
-        // A page near the edge of its band crosses it with little noise.
+        // Include the band below, because a little noise moves a page across the edge of its band.
         const auto near = before.at(band) + (band > 0 ? before.at(band - 1) : 0);
         const auto allowed =
             near == 0 ? 0 : 1 + 2 * near * window.sent / std::max<int64_t>(1, usual.sent);
@@ -52,7 +53,8 @@ int64_t unusuallySlow(const probes::Window& window, const probes::Window& usual,
     return out;
 }
 
-// On a node that is short of CPU, or behind a slow server, every pod is slower.
+// Whether the fastest requests kept their usual latency. This rules out a node that is short of CPU
+// and a slow server, which make every pod slower.
 bool someStayedQuick(const probes::Window& window, const probes::Window& usual) {
     constexpr double kQuartile = 0.25;
     constexpr std::chrono::milliseconds kNoise{20};
@@ -60,7 +62,8 @@ bool someStayedQuick(const probes::Window& window, const probes::Window& usual) 
            window.latency.quantile(kQuartile) <= 2 * usual.latency.quantile(kQuartile) + kNoise;
 }
 
-// Requests that piled up without the pod are still slow when it comes.
+// Whether requests were already slow just before `to`. Requests that piled up while the pod was
+// missing are still slow when it becomes ready.
 bool hadBacklog(const probe::Series& series, const probes::Window& usual, base::WallTime from,
                 base::WallTime to) {
     return std::ranges::count_if(
@@ -74,7 +77,8 @@ std::string slowWhenNew(const Observation& seen) {
     for (const auto& pod : newWebPods(seen)) {
         for (const auto* series : seriesOfWebPods(seen)) {
             const auto usual = run::usualIn(*series, seen.status);
-            // A view keeps the address of a pod that has gone, where its requests time out.
+            // Ignore timeouts in views, because a view keeps sending to the addresses of deleted
+            // pods.
             const bool withTimeouts = series == &seen.series;
             const auto slowSeconds = [&](base::WallTime from, base::WallTime to) {
                 return std::ranges::count_if(

@@ -1,4 +1,4 @@
-// Many visitors who rebuild the same entry after the cache was emptied (probe/pile_up.h).
+// Detects a cache stampede: many requests rebuild the same entry after a flush (probe/pile_up.h).
 
 #include "chaos/findings/checks.h"
 #include "chaos/model/effect_kinds.h"
@@ -8,7 +8,7 @@
 namespace chaos::findings {
 namespace {
 
-// The run sees the flush only when its pod has ended.
+// The uncertainty of the flush time. The run sees the flush only after its pod has ended.
 constexpr std::chrono::seconds kFlushSeenWithin{5};
 constexpr int64_t kFewestPiledUp = 3;
 
@@ -29,7 +29,7 @@ std::string cacheStampede(const Observation& seen) {
     const auto all = probes::over(seen.series, from, *status.observedUntil);
     const auto usual = run::usualIn(seen.series, status);
     const auto piledUp = tallyOf(all, probe::kPiledUp);
-    // If no rebuild ends for a long time, the requests time out before any is overtaken.
+    // Timeouts count too. If all rebuilds are very slow, requests time out before any is overtaken.
     const bool beganWithFlush = tallyOf(first, probe::kPiledUp) > 0 ||
                                 countOf(first, probe::Outcome::Timeout) >= kFewestPiledUp;
     if (!beganWithFlush || piledUp < kFewestPiledUp ||
