@@ -40,8 +40,9 @@ bool startQuery(PGconn* session, const std::string& sql) {
     return queryEnds(session, milliseconds(1000)) && PQsendQuery(session, sql.c_str()) == 1;
 }
 
-// This container mounts no volume, but may look into the root of a process of its own user. The
-// kernel would resolve an absolute link there, such as Debian's /var/run, in the wrong container.
+// Returns the path at which this container can reach `path` in the container of `pid`. This
+// container mounts no volume, but can access /proc/PID/root. Symlinks are resolved here, because
+// the kernel would resolve an absolute one, such as Debian's /var/run, in the wrong container.
 std::string pathInContainerOf(pid_t pid, const std::filesystem::path& path) {
     const auto root = "/proc/" + std::to_string(pid) + "/root";
     std::filesystem::path resolved = "/";
@@ -58,7 +59,7 @@ std::string pathInContainerOf(pid_t pid, const std::filesystem::path& path) {
 
 base::Status CommitStall::connect(pid_t postmaster) {
     std::istringstream file(procFile(postmaster, "cwd/postmaster.pid"));
-    std::array<std::string, 5> lines;  // the last two: port and socket directory
+    std::array<std::string, 5> lines;  // lines 4 and 5 are the port and the socket directory
     for (auto& line : lines) {
         std::getline(file, line);
     }
@@ -102,13 +103,14 @@ bool CommitStall::tryToStall(Stopper& stopper) {
 
 base::Status CommitStall::stall(Stopper& stopper) {
     if (verified_ && readProcess(PQbackendPID(holder_.get())).stopped()) {
-        // A server that is shutting down ends the witness. A hung disk would not recover by that.
+        // The stall still holds, unless the witness's commit has completed. A server shutdown also
+        // ends the witness's query, but that would not make a hung disk recover.
         if (!queryEnds(witness_.get(), milliseconds(0)) ||
             PQstatus(witness_.get()) != CONNECTION_OK) {
             return {};
         }
     }
-    // Another backend may flush the holder's commit along with its own.
+    // The attempt can fail, because another backend may flush the holder's commit with its own.
     if (tryToStall(stopper)) {
         return {};
     }

@@ -17,8 +17,8 @@ class CommitStall {
   public:
     // Logs in over the server's Unix socket, by peer authentication.
     base::Status connect(pid_t postmaster);
-    // Does nothing if commits are stalled already. The first success is verified: another commit
-    // is seen to wait for the lock.
+    // Stalls commits, unless they are stalled already. The first stall is verified by observing
+    // that a second commit waits for the lock.
     base::Status stall(Stopper& stopper);
 
   private:

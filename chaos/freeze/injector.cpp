@@ -20,8 +20,8 @@ namespace {
 using namespace std::chrono_literals;
 using Monotonic = std::chrono::steady_clock;
 
-// A container that joined another one has its parent outside the PID namespace, and is not PID 1.
-// Anywhere else, the injector would stop processes that are not its target.
+// Whether this process has joined another container's PID namespace: its parent is outside the
+// namespace, and it is not PID 1. Anywhere else, the injector would stop the wrong processes.
 bool joinedAContainer() {
     std::error_code error;
     return getppid() == 0 && getpid() != 1 &&
@@ -39,7 +39,7 @@ bool isWanted(const Process& process, const InjectorOptions& options) {
         return program == "postgres";
     }
     if (options.server == "pgbouncer") {
-        return mentions("pgbouncer.ini ");  // its program is the bundle's ld.so
+        return mentions("pgbouncer.ini ");  // PgBouncer's program name is the bundled ld.so
     }
     if (options.server == "redis") {
         return program == "redis-server" || program == "valkey-server";
@@ -62,14 +62,15 @@ std::vector<Process> findTargets(const InjectorOptions& options) {
         if (process.pid == 1) {
             return shared || kInits.contains(process.program());
         }
-        // Without a parent here, it is an exec probe or a debugging session.
+        // A process without a parent in this container is an exec probe or a debugging session.
         return shared ? !procFile(process.pid, "cgroup").contains(options.container)
                       : process.parent == 0;
     });
     return out;
 }
 
-// Parents first, so that none starts a child unseen. A server that is started anew is left alone.
+// Stops `roots` and their descendants. Parents stop first, so that none can start an unnoticed
+// child. A server that has been restarted is left running.
 base::Status stopWithChildren(std::set<pid_t>& roots, Stopper& stopper) {
     std::erase_if(roots, [](pid_t pid) { return readProcess(pid).gone(); });
     std::set<pid_t> done;
@@ -92,7 +93,7 @@ base::Status stopWithChildren(std::set<pid_t>& roots, Stopper& stopper) {
     return {};
 }
 
-// False: SIGTERM or SIGINT has arrived.
+// Sleeps until `time`. Returns false if SIGTERM or SIGINT arrives first.
 bool sleepsUntil(Monotonic::time_point time) {
     const sigset_t signals = probe::blockStopSignals();
     const auto left = std::max<std::chrono::nanoseconds>(time - Monotonic::now(), 0ns);

@@ -20,7 +20,8 @@
 namespace chaos::freeze {
 namespace {
 
-// A process stops only when it gets CPU time, and not during disk I/O.
+// How long a process may take to stop. It stops only when it gets CPU time, and not during disk
+// I/O.
 constexpr std::chrono::seconds kStopTimeout{5};
 
 std::set<pid_t> pidsIn(const char* directory) {
@@ -56,7 +57,7 @@ bool Process::isInjector() const {
     return program() == kProgram;
 }
 
-// Not an ifstream, which throws if the process exits while it is read.
+// This avoids ifstream, which throws if the process exits during the read.
 std::string procFile(pid_t pid, const std::string& name) {
     const int file = ::open(("/proc/" + std::to_string(pid) + "/" + name).c_str(), O_RDONLY);
     if (file < 0) {
@@ -123,9 +124,9 @@ base::Status Stopper::stop(pid_t pid) {
     return {};
 }
 
-// The kernel drops a SIGSTOP that PID 1 gets from its own namespace.
+// Stops PID 1 with ptrace, because the kernel drops a SIGSTOP sent to PID 1 from its own namespace.
 base::Status Stopper::traceInit() {
-    for (bool more = true; more;) {  // a running thread may have started another
+    for (bool more = true; more;) {  // repeat, as a running thread may start another
         more = false;
         for (const pid_t thread : pidsIn("/proc/1/task")) {
             if (traced_.contains(thread)) {

@@ -1,5 +1,5 @@
-// The processes of the container that an injector has joined, and how they are stopped.
-// Thread safety: one thread, because only the thread that traces a process can release it.
+// Finds and stops the processes of the container that an injector has joined. Use it from one
+// thread, because only the thread that traces a process can release it.
 #pragma once
 
 #include <sys/types.h>
@@ -19,20 +19,20 @@ struct Process {
     pid_t parent = 0;
     uid_t uid = 0;
     gid_t gid = 0;
-    char state = 'X';     // as in /proc
-    std::string command;  // its arguments, each followed by a space
+    char state = 'X';     // the state letter from /proc/PID/status
+    std::string command;  // the command line, with a space after each argument
 
-    std::string program() const;  // without its directory
+    std::string program() const;  // the executable's name, without its directory
     bool isInjector() const;
     bool stopped() const { return state == 'T' || state == 't'; }
     bool gone() const { return state == 'X' || state == 'Z'; }
 };
 
-std::string procFile(pid_t pid, const std::string& name);  // empty: it cannot be read
+std::string procFile(pid_t pid, const std::string& name);  // returns "" on an error
 Process readProcess(pid_t pid);
-// All but this one, ordered by PID.
+// Returns all processes except the current one, ordered by PID.
 std::vector<Process> otherProcesses();
-// Polls `done`; false: it did not hold in time.
+// Polls `done` until it returns true. Returns false if `limit` passes first.
 bool holdsWithin(std::chrono::milliseconds limit, const std::function<bool()>& done);
 
 // Keeps processes stopped until resume() or its destruction.
@@ -51,7 +51,7 @@ class Stopper {
     base::Status traceInit();
 
     std::set<pid_t> signalled_;
-    std::set<pid_t> traced_;  // threads
+    std::set<pid_t> traced_;  // the IDs of the traced threads
 };
 
 }  // namespace chaos::freeze
