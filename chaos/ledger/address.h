@@ -1,10 +1,8 @@
-// Where a name leads to, asked again every second beside whoever uses it: a name server that is
-// away costs nobody a connection, as the last good answer stays in use.
+// Resolves a host name every second in the background. The last good result stays in use, so a DNS
+// outage costs no connection.
 //
-//   Address address("shop-pg-rw.shop.svc");
-//   address.all();   // "10.96.0.7"; several are separated by commas; empty: none was ever found
-//
-// Thread safety: any thread. Blocking: the first call of all(), for a second at most.
+// all() returns the IP addresses separated by commas, or "" if the name has never resolved. It is
+// thread-safe, and only its first call blocks, for at most a second.
 #pragma once
 
 #include <memory>

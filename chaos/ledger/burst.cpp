@@ -5,13 +5,13 @@
 namespace chaos::ledger {
 namespace {
 
-// Enough to hide the round trip of a confirm, and few enough to stop soon after an abort.
+// The messages per batch: enough to hide a confirm's round trip, few enough to abort quickly.
 constexpr int64_t kBurstBatch = 250;
 constexpr std::chrono::milliseconds kDepthPoll{250};
 constexpr int kPollsPerLine = 4;
-// A new pod may have to wait for DNS, or for a NetworkPolicy to admit it.
+// How long to wait for the broker. A new pod may have to wait for DNS or for a NetworkPolicy.
 constexpr std::chrono::seconds kBrokerPatience{10};
-// Workers still hold the last messages when the queue is empty, and may reject them.
+// The wait before counting dead letters. Workers may still reject the last messages that they hold.
 constexpr std::chrono::seconds kLastRejections{2};
 
 class Burst {
@@ -77,7 +77,8 @@ class Burst {
 
     void watch() {
         for (int polls = 0;; ++polls) {
-            // Decided before the reading, so that the last one covers the whole duration.
+            // Check the time before reading the depth, so that the last reading covers the whole
+            // duration.
             const bool last = timeIsUp();
             readDepth();
             if (polls % kPollsPerLine == 0) {

@@ -1,11 +1,6 @@
-// A queue burst: publishes a number of messages once, then watches the queue until the
-// application's workers have taken them.
-//
-//   auto queue = ledger::rabbitQueue(uri, {.queue = "orders", .body = "..."});
-//   ledger::runBurst({.messages = 500, .duration = 2min}, **queue, writeLine, pace);
-//
-// It never publishes again after an error, so the queue gets at most `messages` messages.
-// Thread safety: none. Blocking: for `duration` and a few seconds at most.
+// A queue burst publishes a number of messages once, and then watches the queue until the
+// application's workers have taken them. It never publishes again after an error, so the queue gets
+// at most `messages` messages. runBurst() blocks for at most `duration` plus a few seconds.
 #pragma once
 
 #include <chrono>
@@ -27,7 +22,7 @@ struct QueueDepth {
 class BurstQueue {
   public:
     virtual ~BurstQueue() = default;
-    // Succeeds once the broker has confirmed all of them.
+    // Publishes that many messages, and succeeds once the broker has confirmed all of them.
     virtual base::Status publish(int64_t messages) = 0;
     virtual base::Result<QueueDepth> depth() = 0;
     virtual base::Result<int64_t> deadLetters() = 0;
@@ -40,10 +35,10 @@ struct BurstOptions {
 
 struct BurstPace {
     std::function<base::SteadyTime()> now;
-    std::function<bool(std::chrono::milliseconds)> wait;  // false: the process is to stop
+    std::function<bool(std::chrono::milliseconds)> wait;  // returns false if the process must stop
 };
 
-// Writes its progress about once a second, and at the end (probe::writeBurst).
+// Runs a burst, and writes its progress about once a second and at the end (probe::writeBurst).
 probe::BurstProgress runBurst(const BurstOptions& options, BurstQueue& queue,
                               const std::function<void(const std::string&)>& write,
                               const BurstPace& pace);

@@ -12,7 +12,7 @@
 namespace chaos::ledger {
 namespace {
 
-// -1: no address of the host accepts the connection.
+// Returns a connected socket, or -1 if no address of the host accepts the connection.
 int dialRedis(const std::string& host, const std::string& port) {
     addrinfo hints{};
     hints.ai_socktype = SOCK_STREAM;
@@ -35,7 +35,7 @@ int dialRedis(const std::string& host, const std::string& port) {
     return out;
 }
 
-// For commands that return a status, a number or one string.
+// Sends a Redis command and returns its reply, which must be a status, a number or one string.
 base::Result<std::string> askRedis(int connection, const std::vector<std::string>& words) {
     std::string request = "*" + std::to_string(words.size()) + "\r\n";
     for (const auto& word : words) {
@@ -50,7 +50,7 @@ base::Result<std::string> askRedis(int connection, const std::vector<std::string
         if (head == std::string::npos) {
             continue;
         }
-        if (reply[0] == '-') {  // only its code: the rest may repeat the arguments
+        if (reply[0] == '-') {  // report only the error code, as the text may repeat arguments
             return base::fail("Redis refused " + words[0] + ": " +
                               reply.substr(1, reply.find_first_of(" \r") - 1));
         }

@@ -8,11 +8,11 @@
 
 namespace chaos::ledger {
 
-// How the last line of the pod's log begins after a success.
+// The prefix of the pod's last log line after a successful flush.
 inline constexpr const char* kFlushed = "keys deleted: ";
 
-// Returns the number of keys that it had. Fails for an empty one, and for a server that does not
-// evict all keys by itself, because such a server holds sessions or jobs.
+// Flushes the cache and returns the number of deleted keys. Fails if the cache is empty, or if its
+// eviction policy protects some keys, because such a server holds sessions or jobs.
 base::Result<int64_t> flushCache(const std::string& host, const std::string& port,
                                  const std::string& password);
 

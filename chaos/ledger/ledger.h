@@ -1,20 +1,15 @@
-// Writes unique records at a steady rate, keeps the acknowledgements to itself, and reads everything
-// back: what was acknowledged and is not there is lost.
+// The ledger detects lost writes. It writes unique records at a steady rate, remembers which were
+// acknowledged, and reads everything back. An acknowledged record that is missing is lost.
 //
-//   ledger::Ledger ledger({.writesPerSecond = 50, .duration = std::chrono::minutes(5)}, store,
-//                         "writes", [](const std::string& line) { puts(line.c_str()); }, clock);
-//   auto done = ledger.run();   // until the duration is over or stop() is called
+// It behaves like an application with a small connection pool. A write waits for a free connection,
+// and fails unless it is acknowledged within the timeout, counted from when it was due. A
+// connection stays open until the server closes it or does not answer a write. During an outage the
+// connections retry in turn, so the ledger sees the end of the outage within a quarter of a second.
 //
-// It writes as an application with a small pool of connections does. A write that is due waits for
-// a free connection; without an acknowledgement in time, from when it was due, it has failed.
-// Connections stay open until the server closes one or leaves a write without an answer. While none
-// can be had, they are tried in turn, so that the end of an outage is seen within a quarter of a
-// second.
-//
-// The lines are those of a probe (probe/samples.h), told of by the name of the view. Everything is
-// read back every two seconds, less often where that takes long, over a connection of its own: who
-// wants the account of a moment waits for the first one that began after it.
-// Thread safety: stop() from any thread; `write` is called by one thread at a time.
+// The output has the probe's format (probe/samples.h), under the name `view`. A separate connection
+// reads everything back every two seconds, or less often if that is slow. To account for a given
+// moment, use the first read-back that began after it. Any thread can call stop(), and `write` is
+// called by one thread at a time.
 #pragma once
 
 #include <chrono>
@@ -34,19 +29,20 @@ struct LedgerOptions {
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
     std::chrono::milliseconds readEvery{2000};
-    std::chrono::milliseconds startWithin{30000};  // the place for the records is made by then
+    std::chrono::milliseconds startWithin{30000};  // the time allowed for Store::prepare()
 };
 
 class Ledger {
   public:
-    // `store` and `clock` outlive it.
+    // `store` and `clock` must outlive the ledger.
     Ledger(LedgerOptions options, Store& store, std::string view,
            std::function<void(const std::string&)> write, const base::Clock& clock);
     ~Ledger();
     Ledger(const Ledger&) = delete;
     Ledger& operator=(const Ledger&) = delete;
 
-    // Blocks. Error: why it could not begin. The records are removed when it returns.
+    // Writes until the duration is over or stop() is called, and then removes the records. Returns
+    // an error if the ledger could not start.
     base::Status run();
     void stop();
 

@@ -1,13 +1,8 @@
-// A ledger's records in PostgreSQL: one table of its own, one row for each.
+// Stores a ledger's records in a dedicated PostgreSQL table, one row for each. Thread-safe.
 //
-//   auto store = ledger::Postgres::at(std::getenv("DATABASE_URL"), until);   // a libpq URI
-//   if (!store) { ... }   // says what is wrong with it, never what it says: there is a password in it
-//
-// The table's name tells until when it is needed: whoever comes later removes it, should its own
-// ledger have been killed. An answer that does not come leaves a session behind that may wait for
-// its standby for as long as that is away; each line ends its former session when it connects
-// anew, so that a ledger never has more than two sessions for each of them.
-// Thread safety: any thread.
+// The table's name contains its expiry time, so a later ledger can drop it if this one is killed.
+// An unanswered write leaves a session that may wait for as long as its standby is down. Each
+// connection therefore ends its previous session when it reconnects, and never has more than two.
 #pragma once
 
 #include <memory>
@@ -19,8 +14,8 @@ namespace chaos::ledger {
 
 class Postgres final : public Store {
   public:
-    // `until`: nobody needs the records after that.
-    // `database`: in place of the URI's, unless it is empty.
+    // Creates a store for a libpq URI. The records expire at `until`. A non-empty `database`
+    // overrides the URI's. An error never quotes the URI, which contains a password.
     static base::Result<std::unique_ptr<Postgres>> at(const std::string& uri, base::WallTime until,
                                                       const std::string& database = "");
     ~Postgres() override;

@@ -1,14 +1,11 @@
-// A ledger's records as messages through RabbitMQ: a quorum queue of its own, published to with
-// confirms and consumed with acknowledgements.
+// Sends a ledger's records through a dedicated RabbitMQ quorum queue, with publisher confirms and
+// consumer acknowledgements. Thread-safe.
 //
-//   auto store = ledger::Rabbit::at(std::getenv("QUEUE_URL"));   // amqp://USER:PASSWORD@HOST
+// A confirmed message that never arrives is lost. A queue keeps its order, so a final marker
+// message shows when all others have arrived. Only messages held by a consumer that lost its
+// connection come later, so no result is reported until the server must have noticed that loss.
 //
-// A message that was confirmed and never arrives is lost. Whether all have arrived is known by a
-// last one, sent after them: a queue keeps its order. Only messages that a consumer held when its
-// connection was lost come later; until the server must have noticed that, nothing is said.
-//
-// The queue goes by itself ten minutes after its ledger, should that have been killed.
-// Thread safety: any thread.
+// If the ledger is killed, the queue expires after ten minutes.
 #pragma once
 
 #include <memory>
@@ -21,7 +18,8 @@ namespace chaos::ledger {
 
 class Rabbit final : public Store {
   public:
-    // `leader`: the address of the broker that is to lead the queue; empty: any.
+    // Creates a store for amqp://USER:PASSWORD@HOST. `leader` is the address of the broker that
+    // should lead the queue, or empty for any broker.
     static base::Result<std::unique_ptr<Rabbit>> at(const std::string& uri,
                                                     const std::string& leader = "");
     ~Rabbit() override;
@@ -41,12 +39,13 @@ class Rabbit final : public Store {
 };
 
 struct BurstTarget {
-    std::string queue = {};  // its name in RabbitMQ
+    std::string queue = {};  // the queue's name in RabbitMQ
     std::string body = {};
-    std::string contentType = {};  // empty: none
+    std::string contentType = {};  // empty to send no content type
 };
 
-// One of the application's own queues. It is never created, consumed or deleted here.
+// Returns a handle for publishing to one of the application's queues. The handle never creates,
+// consumes or deletes the queue.
 base::Result<std::unique_ptr<BurstQueue>> rabbitQueue(const std::string& uri, BurstTarget target);
 
 }  // namespace chaos::ledger

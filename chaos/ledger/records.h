@@ -1,11 +1,5 @@
-// A set of records, each with a number of its own: a bit for each, so that a day's worth of them
-// fits into a few MiB.
-//
-//   Records acknowledged;
-//   acknowledged.add(7);                       // false: it was there already
-//   acknowledged.missingIn(present);           // how many of them `present` does not have
-//
-// Thread safety: none; whoever shares one locks it.
+// A set of record numbers. It uses one bit for each, so a day's records fit into a few MiB. add()
+// returns false for a duplicate, and missingIn() counts the records that another set lacks.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +7,7 @@
 
 namespace chaos::ledger {
 
-// Numbers beyond are of nobody: they are not taken.
+// The limit of record numbers. No ledger writes higher ones, and add() rejects them.
 inline constexpr int64_t kMostRecords = int64_t{1} << 32U;
 
 class Records {

@@ -1,11 +1,6 @@
-// Each shard has a ledger of its own, so that one which is down holds up no other. Their lines are
-// not printed: they are summed up in each read-back of the ledger that measures the outage.
-//
-//   ShardAccounts accounts({"shard_0", "shard_1"});
-//   accounts.take("shard_0", line);       // of that shard's ledger
-//   print(accounts.added(line, "writes"));
-//
-// Thread safety: any thread.
+// Collects the results of the shards' ledgers. Each shard has its own ledger, so a shard that is
+// down delays no other. Their log lines go to take() instead of being printed, and the totals are
+// added to each read-back of the main ledger. Thread-safe.
 #pragma once
 
 #include <mutex>
@@ -22,7 +17,8 @@ class ShardAccounts {
     explicit ShardAccounts(const std::vector<std::string>& names);
 
     void take(const std::string& name, const std::string& line);
-    // A read-back with the shards' accounts, as of the oldest of them. Other lines stay as they are.
+    // Returns a read-back line with the shards' totals added, dated at the oldest read-back that it
+    // includes. Other lines are returned unchanged.
     std::string added(const std::string& line, const std::string& view);
 
   private:

@@ -1,12 +1,6 @@
-// Where a ledger keeps its records: what a database and whatever else acknowledges writes have in
-// common. Every call has a deadline, and none outlasts it by more than a moment.
-//
-//   auto line = store.line(0);
-//   if (line->open(deadline) == Outcome::Ok) { line->write(7, deadline); }
-//   Found present;
-//   auto read = store.readBack(present, deadline);
-//
-// Thread safety: of a store, any thread; a line belongs to one thread.
+// The interface to a server that holds a ledger's records, such as a database or a queue. Every
+// call returns at its deadline or just after. A Store is thread-safe, but a Line belongs to one
+// thread.
 #pragma once
 
 #include <memory>
@@ -21,18 +15,18 @@ namespace chaos::ledger {
 
 using probe::Outcome;
 
-// One connection that lives as long as the server lets it.
+// One connection for writes, which stays open for as long as the server allows.
 class Line {
   public:
     virtual ~Line() = default;
     virtual Outcome open(base::SteadyTime deadline) = 0;
     virtual bool isOpen() const = 0;
-    // Ok: the server has acknowledged it. Anything else: it may be there or not. Whoever gets no
-    // answer in time hangs up: the line is not open any more.
+    // Writes a record, and returns Ok if the server acknowledged it. After any other outcome, the
+    // record may or may not be stored. A timeout closes the connection.
     virtual Outcome write(int64_t record, base::SteadyTime deadline) = 0;
 };
 
-// What is there, or has arrived.
+// The records that a read-back found in the database, or received from the queue.
 struct Found {
     Records records;
     int64_t doubled = 0;  // deliveries of a record after its first
@@ -41,14 +35,15 @@ struct Found {
 class Store {
   public:
     virtual ~Store() = default;
-    // For people: "postgresql://shop-pg-rw.shop.svc:5432/shop", without a log-in.
+    // Returns the URL for display, without credentials:
+    // "postgresql://shop-pg-rw.shop.svc:5432/shop".
     virtual std::string target() const = 0;
-    // Makes the place for the records, and removes what ledgers before left behind.
+    // Creates the table or queue for the records, and removes what earlier ledgers left behind.
     virtual base::Status prepare(base::SteadyTime deadline) = 0;
-    // `number`: from 0 on; one line of each number at a time.
+    // Returns the connection `number`, counted from 0. Only one of each number may exist at a time.
     virtual std::unique_ptr<Line> line(int number) = 0;
     virtual base::Status readBack(Found& present, base::SteadyTime deadline) = 0;
-    // Removes the records and their place.
+    // Removes the records, together with their table or queue.
     virtual base::Status remove(base::SteadyTime deadline) = 0;
 };
 
