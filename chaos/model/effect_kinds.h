@@ -11,7 +11,7 @@ inline constexpr const char* kBurstPod = "BurstPod";
 inline constexpr const char* kIsolation = "Isolation";
 inline constexpr const char* kFreeze = "Freeze";
 inline constexpr const char* kFlushPod = "FlushPod";
-inline constexpr const char* kRelayPod = "RelayPod";  // keeps the relay of a twin disturbing
-inline constexpr const char* kExternal = "External";  // changes nothing: it only marks the time
+inline constexpr const char* kRelayPod = "RelayPod";  // keeps the twin's relay disturbing traffic
+inline constexpr const char* kExternal = "External";  // changes nothing, and only records the time
 
 }  // namespace chaos::effects

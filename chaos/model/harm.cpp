@@ -12,21 +12,21 @@ namespace {
 
 using std::to_string;
 
-// Only every fifth request opens a connection, and may so be the only kind that reaches a given pod.
-// With these many, a broken pod gets none in one of 20,000 cases.
+// The requests per web pod that prove the application healthy. Only every fifth request opens a new
+// connection, and so can reach any pod. With 50, a broken pod is missed once in 20,000 cases.
 constexpr int64_t kRequestsPerPod = 50;
 constexpr int64_t kJourneysPerPod = 10;
 constexpr int64_t kFewestCleanSeconds = 5;
 constexpr int64_t kRecentSeconds = 10;
 constexpr int64_t kLongestStretchSeconds = 60;
 
-// One thing that a series counts.
+// One kind of operation whose failures are counted in a series, such as requests or a journey.
 struct Signal {
     HarmKind kind;
-    std::string what;  // "requests"
-    int64_t needed;    // so many have to be as before
+    std::string what;  // the name for messages, such as "requests"
+    int64_t needed;    // how many operations must show the usual failure rate
     std::function<probe::Tally(const probe::Second&)> in;
-    int64_t allowedPercent = 0;  // in the steady state
+    int64_t allowedPercent = 0;  // the error percentage that the steady state allows
 };
 
 void addUp(probe::Tally& into, const probe::Tally& more) {
@@ -51,7 +51,8 @@ void judgeSignal(const Signal& signal, const probe::Series& series, base::WallTi
     const auto intent = status.intentAt.value_or(from);
     auto usual =
         totalOf(signal, series, status.steadySince.value_or(intent), intent - kClocksApart);
-    // A short steady state can be clean by chance. That is unlikely only if three errors were due.
+    // A short steady state can be free of errors by chance, so assume as many as are allowed, up to
+    // three. With three or more expected errors, seeing none would be unlikely.
     if (usual.failed == 0) {
         usual.failed = std::min<int64_t>(3, usual.count * signal.allowedPercent / 100);
     }
@@ -86,7 +87,8 @@ probe::Tally everyRequestIn(const probe::Second& second) {
     return {second.sent, second.failed()};
 }
 
-// A view keeps the addresses of pods that have gone, so only responses say something about a pod.
+// Counts only 5xx responses as failures. A view keeps sending to the addresses of deleted pods, so
+// a connection error says nothing about the current pods.
 probe::Tally serverErrorsIn(const probe::Second& second) {
     return {second.sent, second.outcomes.at(static_cast<size_t>(probe::Outcome::Status5xx))};
 }
@@ -104,7 +106,8 @@ void judgeRequests(const probe::Series& series, base::WallTime from,
                           return found == second.tallies.end() ? probe::Tally() : found->second;
                       },
                       allowed};
-        // A rare journey holds the run up only if the fault has made it fail.
+        // Wait for a journey only if it failed since the fault, so that a rare one does not delay
+        // the run.
         if (totalOf(signal, series, status.intentAt.value_or(from), base::WallTime::max()).failed >
             0) {
             signal.needed = kJourneysPerPod * pods;
@@ -157,7 +160,7 @@ bool exceedsUsual(const probe::Tally& now, const probe::Tally& usual) {
     }
     const double scale = static_cast<double>(now.count) / static_cast<double>(usual.count);
     const double expected = scale * static_cast<double>(usual.failed);
-    // Two standard deviations of the difference: the usual rate is itself only an estimate.
+    // Allow two standard deviations of the difference, because the usual rate is only an estimate.
     return static_cast<double>(now.failed) > expected + 2 * std::sqrt(expected * (1 + scale));
 }
 

@@ -1,13 +1,9 @@
-// Whether the application works as it did before the fault: its requests, each journey, the ledger's
-// records, its pods and its workers.
+// Judges whether the application works as it did before the fault: its requests, each journey, the
+// ledger's writes, its pods and its workers.
 //
-//   const auto health = run::healthSince(recovered, spec, seen, status);
-//   if (health.proven) { ... } else if (!health.harm.empty()) { ... }
-//
-// A few good seconds prove little: one broken pod of many gets few requests. So the last requests
-// that are judged grow in number with the web pods. A site's usual errors, as the steady state had
-// them, are no harm.
-// Thread safety: pure.
+// A few good seconds prove little, because one broken pod among many gets few requests. The number
+// of requests judged therefore grows with the number of web pods. Errors at the steady state's rate
+// are not harm.
 #pragma once
 
 #include <vector>
@@ -18,20 +14,20 @@
 namespace chaos::run {
 
 struct Health {
-    bool proven = false;       // enough was seen, and all of it was as before
-    std::vector<Harm> harm;    // in the last seconds. Errors that have ended are not in here
-    std::vector<Harm> doubts;  // in all the seconds that have to be as before
+    bool proven = false;       // enough was observed, and all of it was as before the fault
+    std::vector<Harm> harm;    // the problems in the last seconds, without those that ended
+    std::vector<Harm> doubts;  // the problems in the whole period that has to be healthy
 };
 
-// Judges nothing from before `from`. Precondition: status.intentAt.
-// `withBacklogs`: the fault may have affected the workers.
+// Judges the application's health from `from` on. Requires status.intentAt. `withBacklogs` says
+// that the fault may have affected the workers, so that their backlogs count.
 Health healthSince(base::WallTime from, const api::ChaosExperimentSpec& spec, const Seen& seen,
                    const Status& status, bool withBacklogs);
 
 // Whether `now` has more failures than chance explains, at the rate of `usual`.
 bool exceedsUsual(const probe::Tally& now, const probe::Tally& usual);
 
-// The steady state in that series. Precondition: status.intentAt.
+// Returns the window of `series` that covers the steady state. Requires status.intentAt.
 probes::Window usualIn(const probe::Series& series, const Status& status);
 
 // Whether a view's requests go straight to web pods, where no load balancer hides a broken one.

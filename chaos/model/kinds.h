@@ -1,5 +1,4 @@
-// The kinds of objects a chaos run deals with.
-// Thread safety: constants.
+// The resource types, labels and annotations that the chaos controller uses.
 #pragma once
 
 #include "kube/resource.h"
@@ -26,22 +25,21 @@ inline const kube::ResourceType kNetworkPolicies{"networking.k8s.io", "v1", "net
 inline const kube::ResourceType kDisruptionBudgets{"policy", "v1", "poddisruptionbudgets",
                                                    "PodDisruptionBudget", true};
 
-// On every ChaosRun: the experiment or the schedule it is of.
+// The labels that name the experiment or the schedule that a ChaosRun belongs to.
 inline constexpr const char* kExperimentLabel = "scalableapp.dev/chaos-experiment";
 inline constexpr const char* kScheduleLabel = "scalableapp.dev/chaos-schedule";
-// On a ChaosRun, by people: end it (the value says why), or let it not begin yet ("true"). The
-// latter on a ChaosExperiment or a ChaosSchedule: it starts no run meanwhile.
+// Annotations that users set on a ChaosRun to abort it (the value is the reason) or to delay its
+// start ("true"). On a ChaosExperiment or a ChaosSchedule, the pause annotation prevents new runs.
 inline constexpr const char* kAbortAnnotation = "scalableapp.dev/abort";
 inline constexpr const char* kPauseAnnotation = "scalableapp.dev/pause";
-// On a ChaosRun while its fault holds something that has to be given back: it is not gone before
-// that.
+// The finalizer that keeps a ChaosRun from being deleted until its fault is reverted.
 inline constexpr const char* kHeldFinalizer = "scalableapp.dev/chaos-fault";
-// By people, what later runs are compared with. On a ChaosExperiment: the generation whose
-// statistics; on a ChaosSchedule: the time until which its runs.
+// The annotation with which a user accepts a baseline for later runs. Its value is a generation on
+// a ChaosExperiment, and on a ChaosSchedule the time up to which runs are included.
 inline constexpr const char* kAcceptAnnotation = "scalableapp.dev/accept";
-// On a Failed run that has stopped its schedule: the team has seen it, and the schedule continues.
+// The annotation with which a user acknowledges a Failed run, so that its stopped schedule resumes.
 inline constexpr const char* kAcknowledgedAnnotation = "scalableapp.dev/acknowledged";
-// The operator's own Lease.
+// The name of the operator's leader election Lease.
 inline constexpr const char* kOperatorLease = "scalableapp-operator";
 
 }  // namespace chaos

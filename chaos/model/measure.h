@@ -1,9 +1,8 @@
-// The numbers of a run, out of its status and the probe's series. Clocks: outages and latencies are
-// the probe's own; recovery times are the controller's; the two meet only at the edges of the
-// phases, where kClocksApart and the second that is cut are left out of "before" and "after" and
-// charged to "during": whatever a clock says within that, no request of the fault is called quiet.
+// Computes a run's measurements from its status and the probe's series.
 //
-// Thread safety: pure.
+// Outages and latencies use the probe's clock, and recovery times use the controller's. The clocks
+// meet only at the phase boundaries. There, kClocksApart and the partial second count as "during",
+// so a request that the fault affected is never counted as "before" or "after".
 #pragma once
 
 #include <chrono>
@@ -18,35 +17,35 @@
 
 namespace chaos::run {
 
-// What the clocks of the probe and of the controller may differ; clockProblem tells of more.
+// The allowed skew between the probe's clock and the controller's. clockProblem() reports more.
 inline constexpr std::chrono::seconds kClocksApart{2};
 
-// `step`: of the visitors that a LoadStep adds. They are visitors, and judged with the others.
-// Precondition: intentAt and observedUntil are set.
+// Measures a run. `step` is the series of the requests that a LoadStep adds, which are judged
+// together with the probe's. Requires status.intentAt and status.observedUntil.
 Measurements measure(const Status& status, const probe::Series& series,
                      const probe::Series& step = {});
 
-// The same precondition.
+// Measures each journey. Requires status.intentAt and status.observedUntil.
 std::vector<JourneyMeasure> measureJourneys(const std::vector<api::ChaosJourney>& journeys,
                                             const Status& status, const probe::Series& series,
                                             const probe::Series& step);
 
-// What a ledger met and found. The same precondition.
+// Measures a ledger's writes and losses. Requires status.intentAt and status.observedUntil.
 LedgerMeasure measureLedger(const Status& status, const probe::Series& series);
 
-// What visitors met before a fault that is intended at that moment, the application being well
-// since `wellSince`. The steady state is decided on what the verdict will see.
+// Returns the traffic between `wellSince`, when the application became healthy, and a fault that
+// starts at `intent`. The steady-state check and the verdict both use this window.
 probes::Window beforeFault(base::WallTime wellSince, const probe::Series& series,
                            base::WallTime intent);
 
-// The whole series in columns, at most kMaxColumns long; -1 requests where the probe was blind.
+// Converts a series to at most kMaxColumns entries. Unobserved entries have -1 requests.
 Columns columns(const probe::Series& series);
 
 PhaseMeasure toPhase(const probes::Window& window);
 
-// Why the probe's clock cannot be trusted to be ours; empty when it can. `now`: when the log was
-// read while the probe was running. A line takes time to arrive: of several looks, one without a
-// problem is proof enough.
+// Returns why the probe's clock seems to differ from the controller's, or "" if they agree. `now`
+// is when the running probe's log was read. Log lines can arrive late, so one good result among
+// several polls is enough.
 std::string clockProblem(const probe::Series& series, base::WallTime now);
 
 }  // namespace chaos::run

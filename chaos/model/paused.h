@@ -1,4 +1,4 @@
-// Whether a run, an experiment or a schedule has the pause annotation. Thread safety: pure.
+// Whether a run, an experiment or a schedule has the pause annotation.
 #pragma once
 
 #include "base/json.h"

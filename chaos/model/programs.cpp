@@ -5,10 +5,10 @@
 namespace chaos::run {
 namespace {
 
-// RabbitMQ updates its metrics every five seconds.
+// How long a backlog must not shrink to count as stuck. RabbitMQ updates its metrics every 5 s.
 constexpr std::chrono::seconds kNoJobLeftFor{8};
 constexpr std::chrono::seconds kJobsArrivedWithin{15};
-// Fewer may be long jobs that workers are busy with.
+// The growth that shows a stuck worker. A smaller one may only mean that the jobs are long.
 constexpr int64_t kManyJobs = 10;
 constexpr int64_t kJobsOfSlowWorkers = 5;
 constexpr std::chrono::seconds kLivenessTakesAtLeast{15};
@@ -36,7 +36,7 @@ PodChange changeOf(const topology::Pod& pod, PodChange out, const Status& status
     once(out.deletedAt, pod.deletedAt >= wholeSecondOf(intent));
     once(out.goneAt, out.deletedAt && pod.ended);
     once(out.readyAt, isNewerThan(pod, intent) && pod.serving());
-    // Some workers end themselves after a number of jobs.
+    // Some workers exit on purpose after a number of jobs, which is not a crash.
     const bool recycles = pod.container.exitCode == 0 && pod.container.restarts > 1;
     if (isBystander(pod, status) && !out.exitedAt) {
         if (pod.container.exitedAt >= wholeSecondOf(intent) && !recycles) {
@@ -114,7 +114,7 @@ void noteBacklogs(const Seen& seen, Status& status) {
                 {.worker = worker, .jobs = *jobs, .shrankAt = seen.now, .lowest = *jobs});
             continue;
         }
-        // An empty backlog is stamped when it ends: each change of the status is a write.
+        // Set `shrankAt` when an empty backlog fills, not at every poll, to avoid status writes.
         if (*jobs < known->jobs || (known->jobs == 0 && *jobs > 0)) {
             known->shrankAt = seen.now;
             known->lowest = std::min(*jobs, known->jobs);

@@ -1,9 +1,6 @@
-// What happens to the user's programs, the web pods and the workers, while a run disturbs any tier.
-//
-//   run::notePodChanges(seen, status);   // at every look after the intent
-//   run::noteBacklogs(seen, status);     // and in the steady state
-//
-// Thread safety: pure.
+// Tracks what happens to the user's programs, which are the web pods and the workers, during a
+// fault. A run calls notePodChanges() and noteBacklogs() at every poll once its fault starts, and
+// noteBacklogs() in the steady state too.
 #pragma once
 
 #include <vector>
@@ -12,23 +9,25 @@
 
 namespace chaos::run {
 
-// The twin alone, if the run has one: its fault reaches no other pod.
+// Returns the web and worker pods, or only the twin if the run has one, as its fault hits no other.
 std::vector<topology::Pod> programsOf(const Seen& seen, const Status& status);
 
-// The API server's timestamps have whole seconds.
+// Whether the pod was created at or after `moment`, to the whole second of API timestamps.
 bool isNewerThan(const topology::Pod& pod, base::WallTime moment);
 
-// Those that were ready before the fault, that it did not hit, and that are not ready now.
+// Returns the web and worker pods that were ready before the fault, are not targets, and are
+// unready.
 std::vector<topology::Pod> unreadyBystanders(const Seen& seen, const Status& status);
 
 void notePodChanges(const Seen& seen, Status& status);
 
-// Whether the container ended by itself. A liveness probe ends it only long after it became unready.
+// Whether the container exited by itself. An exit long after the pod became unready is attributed
+// to the liveness probe.
 bool hasCrashed(const PodChange& pod);
 
 void noteBacklogs(const Seen& seen, Status& status);
 
-// No job has left for a while, although many have arrived or some still do.
+// Whether a backlog has not shrunk for a while, although many jobs have arrived or some still do.
 bool isPilingUp(const Backlog& backlog, base::WallTime now);
 
 }  // namespace chaos::run

@@ -1,11 +1,5 @@
-// An object that Velero has restored starts no fault until its spec changes, because nobody chose
-// the time of the restore for one.
-//
-//   const auto restore = restoreOf(experiment, hasStatus);
-//   if (restore.holds) { start nothing }
-//   restore.writeTo(status);
-//
-// Thread safety: pure functions.
+// Detects objects that Velero has restored from a backup. Such an object starts no fault until its
+// spec changes, because the time of a restore is not a deliberate choice for a fault.
 #pragma once
 
 #include <cstdint>
@@ -19,18 +13,19 @@ inline constexpr const char* kRestoreLabel = "velero.io/restore-name";
 inline constexpr const char* kRestored = "RestoredFromBackup";
 
 struct Restore {
-    std::string name;        // empty: the object has no such label
-    int64_t generation = 0;  // that was restored; 0: it has been edited since
+    std::string name;        // the value of kRestoreLabel; empty if the label is absent
+    int64_t generation = 0;  // the restored generation; 0 if the object was edited since
     bool holds = false;
 
     void writeTo(base::Json& status) const;
 };
 
-// `seenBefore`: the controller has reconciled the object, and would have recorded an earlier label.
-// A restore can also update an object that exists.
+// Returns the object's restore state. `seenBefore` says that the controller has reconciled the
+// object before, and so would have recorded an earlier label. A restore can update an existing
+// object.
 Restore restoreOf(const base::Json& object, bool seenBefore);
 
-// For the condition of an experiment or a schedule that is held.
+// Returns the condition message for a restored experiment or schedule that starts no runs.
 std::string restoredMessage(const base::Json& object, const std::string& resource);
 
 }  // namespace chaos

@@ -1,9 +1,5 @@
-// What a step of a run is decided on, and what it may ask for.
-//
-//   run::Seen seen = ...observer...;          // of the cluster, now
-//   run::Action action = run::KillPod{...};   // every one can be repeated without harm
-//
-// Thread safety: plain values.
+// The input and output of a run's state machine: the observed cluster state (Seen), and the actions
+// that a step can request (Action). Every action is idempotent.
 #pragma once
 
 #include <map>
@@ -28,8 +24,8 @@ namespace chaos::run {
 struct Maker {
     bool isSchedule = false;
     std::string name;
-    std::string ownerUid;    // empty: no controller reference of the run names it
-    int64_t generation = 0;  // of the experiment that the run was copied from
+    std::string ownerUid;    // empty if the run's controller reference names another owner
+    int64_t generation = 0;  // the experiment's generation when the run was copied from it
 };
 
 struct Run {
@@ -37,54 +33,54 @@ struct Run {
     std::string name;
     std::string uid;
     bool deleting = false;
-    std::optional<base::WallTime> deletedAt;  // while it is deleting
-    std::vector<std::string> finalizers;      // ours (kHeldFinalizer) and those of others
-    std::string abort;    // why people want it ended (annotation); empty: they do not
-    bool told = false;    // it carries the label by which its application's status tells of it
-    bool paused = false;  // annotation: nothing begins while it is set
+    std::optional<base::WallTime> deletedAt;  // set while `deleting` is true
+    std::vector<std::string> finalizers;      // kHeldFinalizer and any finalizers of others
+    std::string abort;    // the reason from the abort annotation; empty if there is none
+    bool told = false;    // the run has the label that sets ChaosRunning on its application
+    bool paused = false;  // the run has the pause annotation, and starts nothing
     api::ChaosExperimentSpec spec;
-    bool withoutFault = false;  // spec.control of a run: the same load, no fault
+    bool withoutFault = false;  // a control run: the same load, but no fault
     Status status;
     std::optional<base::WallTime> scheduledAt = {};  // set if a ChaosSchedule started it
-    std::optional<Maker> maker = {};                 // empty: a user created the run directly
-    bool restored = false;                           // from a backup
+    std::optional<Maker> maker = {};                 // empty if a user created the run directly
+    bool restored = false;                           // the run was restored from a backup
 
-    // Whether its own object waits for what its fault holds.
+    // Whether the run has kHeldFinalizer, which delays its deletion until the fault is reverted.
     bool held() const;
 };
 
-// What this chaos process is able and allowed to do where it runs.
+// The permissions and drivers of this installation of the chaos controller.
 struct Site {
     bool nodes = false;            // may mark and cordon nodes
     bool power = false;            // has a power driver
-    bool networkPolicies = false;  // people say that the cluster's network enforces them
+    bool networkPolicies = false;  // the administrator declares that the network enforces them
     bool containers = false;       // may change pods
-    bool cables = false;           // has a driver that cuts nodes off
-    bool sharedNodes = false;      // experiments may accept that others lose a node along
+    bool cables = false;           // has a driver that disconnects nodes from the network
+    bool sharedNodes = false;      // experiments may take down nodes that have unrelated pods
     bool operators = false;        // may kill pods of the operator
     std::string operatorNamespace;
-    std::string podNamespace;  // of this process's own pod; empty: it runs beside the cluster
+    std::string podNamespace;  // the controller's own namespace; empty outside the cluster
     std::string podName;
     bool freeze = false;        // may add ephemeral containers to pods
     bool dependencies = false;  // may start a copy of a web pod
 };
 
-// A pod of a run's own, as the API shows it.
+// The observed state of a pod that a run has started, such as its probe.
 struct ProbeSeen {
-    std::string uid;  // empty: there is none
+    std::string uid;  // empty if the pod does not exist
     bool running = false;
-    bool ended = false;  // Succeeded or Failed
+    bool ended = false;  // the pod's phase is Succeeded or Failed
     bool deleting = false;
-    std::string problem;  // why it does not run: "ImagePullBackOff: ...", "Unschedulable: ..."
+    std::string problem;  // why the pod is not running, such as "ImagePullBackOff: ..."
 };
 
-// A run's maker as it is now.
+// The current state of the experiment or the schedule that created a run.
 struct MakerSeen {
     std::string uid;
     bool paused = false;
     bool dryRun = false;
     int64_t generation = 0;
-    std::optional<schedule::Timetable> timetable = {};  // of a schedule, unless it is invalid
+    std::optional<schedule::Timetable> timetable = {};  // set only for a valid schedule
     schedule::Seen state = {};
 };
 
@@ -94,34 +90,34 @@ struct CreateProbe {
 struct RemoveProbe {
     std::string name;
     std::string uid;
-    std::optional<int64_t> graceSeconds = {};  // empty: the pod's own
+    std::optional<int64_t> graceSeconds = {};  // empty for the pod's own grace period
 };
 struct KillPod {
     std::string namespace_;
     std::string name;
     std::string uid;
-    std::optional<int64_t> graceSeconds;  // empty: the pod's own
+    std::optional<int64_t> graceSeconds;  // empty for the pod's own grace period
 };
-struct EvictPod {  // asks the disruption budget first
+struct EvictPod {  // uses the Eviction API, which respects disruption budgets
     std::string namespace_;
     std::string name;
     std::string uid;
     std::optional<int64_t> graceSeconds;
 };
-struct RestartContainer {  // a JSON patch that tests uid and version
+struct RestartContainer {  // sends a JSON patch that tests the pod's UID and resourceVersion
     std::string namespace_;
     std::string name;
     std::string uid;
     base::Json patch;
 };
-struct AddInjector {  // an ephemeral container of Freeze
+struct AddInjector {  // adds the ephemeral container of a Freeze
     std::string pod;
     std::string uid;
     bool first = false;    // the pod has no ephemeral container yet
-    base::Json container;  // without its image
+    base::Json container;  // the container's spec, without its image
 };
-struct AwaitEffect {};  // nothing to do, but the effect has not begun or ended yet
-struct PatchNode {      // a merge patch with the version it was decided on
+struct AwaitEffect {};  // does nothing, and waits for an effect to begin or end
+struct PatchNode {      // sends a merge patch that carries the node's resourceVersion
     std::string name;
     base::Json patch;
 };
@@ -140,81 +136,81 @@ struct RemovePolicy {
     std::string name;
     std::string uid;
 };
-struct HoldRun {  // puts our finalizer on the run, or takes it away
+struct HoldRun {  // adds kHeldFinalizer to the run, or removes it
     bool on = false;
 };
-struct UntellRun {};  // takes that label away
+struct UntellRun {};  // removes the label that sets ChaosRunning on the application
 using Action = std::variant<CreateProbe, RemoveProbe, KillPod, EvictPod, RestartContainer,
                             PatchNode, SwitchPower, SwitchCable, CreatePolicy, RemovePolicy,
                             HoldRun, UntellRun, AddInjector, AwaitEffect>;
 
 struct ActionResult {
     Action action;
-    // Empty: accepted. Otherwise why not, and whether asking again may help.
+    // The action's error, or empty on success. `transient` says that a retry may succeed.
     std::string error;
     bool transient = false;
 };
 
 struct Seen {
     base::WallTime now;
-    // This process's last look at the run whose outcome is written down; empty: it knows of none.
+    // The time of this process's last poll of the run whose result was saved, if there was one.
     std::optional<base::WallTime> lastLook;
-    uint64_t chance = 0;  // for a seed, where none is recorded yet
+    uint64_t chance = 0;  // a random number, used if the run has no seed yet
     Site site;
-    std::optional<topology::App> app;  // empty: no such ScalableApp
-    std::vector<topology::Pod> pods;   // all of the application
+    std::optional<topology::App> app;  // empty if the ScalableApp does not exist
+    std::vector<topology::Pod> pods;   // all pods of the application
     std::vector<topology::Node> nodes;
-    // Of the pods with a CPU limit; empty: the metrics API did not answer.
+    // The CPU use of the pods that have a CPU limit. Empty if the metrics API did not respond.
     std::optional<std::vector<topology::CpuUse>> cpu = {};
-    // Everybody on the nodes that were asked about (Needs::tenantsOf), by node.
+    // All pods on the nodes in Needs::tenantsOf, by node name.
     std::map<std::string, std::vector<topology::Tenant>> tenants;
-    bool tenantsRefused = false;  // asked, and the API server does not show pods of all namespaces
-    // Nodes with another chaos process that is ready, where this one is among the tenants.
+    bool tenantsRefused = false;  // the API server refused to list pods of all namespaces
+    // The nodes that have another ready chaos controller. Read only if this one is among `tenants`.
     std::vector<std::string> standIns;
     std::map<std::string, int64_t> budgets;  // desiredHealthy of disruption budgets, by tier label
-    std::map<std::string, int64_t> desired;  // what its Deployments ask for now, by tier label
+    std::map<std::string, int64_t> desired;  // the Deployments' desired replicas, by tier label
     std::optional<topology::Scaler> scaler;
-    std::vector<topology::Pod> operators;  // of the operator; role "Leader" on the one that leads
-    std::string otherRun;                  // a run of the same app that goes first
+    std::vector<topology::Pod> operators;  // the operator's pods; the leader has the role "Leader"
+    std::string otherRun;                  // a run of the same application that goes first
     ProbeSeen probe;
     ProbeSeen step;                        // the pod that adds a fault's load
     ProbeSeen ledger;                      // the pod that writes into the application's data
-    std::optional<std::string> policyUid;  // of the run's NetworkPolicy
-    std::optional<probe::Series> series;   // empty: could not be read
+    std::optional<std::string> policyUid;  // the UID of the run's NetworkPolicy
+    std::optional<probe::Series> series;   // the probe's log; empty if it could not be read
     std::optional<probe::Series> stepSeries;
-    std::optional<probe::Series> ledgerSeries;  // a view for each of what it writes into
-    std::optional<probe::Series> tail;          // the last seconds alone, without a header
+    std::optional<probe::Series> ledgerSeries;  // has one view for each store that it writes to
+    std::optional<probe::Series> tail;          // the probe's last seconds, without a header
     std::optional<probe::Series> stepTail;
-    std::vector<ActionResult> results;  // of the last step's actions
-    // What the API server refuses to show although the phase needs it. Then all else in here but
-    // what needsToGiveBack asks for is not known.
+    std::vector<ActionResult> results;  // the results of the previous step's actions
+    // Describes a read that the phase needs but the API server refused. If it is set, only the
+    // fields that needsToGiveBack() requests are valid.
     std::string refused;
-    bool blind = false;                   // not even that: nothing can be seen to be given back
-    std::optional<MakerSeen> maker = {};  // empty: it is gone, or being deleted
-    ProbeSeen twin = {};                  // the copy of a web pod, of a Dependency fault
+    bool blind = false;  // those reads were refused too, so no revert can be confirmed
+    std::optional<MakerSeen> maker = {};  // empty if the owner is gone or being deleted
+    ProbeSeen twin = {};                  // the copy of a web pod in a Dependency fault
     std::optional<topology::Pod> twinPod = {};
-    base::Json webTemplate = nullptr;  // of the web pods that serve; read before the fault
-    std::string webTemplateHash = {};  // of all web Deployments; empty: none was seen
-    bool otherRunIsStuck = false;      // long after its time limit
-    std::string waitingRun = {};       // one that waits for this run
+    base::Json webTemplate = nullptr;  // the serving web pods' template, read before the fault
+    std::string webTemplateHash = {};  // covers all web Deployments; empty if none was seen
+    bool otherRunIsStuck = false;      // the run ahead is long past its time limit
+    std::string waitingRun = {};       // a run that waits for this one
 };
 
-// Views in a ledger's series: of what it writes into the database, and through the queue.
+// The names of the views in a ledger's series: for database writes, and for queue messages.
 inline constexpr const char* kWrites = "writes";
 inline constexpr const char* kMessages = "messages";
-// Those that a run asks for; none: it has no ledger.
+// Returns the ledger views that a run's spec requests. A run without any has no ledger.
 std::vector<std::string> ledgersOf(const api::ChaosExperimentSpec& spec);
-// Null: the ledger has told of none yet.
+// Returns the series of a ledger view, or null if the ledger has not reported that view yet.
 const probe::Series* ledgerOf(const Seen& seen, const std::string& view);
 
-// What has to be looked at in this phase; everything else in Seen may stay empty.
+// The parts of Seen that must be read in a run's current phase. The others may stay empty.
 struct Needs {
     bool otherRuns = false;
     bool app = false;
     bool pods = false;
-    bool capacity = false;  // budgets, desired, scaler
+    bool capacity = false;  // fills Seen::budgets, Seen::desired and Seen::scaler
     bool nodes = false;
-    std::vector<std::string> tenantsOf;  // nodes
+    std::vector<std::string> tenantsOf;  // the nodes whose pods must be listed
     bool operators = false;
     bool probe = false;
     bool step = false;

@@ -1,15 +1,7 @@
-// What the controller did not see: it was restarted, another one took over, the API server did not
-// answer, a switch took its time. Whatever is first seen at the end of such a gap happened
-// somewhere within it, so that a moment has an earliest and a latest time and a measure two bounds.
-//
-//   run::noteLook(status, seen.lastLook, seen.now);        // at every look while a run is watched
-//   auto whole = run::lastingSince(status, *status.wholeAt);
-//   auto span = run::between(run::seenAt(status, from), whole);
-//   if (span->atMost <= limit) { ... }          // the limit holds
-//   else if (span->atLeast > limit) { ... }     // it is broken
-//   else { ... }                                // nobody can tell
-//
-// Thread safety: pure.
+// Handles gaps in the controller's observation, caused by a restart, a leader change, an
+// unresponsive API server or a slow driver. An event that is first seen after a gap happened at
+// some time within it. A moment therefore has an earliest and a latest time, and a duration has two
+// bounds. If a limit lies between the bounds, it is unknown whether the limit was met.
 #pragma once
 
 #include <optional>
@@ -19,21 +11,22 @@
 
 namespace chaos::run {
 
-// Looks are a second apart at most, plus what reading takes; what is further apart is a gap.
+// A longer interval between two polls is a gap. Polls are normally at most a second apart, plus the
+// time for the reads.
 inline constexpr std::chrono::seconds kOutOfSight{3};
 
-// `last`: the last look of this process whose outcome is written down; empty: it knows of none, and
-// only what is durable counts. A clock that goes back between two looks is told as clockProblem.
+// Records a poll at `now`, and any gap before it. `last` is this process's last poll whose result
+// was saved; without one, only the status counts. A clock that goes back sets status.clockProblem.
 void noteLook(Status& status, std::optional<base::WallTime> last, base::WallTime now);
 
 struct Moment {
     base::WallTime earliest;
     base::WallTime latest;
 };
-// Of what was seen at that time for the first time.
+// Returns the bounds of an event that was first seen at `at`.
 Moment seenAt(const Status& status, base::WallTime at);
-// Of the beginning of what lasts since, as far as anybody saw: it may have been lost and regained
-// in a later gap.
+// Returns the bounds of the start of a state that has been seen to hold since `at`. The state may
+// have been lost and regained in a later gap.
 Moment lastingSince(const Status& status, base::WallTime at);
 
 struct Span {
@@ -41,10 +34,10 @@ struct Span {
     int64_t atMost = 0;
     bool operator==(const Span&) const = default;
 };
-// Empty when either never happened. Never negative.
+// Returns the bounds of the time between two moments, never negative, or nullopt if one is missing.
 std::optional<Span> between(const std::optional<Moment>& from, const std::optional<Moment>& to);
 
-// "nobody watched for 15.9 s from 10:00:03 on (...)": the longest gap, for people; empty: none.
+// Describes the longest gap for a message, or returns "" if there was no gap.
 std::string unwatched(const Status& status);
 
 }  // namespace chaos::run

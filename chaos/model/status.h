@@ -1,12 +1,6 @@
-// The durable memory of one run: `status` of a ChaosRun. Whatever a step of a run depends on is in
-// here, so that any process can go on where another one died.
-//
-//   run::Status status = run::parseStatus(json);        // {} of a new run: phase Pending
-//   status.phase = run::Phase::Predicting;
-//   client.patch(kChaosRuns, key, MergePatch, {{"status", run::toJson(status)}}, stop, "status");
-//
-// parseStatus(toJson(s)) == s for every s. Times have microseconds.
-// Thread safety: plain values.
+// The `status` of a ChaosRun. It holds everything that a step of the run depends on, so that any
+// process can continue after another has died. Times have microsecond precision, and
+// parseStatus(toJson(s)) == s for every s. An empty JSON object is a new run in the phase Pending.
 #pragma once
 
 #include <cstdint>
@@ -39,7 +33,7 @@ const char* name(Phase phase);
 enum class Verdict { Resilient, Degraded, Failed, Inconclusive };
 const char* name(Verdict verdict);
 
-// The reason of a run that was ended before anything was proved.
+// The reasons of a run that ended early, before it proved anything.
 inline constexpr const char* kAborted = "Aborted";
 inline constexpr const char* kAppChanged = "AppChanged";
 
@@ -52,13 +46,13 @@ struct Target {
     bool operator==(const Target&) const = default;
 };
 
-// How far a target is known to have been hit. Only Dead is proof.
+// How far the deletion of a target is known to have progressed. Only Dead proves the kill.
 enum class Hit {
-    Pending,   // intended, nothing known yet
-    Accepted,  // the API server took our delete
-    Deleting,  // it carries a deletionTimestamp not older than the intent
-    Dead,      // its containers ended, or it left the API after the above
-    Missed     // it was not hit by this run: `message` says why
+    Pending,   // the target is chosen, and nothing more is known
+    Accepted,  // the API server accepted the run's delete
+    Deleting,  // the pod has a deletionTimestamp that is not older than Status::intentAt
+    Dead,      // the pod's containers ended, or the pod disappeared after the run's delete
+    Missed     // this run did not kill the pod; Evidence::message says why
 };
 const char* name(Hit hit);
 
@@ -67,18 +61,18 @@ struct Evidence {
     std::string name;
     Hit hit = Hit::Pending;
     std::optional<base::WallTime> deletedAt;  // when the delete was accepted or first seen
-    std::optional<base::WallTime> deadAt;  // when the death was observed: t0 of every recovery time
+    std::optional<base::WallTime> deadAt;     // when the death was seen; recovery times start here
     std::string message;
     bool operator==(const Evidence&) const = default;
 };
 
-// Something that lasts until it is given back (effects/effect.h).
+// The state of an effect, which is a change that lasts until it is reverted (effects/effect.h).
 enum class EffectState { Pending, Applied, Reverted };
 const char* name(EffectState state);
 
 struct Effect {
     std::string kind;
-    std::string name;  // of the object
+    std::string name;  // the name of the affected object
     std::string uid;
     EffectState state = EffectState::Pending;
     std::optional<base::WallTime> appliedAt;
@@ -91,7 +85,7 @@ struct Remains {
     std::string name;
     int64_t before = 0;
     int64_t after = 0;
-    int64_t minimum = 0;  // of a tier; 0 for zones
+    int64_t minimum = 0;  // the tier's minimum; 0 for a zone
     bool operator==(const Remains&) const = default;
 };
 
@@ -103,19 +97,19 @@ struct Prediction {
     int64_t minimum = 0;
     std::vector<Remains> tiers;
     std::vector<Remains> zones;
-    // At most this share of the requests fails while it lasts; 100: nobody can say.
+    // The highest percentage of requests expected to fail during the fault. 100 means unknown.
     int64_t errorPercent = 0;
-    int64_t wholeWithinSeconds = 0;  // after the fault (after its end, of one that lasts)
-    // Whether another pod has to become the primary of the tier; empty: it has none.
+    int64_t wholeWithinSeconds = 0;  // the expected recovery time; from the end of a lasting fault
+    // Whether another pod must become the tier's primary. Empty if the tier has no primary.
     std::optional<bool> failover;
-    // Pods of others on nodes that lose power or network: the first of them, and how many.
+    // The first few unrelated pods on nodes that lose power or network, and their total number.
     std::vector<std::string> neighbours;
     int64_t neighboursCount = 0;
-    std::string message;  // "web 6 -> 5 ready, minimum 3: the service goes on"
+    std::string message;  // a summary of the prediction for users
     bool operator==(const Prediction&) const = default;
 };
 
-// What visitors met in one phase.
+// The results of the requests in one phase: before, during or after the fault.
 struct PhaseMeasure {
     int64_t seconds = 0;
     int64_t missingSeconds = 0;
@@ -125,74 +119,79 @@ struct PhaseMeasure {
     int64_t reconnected = 0;
     int64_t p50Microseconds = 0;
     int64_t p99Microseconds = 0;
-    int64_t longestGapMilliseconds = 0;  // between two good answers
+    int64_t longestGapMilliseconds = 0;  // the longest time between two successful responses
     int64_t disturbedMilliseconds = 0;   // from the first failed request to the last, inclusive
-    int64_t slow = 0;                    // good answers over a second, and
-    int64_t slowMilliseconds = 0;        // from the first of them to the last
+    int64_t slow = 0;                    // successful responses that took over a second
+    int64_t slowMilliseconds = 0;        // from the first slow response to the last
     bool operator==(const PhaseMeasure&) const = default;
 };
 
-// What a zone lost and when it had it back. A tier that is whole elsewhere need not be whole here.
+// The ready pods that a zone lost, and when it recovered. A tier can recover overall while one of
+// its zones has not.
 struct ZoneMeasure {
     std::string zone;
     int64_t readyBefore = 0;
     int64_t readyLowest = 0;
     std::optional<int64_t>
-        wholeMilliseconds;  // from the beginning of the fault; empty: not by the end
-    // Where nobody watched when it was whole again; the above is the most that it may be then.
+        wholeMilliseconds;  // from the fault's start to recovery; empty if the zone did not recover
+    // The lower bound if the recovery fell into an observation gap. `wholeMilliseconds` is then the
+    // upper bound.
     std::optional<int64_t> wholeAtLeastMilliseconds;
     bool operator==(const ZoneMeasure&) const = default;
 };
 
-// What was met at another place on the request's way, in the time of PhaseMeasure's `during`.
+// The results during the fault at a view, which is an address behind the public one
+// (pods/places.h).
 struct ViewMeasure {
     std::string name;
     int64_t requests = 0;
     int64_t failed = 0;
-    int64_t failedBefore = 0;  // in the time of `before`
-    int64_t failedAfter = 0;   // in the time of `after`
+    int64_t failedBefore = 0;  // failed requests before the fault
+    int64_t failedAfter = 0;   // failed requests after the fault
     int64_t p50Microseconds = 0;
     int64_t p99Microseconds = 0;
     int64_t longestGapMilliseconds = 0;
     bool operator==(const ViewMeasure&) const = default;
 };
 
-// What a ledger met from the fault on, and what it found in the end.
+// The results of a ledger's writes from the start of the fault, and of its final read-back.
 struct LedgerMeasure {
     int64_t secondsBefore = 0;
-    int64_t acknowledgedBefore = 0;  // in these seconds before the fault
+    int64_t acknowledgedBefore = 0;  // writes acknowledged in `secondsBefore`, before the fault
     int64_t seconds = 0;
-    int64_t missingSeconds = 0;  // of all phases
+    int64_t missingSeconds = 0;  // unobserved seconds in all phases
     int64_t writes = 0;
-    int64_t failed = 0;  // not acknowledged in time; they may be there or not
+    int64_t failed = 0;  // writes not acknowledged in time, which may or may not be stored
     int64_t p50Microseconds = 0;
     int64_t p99Microseconds = 0;
-    int64_t longestGapMilliseconds = 0;  // between two acknowledgements
-    // Of the whole run; empty: it could not be read back, `problem` says why.
+    int64_t longestGapMilliseconds = 0;  // the longest time between two acknowledgements
+    // The acknowledged writes of the whole run. Empty if the read-back failed; `problem` says why.
     std::optional<int64_t> acknowledged;
-    std::optional<int64_t> lost;     // of those: not there
-    std::optional<int64_t> doubled;  // of a queue: deliveries of what had arrived already
+    std::optional<int64_t> lost;     // acknowledged writes that are missing
+    std::optional<int64_t> doubled;  // duplicate deliveries from a queue
     std::string problem;
     std::vector<probe::ShardAccount> shards = {};
     bool operator==(const LedgerMeasure&) const = default;
 };
 
-// A measure of which nobody saw when it ended: the field of its name is the upper bound.
+// The lower bound of a duration that ended in an observation gap. The field of Measurements that
+// `measure` names holds the upper bound.
 struct Bound {
     std::string measure;
     int64_t atLeastMilliseconds = 0;
     bool operator==(const Bound&) const = default;
 };
 
-// Requests of `during` that may have been sent after the fault: nobody saw when it was over.
+// Requests counted in `during` that may belong to `after`, because the fault's end was not
+// observed.
 struct Undecided {
     int64_t requests = 0;
     int64_t failed = 0;
     bool operator==(const Undecided&) const = default;
 };
 
-// From the start of the fault to the end of the run. An average over all of that time would hide a
-// short outage.
+// The duration and the peak of the errors, from the start of the fault to the end of the run. An
+// average over that whole time would hide a short outage.
 struct ErrorMeasure {
     int64_t lastedMilliseconds = 0;  // from the first failed request to the last
     int64_t peakRequests = 0;        // in the worst five seconds
@@ -200,12 +199,12 @@ struct ErrorMeasure {
     bool operator==(const ErrorMeasure&) const = default;
 };
 
-// What a LoadStep's requests and the steady ones met together, and the steady ones afterwards.
+// The combined rate of a LoadStep's requests and the steady ones, and the errors after the step.
 struct LoadStepMeasure {
     int64_t sentPerSecond = 0;
     int64_t servedPerSecond = 0;
     int64_t errorsAfterMilliseconds = 0;  // from the end of the step to the last failed request
-    bool errorsEnded = true;              // before the observation did
+    bool errorsEnded = true;              // the errors ended before the observation did
     bool operator==(const LoadStepMeasure&) const = default;
 };
 
@@ -216,7 +215,7 @@ struct StepMeasure {
     bool operator==(const StepMeasure&) const = default;
 };
 
-// From the start of the fault to the end of the run.
+// The results of one journey, from the start of the fault to the end of the run.
 struct JourneyMeasure {
     std::string name;
     int64_t finished = 0;
@@ -224,11 +223,11 @@ struct JourneyMeasure {
     int64_t errorSeconds = 0;  // from the first second with a failure to the last, inclusive
     std::vector<StepMeasure> steps = {};
     std::optional<int64_t> sharedSessions = {};
-    std::optional<int64_t> rejectedLogins = {};  // further ones, while other sessions worked
+    std::optional<int64_t> rejectedLogins = {};  // logins rejected while other sessions worked
     bool operator==(const JourneyMeasure&) const = default;
 };
 
-// Names of those that may have a bound.
+// The names of the measurements that can have a Bound.
 inline constexpr const char* kDeleteToDeath = "deleteToDeathMilliseconds";
 inline constexpr const char* kWholeAfterDelete = "wholeAfterDeleteMilliseconds";
 inline constexpr const char* kWholeAfterDeath = "wholeAfterDeathMilliseconds";
@@ -245,53 +244,54 @@ struct Measurements {
     int64_t readyLowest = 0;
     int64_t readyAtEnd = 0;
     std::optional<int64_t> deleteToDeathMilliseconds;
-    // From the first delete (capacity is gone from then on) and from the last observed death until
-    // as many pods as before serve again, none of them a target.
+    // The time until as many pods serve as before, none of them a target. It counts from the first
+    // delete, when capacity is lost, and from the last observed death, respectively.
     std::optional<int64_t> wholeAfterDeleteMilliseconds;
     std::optional<int64_t> wholeAfterDeathMilliseconds;
-    std::optional<int64_t> wholeAfterEndMilliseconds;  // of a fault that lasts: from its end
+    std::optional<int64_t> wholeAfterEndMilliseconds;  // counted from the end of a lasting fault
     std::optional<int64_t>
         detectedMilliseconds;  // until the API showed every target as not serving
     std::optional<int64_t> failoverMilliseconds;  // until another pod was the primary
-    // From the first failed request until visitors were answered well again.
+    // The time from the first failed request until requests succeeded again.
     std::optional<int64_t> firstGoodMilliseconds;
-    std::optional<ErrorMeasure> errors;  // empty: the run stored none
+    std::optional<ErrorMeasure> errors;  // empty if the run did not store it
     std::optional<Undecided> undecided;
     std::vector<Bound> bounds;
-    std::vector<ZoneMeasure> zones;                    // those that lost a pod
-    std::vector<ViewMeasure> views;                    // beside the public Service, outermost first
-    std::optional<LedgerMeasure> writes;               // into the database
-    std::optional<LedgerMeasure> messages;             // through the queue
-    std::optional<int64_t> reportedMilliseconds = {};  // until the status named a target
+    std::vector<ZoneMeasure> zones;         // the zones that lost a pod
+    std::vector<ViewMeasure> views;         // addresses behind the public one, outermost first
+    std::optional<LedgerMeasure> writes;    // the ledger's database writes
+    std::optional<LedgerMeasure> messages;  // the ledger's queue messages
+    std::optional<int64_t> reportedMilliseconds = {};  // until the app's status named a target
     std::optional<LoadStepMeasure> loadStep = {};
     std::vector<JourneyMeasure> journeys = {};
-    std::optional<int64_t> relayedConnections = {};  // of a Dependency fault
-    std::optional<int64_t> delayedRequests = {};     // that took at least as long as its delay
-    std::optional<int64_t> uncheckedRedirects = {};  // that counted as successes
-    // The lower bound of a measure that is `most`; the same where it was seen.
+    std::optional<int64_t> relayedConnections = {};  // connections that a Dependency fault hit
+    std::optional<int64_t> delayedRequests = {};     // requests as slow as the injected delay
+    std::optional<int64_t> uncheckedRedirects = {};  // redirects that counted as successes
+    // Returns the lower bound of a measurement whose upper bound is `most`. The two are equal
+    // unless the measurement ended in an observation gap.
     int64_t atLeast(const std::string& measure, int64_t most) const;
     bool operator==(const Measurements&) const = default;
 };
 
-// The autoscaler's stopwatch: moments as they were first seen.
+// The autoscaler's reaction to a fault. Each time is when the event was first observed.
 struct Scaling {
-    int64_t before = 0;                        // replicas asked for at the intent
+    int64_t before = 0;                        // the desired replicas at the fault's start
     std::optional<base::WallTime> loadAt;      // the added load began
     std::optional<base::WallTime> metricAt;    // a metric was over its target
-    std::optional<base::WallTime> desiredAt;   // more replicas were asked for
-    std::optional<base::WallTime> readyAt;     // as many as the most asked for were ready
-    std::optional<base::WallTime> calmAt;      // latency back within its bound, from the series
-    std::optional<base::WallTime> scaledInAt;  // fewer were asked for again, after the load
-    int64_t peak = 0;                          // most replicas asked for
-    int64_t last = 0;                          // as last seen
-    int64_t direction = 0;                     // of the last change: +1, -1
+    std::optional<base::WallTime> desiredAt;   // the desired replicas rose
+    std::optional<base::WallTime> readyAt;     // `peak` replicas were ready
+    std::optional<base::WallTime> calmAt;      // the probe's latency was back within its bound
+    std::optional<base::WallTime> scaledInAt;  // the desired replicas fell after the load
+    int64_t peak = 0;                          // the highest desired replicas
+    int64_t last = 0;                          // the desired replicas at the last poll
+    int64_t direction = 0;                     // the sign of the last change: +1 or -1
     int64_t reversals = 0;                     // changes of direction while the load lasted
     bool operator==(const Scaling&) const = default;
 };
 
 struct RampStep {
-    int64_t requestsPerSecond = 0;  // the run's steady load included
-    int64_t requests = 0;           // these three: of the added requests only
+    int64_t requestsPerSecond = 0;  // includes the run's steady load
+    int64_t requests = 0;           // this and the next two fields cover only the added requests
     int64_t failed = 0;
     int64_t p99Microseconds = 0;
     probe::StepOutcome outcome = probe::StepOutcome::Held;
@@ -313,10 +313,10 @@ inline constexpr size_t kMaxStrains = 64;
 inline constexpr const char* kUnknownTier = "Unknown";
 struct RampResult {
     std::vector<RampStep> steps;
-    std::optional<int64_t> heldRequestsPerSecond;  // empty: no step held
-    std::string firstTier;                         // empty: no step exceeded a bound
-    std::string evidence;                          // for `firstTier`
-    bool cpuObserved = false;                      // the metrics API answered
+    std::optional<int64_t> heldRequestsPerSecond;  // empty if no step stayed within bounds
+    std::string firstTier;     // the first overloaded tier; empty if all steps held
+    std::string evidence;      // the evidence for `firstTier`
+    bool cpuObserved = false;  // the metrics API answered
     std::vector<Strain> strains;
     bool operator==(const RampResult&) const = default;
 };
@@ -328,7 +328,7 @@ struct BurstResult {
     bool operator==(const BurstResult&) const = default;
 };
 
-// Ready pods of a zone from then on.
+// The number of ready pods in a zone from `time` on.
 struct Readiness {
     base::WallTime time;
     std::string zone;
@@ -337,7 +337,7 @@ struct Readiness {
 };
 inline constexpr size_t kMaxReadiness = 300;
 
-// From one look to the next, further apart than kOutOfSight (model/sight.h).
+// An observation gap: two consecutive polls that are more than kOutOfSight apart (model/sight.h).
 struct Gap {
     base::WallTime from;
     base::WallTime to;
@@ -345,12 +345,12 @@ struct Gap {
 };
 inline constexpr size_t kMaxGaps = 32;
 
-// One line of prediction against observation.
+// One predicted value, compared with the observed one.
 struct Comparison {
     std::string what;
     std::string predicted;
     std::string observed;
-    std::optional<bool> holds;  // empty: nobody watched
+    std::optional<bool> holds;  // empty if an observation gap leaves it unknown
     bool operator==(const Comparison&) const = default;
 };
 
@@ -375,41 +375,41 @@ inline constexpr size_t kMaxTimeline = 100;
 
 // The release of the application that a run judges.
 struct JudgedRelease {
-    int64_t number = 0;  // 0: not known
+    int64_t number = 0;  // 0 if unknown
     std::string image;
-    std::string templateHash;  // of the web pods: a ConfigMap or a Secret changes no generation
+    std::string templateHash;  // the web template's hash; also covers ConfigMaps and Secrets
     bool operator==(const JudgedRelease&) const = default;
 };
 
 struct Status {
     Phase phase = Phase::Pending;
-    std::optional<base::WallTime> startedAt;  // left Pending
-    std::optional<base::WallTime> abortAt;    // the run is over by then, whatever happens
+    std::optional<base::WallTime> startedAt;  // when the run left Pending
+    std::optional<base::WallTime> abortAt;    // the run's hard time limit
     std::optional<base::WallTime> phaseSince;
     std::optional<base::WallTime>
-        steadySince;  // the application has been well since, before the fault
-    std::optional<base::WallTime> intentAt;    // the intent became durable
-    std::optional<base::WallTime> deadline;    // the fault is over by then, whoever gives it back
-    std::optional<base::WallTime> detectedAt;  // no target was shown as serving any more
-    std::optional<base::WallTime> wholeAt;     // the tier was whole again
-    std::optional<base::WallTime> failoverAt;  // another pod was the primary
-    std::optional<base::WallTime> lookedAt;    // the last look that is written down
+        steadySince;  // since when the application has been healthy, before the fault
+    std::optional<base::WallTime> intentAt;    // when the targets were saved; the fault's start
+    std::optional<base::WallTime> deadline;    // when the fault is reverted at the latest
+    std::optional<base::WallTime> detectedAt;  // when the API showed no target as serving
+    std::optional<base::WallTime> wholeAt;     // when the tier had all its ready pods again
+    std::optional<base::WallTime> failoverAt;  // when another pod became the primary
+    std::optional<base::WallTime> lookedAt;    // the last poll that was saved
     std::optional<base::WallTime> observedUntil;
     std::optional<base::WallTime> revertedAt;
     std::optional<base::WallTime> completedAt;
-    std::optional<int64_t> seed;  // 0..2^53-1: exact in every JSON reader
+    std::optional<int64_t> seed;  // 0..2^53-1, which every JSON reader keeps exact
     std::string probePodUid;
     std::string ledgerPodUid;
-    std::string primary;                           // of the tier, at the intent; empty: it has none
-    std::string newPrimary;                        // that took over from it
-    std::optional<base::WallTime> probeStartedAt;  // by its own clock: its seconds count from then
-    bool stepClockSeen = false;  // the clock of a load step's pod was seen to agree with ours
-    std::string probeProblem;    // why the probe's word is not complete
+    std::string primary;     // the tier's primary before the fault, if it has one
+    std::string newPrimary;  // the pod that took over from `primary`
+    std::optional<base::WallTime> probeStartedAt;  // the probe's start, by its own clock
+    bool stepClockSeen = false;  // the clock of the load step's pod agreed with the controller's
+    std::string probeProblem;    // why the probe's data is incomplete
     std::string clockProblem;    // why times of two clocks cannot be compared
-    std::string aborted;         // why it was ended early
-    std::string driver;          // how: "Composite", "Power"; empty: the API alone
-    int64_t intruders = 0;       // pods that came into a failed zone meanwhile and were killed too
-    int64_t appGeneration = 0;   // of the application that is judged
+    std::string aborted;         // why the run was ended early
+    std::string driver;          // the method, such as "Power"; empty if only the API was used
+    int64_t intruders = 0;       // pods that started in the failed zone and were killed too
+    int64_t appGeneration = 0;   // the generation of the application that is judged
     int64_t readyBefore = 0;
     int64_t readyLowest = 0;
     int64_t readyAtEnd = 0;
@@ -426,26 +426,26 @@ struct Status {
     std::vector<Comparison> comparison;
     std::optional<Columns> series;
     std::optional<Verdict> verdict;
-    std::string reason;                // CamelCase: the verdict's cause in one word
-    std::vector<std::string> reasons;  // in words, with the numbers
+    std::string reason;                // the verdict's cause, as one CamelCase word
+    std::vector<std::string> reasons;  // the verdict's causes as sentences, with numbers
     std::vector<TimelineEntry> timeline;
     api::Conditions conditions;
     std::string busy = {};  // what else the application was doing before the fault
-    std::vector<std::string> conditionsBefore = {};  // of the application (run/reported.h)
+    std::vector<std::string> conditionsBefore = {};  // the app's conditions (run/reported.h)
     std::optional<base::WallTime> reportedAt = {};
     std::string twinPodUid = {};
     std::optional<JudgedRelease> release = {};
-    std::vector<std::string> requestTiers = {};  // that the HTTP requests are known to be sent to
-    std::string newTemplateHash = {};  // of a rollout that the fault accepts; empty: there was none
-    int64_t webPodsBefore = 0;         // that served at the intent
+    std::vector<std::string> requestTiers = {};  // the tiers that receive the HTTP requests
+    std::string newTemplateHash = {};  // the web template's hash after an accepted rollout, if any
+    int64_t webPodsBefore = 0;         // the web pods that served at the fault's start
     std::vector<PodChange> podChanges = {};
     std::vector<Backlog> backlogs = {};
-    std::optional<Recovery> recovery = {};  // empty: the fault is not over, or the run stored none
-    std::vector<Finding> findings = {};     // the worst first
+    std::optional<Recovery> recovery = {};  // empty until the fault is over, or if none was stored
+    std::vector<Finding> findings = {};     // sorted, the most severe first
     std::vector<std::string> caveats = {};  // why the verdict may say less than it seems to
 
     bool operator==(const Status&) const = default;
-    void tell(base::WallTime now, std::string what);  // onto the timeline
+    void tell(base::WallTime now, std::string what);  // appends an entry to the timeline
 };
 
 Status parseStatus(const base::Json& status);

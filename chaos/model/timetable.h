@@ -1,5 +1,4 @@
-// A ChaosSchedule and its runs as values, which the schedule and each of its runs decide on.
-// Thread safety: plain values.
+// The parsed state of a ChaosSchedule and its runs. Both the schedule and each run decide from it.
 #pragma once
 
 #include <optional>
@@ -18,7 +17,7 @@ struct Timetable {
     base::TimeZone zone;
 };
 
-// A run of this schedule.
+// A ChaosRun that the schedule owns.
 struct Child {
     std::string name;
     std::string uid;
@@ -34,13 +33,13 @@ struct Seen {
     base::WallTime now;
     base::WallTime createdAt;
     std::optional<base::WallTime> lastScheduleTime;
-    std::string waiting;  // as it was last told
-    std::string name;     // of the schedule
+    std::string waiting;  // the last reported reason why a due run waits
+    std::string name;     // the schedule's name
     std::vector<Child> children;
-    std::optional<base::WallTime> appReadySince;  // empty: it is not Ready
+    std::optional<base::WallTime> appReadySince;  // empty if the application is not Ready
     std::optional<base::WallTime> timingChangedAt = {};
     bool appMissing = false;
-    std::string appBusy = {};  // why no run may start; empty: one may
+    std::string appBusy = {};  // why no run may start; empty if one may
 };
 
 }  // namespace chaos::schedule

@@ -1,12 +1,8 @@
-// What visitors met between two moments, out of a probe's series.
+// Sums up a probe's series between two moments.
 //
-//   auto before = probes::over(series, steadySince, injectedAt - 1s);
-//   before.errorPercent();   // of requests sent
-//
-// Only whole seconds that lie inside the window count: a second that touches an edge belongs to
-// neither side, so that a phase is never diluted or charged with its neighbour's requests. Phases
-// that must not lose anything are therefore given with a second to spare on both sides.
-// Thread safety: pure functions.
+// Only whole seconds inside the window count. A second that crosses an edge belongs to neither
+// side, so a phase never includes requests of the adjacent phase. A caller that must not miss any
+// request widens its window by a second on both sides.
 #pragma once
 
 #include <array>
@@ -31,42 +27,44 @@ struct TallyOverTime {
 
 struct Window {
     int64_t seconds = 0;  // whole seconds the series has inside the window
-    int64_t missing = 0;  // seconds inside it that the series does not have, or was blind in
+    int64_t missing = 0;  // seconds in the window that the probe did not observe
     int64_t sent = 0;
     std::array<int64_t, probe::kOutcomes> outcomes{};
-    std::map<int64_t, int64_t> statusCodes;  // of failed requests
+    // the HTTP status codes of failed requests, with counts
+    std::map<int64_t, int64_t> statusCodes;
     int64_t reconnected = 0;
     probe::Histogram latency;
-    std::chrono::milliseconds longestGap{0};  // between two good answers; resolution 1/rate
-    // Failed requests and slow answers, by their intended starts.
+    std::chrono::milliseconds longestGap{0};  // between two successes; precise to 1/rate
+    // The times of failed and of slow requests below are the times at which they were due.
     std::optional<base::WallTime> firstError;
     std::optional<base::WallTime> lastError;
-    // The first known good answer after the first error: the one that ended the longest stretch
-    // without any of its second.
+    // The first known success after the first error. It is the response that ended the longest gap
+    // of its second.
     std::optional<base::WallTime> firstGood;
     int64_t slow = 0;
     std::optional<base::WallTime> firstSlow;
     std::optional<base::WallTime> lastSlow;
-    std::map<std::string, TallyOverTime> tallies;  // of journeys and their steps
+    // the counts of journeys and their steps, by name
+    std::map<std::string, TallyOverTime> tallies;
 
     int64_t failed() const { return sent - outcomes[0]; }
-    double errorPercent() const;  // 0 without traffic: look at `sent` first
+    double errorPercent() const;  // returns 0 without traffic, so check `sent` first
     double perSecond() const;
 };
 
-// As many visitors more: their requests and what came of them. Gaps stay those of `into`: nobody is
-// served better because somebody else is.
+// Adds the requests of `more` to `into`. The gaps of `into` stay, because successes of other
+// clients do not shorten its outage.
 void join(Window& into, const Window& more);
 
 inline constexpr std::chrono::seconds kPeak{5};
 
-// Of all stretches of kPeak inside the window, the one with the highest share of failed requests.
+// Returns the period of length kPeak between `from` and `to` with the highest error rate.
 Window worstOver(const probe::Series& series, base::WallTime from, base::WallTime to);
 
-// One Window for each second that the probe has seen between those moments.
+// Returns one Window for each second that the probe observed between `from` and `to`.
 std::vector<Window> eachSecond(const probe::Series& series, base::WallTime from, base::WallTime to);
 
-// `to` later than the series' last second counts what is not there as missing.
+// Returns the window from `from` to `to`. Seconds after the end of the series count as missing.
 Window over(const probe::Series& series, base::WallTime from, base::WallTime to);
 
 }  // namespace chaos::probes
