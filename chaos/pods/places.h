@@ -1,16 +1,10 @@
-// The places on the request's way where a run looks beside the public Service, so that a fault is
-// seen where it hurts: pods that fail behind a balancer that hides it, edges that serve what the
-// balancer no longer has.
+// Places are the addresses behind the public Service that a run also probes, such as
+// "loadBalancer", "web" and "web-z1". They reveal failures that a load balancer or an edge cache
+// hides.
 //
-//   for (const auto& place : probes::placesOf(*seen.app, seen.pods, spec.load.path)) {
-//       place.name;   // "loadBalancer", "web", "web-z1"
-//       place.url;    // "http://shop-origin.ns.svc/"
-//   }
-//
-// The public Service itself is none of them: what visitors meet is judged, what is seen elsewhere
-// only tells. An application whose public Service leads straight to its web pods has no other
-// place, unless a zone of it is cut off.
-// Thread safety: pure.
+// Only requests to the public Service count for the verdict; the results of places are
+// informational. An application whose public Service leads directly to its web pods has no places,
+// unless one of its zones is cut off.
 #pragma once
 
 #include <map>
@@ -24,13 +18,14 @@
 
 namespace chaos::probes {
 
-// Zones beyond those are not looked at one by one.
+// The maximum number of places. Further zones are not probed separately.
 inline constexpr size_t kMostPlaces = 12;
 
 std::string urlOfPod(const topology::Pod& pod, int64_t port, const std::string& path);
 
-// `cutOff`: a zone whose pods are to be cut off. A public Service may keep visitors in their own
-// zone, so one web pod there is asked itself where no other place leads there.
+// Returns the places to probe. `cutOff` is a zone that the fault isolates. A Service may keep
+// clients in their own zone, so one web pod there is probed directly unless another place leads
+// there.
 std::vector<Place> placesOf(const topology::App& app, const std::vector<topology::Pod>& pods,
                             const std::string& path, const std::string& cutOff = "");
 
@@ -48,8 +43,8 @@ std::map<std::string, std::string> headersOf(const topology::App& app, const api
 // Sets what the pod sends and which responses it accepts, including those headers.
 void describeRequests(const topology::App& app, const api::ChaosLoad& load, PodRequest& pod);
 
-// Requests a second for each place beside `load` of visitors: enough to see an outage of a second,
-// too little to be one.
+// Returns the request rate for each place, given the public rate `load`. It is high enough to show
+// a one-second outage, and too low to cause one.
 int rateOf(int load);
 
 }  // namespace chaos::probes

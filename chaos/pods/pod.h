@@ -1,18 +1,9 @@
-// The pod that carries scalableapp-probe for one run: restricted, without any API credentials,
-// owned by the run so that it cannot outlive it, and ending by itself.
+// Builds the pod that runs scalableapp-probe for one run. The pod is restricted, has no API
+// credentials, is owned by the run, and exits by itself.
 //
-//   base::Json pod = probes::probePod({.name = probes::podName(run),
-//                                      .image = flag,
-//                                      .url = "http://shop.ns.svc/",
-//                                      .requestsPerSecond = 100,
-//                                      .lifetime = 330s,
-//                                      .avoidZones = {"z1"}});
-//   client.create(kPods, pod, stop);       // AlreadyExists: it is there from before a crash
-//
-// A Service may keep visitors in their own zone: where the targets' zone goes on, the probe is a
-// visitor of that zone, or it would never ask a pod that is hit. It prefers nodes without targets,
-// and zones that do not fail: a probe that dies with its target has seen nothing.
-// Thread safety: pure.
+// A Service may keep clients in their own zone. Unless the targets' whole zone fails, the probe
+// therefore runs in that zone, or it would never reach a target. It avoids the targets' nodes and
+// failing zones, because a probe that dies with its target reports nothing.
 #pragma once
 
 #include <chrono>
@@ -29,28 +20,28 @@
 
 namespace chaos::probes {
 
-// Another place than the url that is looked at, and told of by its name.
+// An additional address to probe. Its results are reported under `name`.
 struct Place {
     std::string name{};
     std::string url{};
     bool operator==(const Place&) const = default;
 };
 
-// Writes into the application's data instead of visits to its address (ledger/ledger.h).
+// Makes the pod a ledger, which writes to the application's data stores (ledger/ledger.h).
 struct Ledger {
-    // Whose pod it is as well: an application's data lets in nobody else. The log-in is in a Secret
-    // that the pod refers to, and nobody here reads it.
+    // The application. The pod gets its label, because the data stores admit only its pods. The pod
+    // references the Secret with the credentials, which the controller never reads.
     std::string app{};
-    int64_t writesPerSecond = 0;    // into the database; 0: none
-    int64_t messagesPerSecond = 0;  // through the queue
-    std::string queueLeader{};  // the address of the broker that is to lead its queue; empty: any
+    int64_t writesPerSecond = 0;    // the rate of database writes; 0 for none
+    int64_t messagesPerSecond = 0;  // the rate of queue messages
+    std::string queueLeader{};      // the broker that should lead the ledger's queue; empty for any
     std::string
-        databaseSecret{};    // the application's own, such as the pooler's; empty: the direct one
-    std::string database{};  // in place of that Secret's
-    std::vector<int64_t> shards{};  // each gets a few writes as well
-    // In place of all records. Its `queue` is the name in RabbitMQ.
+        databaseSecret{};  // the app's Secret, such as the pooler's; empty for a direct connection
+    std::string database{};         // overrides the database named in that Secret
+    std::vector<int64_t> shards{};  // the shards, each of which also gets a few writes
+    // If set, the pod publishes this burst instead of records. Its `queue` is the name in RabbitMQ.
     std::optional<api::ChaosBurst> burst{};
-    bool flushCache = false;  // likewise
+    bool flushCache = false;  // if true, the pod flushes the cache instead of writing records
 };
 
 // A copy of a web pod, whose connections to some servers pass a relay (pods/twin.h).
@@ -64,7 +55,7 @@ struct Twin {
     std::vector<Server> servers{};
 };
 
-// Keeps a disturbance in force at the twin's relay.
+// Makes the pod keep a disturbance in force at the twin's relay.
 struct Disturb {
     std::string address{};
     std::string effect{};
@@ -82,14 +73,14 @@ struct PodRequest {
     int requestsPerSecond = 100;
     std::optional<api::ChaosRamp> ramp{};  // each of its steps adds `requestsPerSecond`
     std::vector<Place> places{};
-    int placeRequestsPerSecond = 5;  // at each of them
+    int placeRequestsPerSecond = 5;  // the rate for each of `places`
     std::optional<Ledger> ledger{};
-    std::optional<int64_t> cpuMillicores{};  // its CPU request; empty: the default
+    std::optional<int64_t> cpuMillicores{};  // the pod's CPU request; empty for the default
     std::chrono::seconds lifetime{300};
     std::set<std::string> nearZones{};
     std::set<std::string> avoidNodes{};
     std::set<std::string> avoidZones{};
-    bool mustAvoid = false;  // rather not run at all than run there
+    bool mustAvoid = false;  // makes avoidNodes and avoidZones a hard requirement
     std::vector<std::string> imagePullSecrets{};
     std::vector<api::Toleration> tolerations{};
     std::map<std::string, std::string> nodeSelector{};  // used if `overrides` has none
@@ -108,13 +99,13 @@ inline constexpr const char* kContainer = "probe";
 inline constexpr int64_t kProbeUser = 65532;
 
 std::string podName(const std::string& runName);
-// The pod that adds the load of a LoadStep, a LoadRamp or a QueueBurst.
+// Returns the name of the pod that adds the load of a LoadStep, a LoadRamp or a QueueBurst.
 std::string stepName(const std::string& runName);
 std::string ledgerName(const std::string& runName);
-// What visitors of an application ask for.
+// Returns the URL of `path` at the application's public Service.
 std::string urlOf(const std::string& app, const std::string& namespace_, const std::string& path);
 base::Json ownerReference(const std::string& runName, const std::string& runUid);
-// The security context of our containers.
+// Returns the security context of the containers that a run starts.
 base::Json restrictedContext();
 base::Json probePod(const PodRequest& request);
 

@@ -17,7 +17,8 @@ struct DependencyServices {
     int64_t port = 0;
 };
 
-// A Service that the application lacks costs only an unused port.
+// Returns the Services of each dependency. One that the application lacks costs only an unused
+// port.
 const std::map<std::string, DependencyServices>& servicesOfDependencies() {
     static const std::map<std::string, DependencyServices> kAll{
         {"Database", {{"-pg-rw", "-pg-ro", "-pooler"}, 5432}},
@@ -88,7 +89,8 @@ std::vector<Twin::Server> serversOf(const api::ChaosDependency& dependency, cons
 
 base::Json twinSpec(const PodRequest& request, const Twin& twin) {
     auto spec = twin.podTemplate.value("spec", base::Json::object());
-    // They count web pods, which the twin is not, and gates wait for a load balancer to add it.
+    // Spread rules count web pods, which the twin is not. Readiness gates would wait for a load
+    // balancer to add the twin.
     spec.erase("topologySpreadConstraints");
     spec.erase("readinessGates");
     if (base::at(spec, "/affinity/podAntiAffinity") != nullptr) {
@@ -105,7 +107,8 @@ base::Json twinSpec(const PodRequest& request, const Twin& twin) {
             allowLowPorts(spec);
         }
     }
-    // Ours come first: the first alias of a name counts, and init containers may need the server.
+    // The relay's entries come first. The first alias of a name wins, and the application's init
+    // containers may need the server.
     auto initContainers = base::Json::array({relayContainer(request, args)});
     for (const auto& [field, items] :
          {std::pair("hostAliases", &aliases), std::pair("initContainers", &initContainers)}) {

@@ -1,6 +1,6 @@
-// The twin of a Dependency fault: a copy of a web pod that only the run's probe visits. `hostAliases`
-// lead the names of one dependency to a relay in the same pod (probe/relay.h), so the fault needs no
-// privilege, and deleting the pod reverts it. Thread safety: pure functions.
+// The twin of a Dependency fault is a copy of a web pod that only the run's probe visits. Its
+// `hostAliases` point the names of one dependency at a relay in the same pod (probe/relay.h). The
+// fault therefore needs no privileges, and deleting the pod reverts it.
 #pragma once
 
 #include <string>
