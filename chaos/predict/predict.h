@@ -1,9 +1,5 @@
-// Whether an experiment may be run at all, before anybody looks at pods. What a fault would do to
-// them is the fault's own word (faults/fault.h).
-//
-//   if (auto refusal = predict::permission(run, seen)) { ... }   // it says what to change
-//
-// Thread safety: pure.
+// Checks whether an experiment may run at all, before any pods are examined. Each refusal says what
+// to change. The fault itself predicts its effect on the pods (faults/fault.h).
 #pragma once
 
 #include <optional>
@@ -15,17 +11,18 @@ namespace chaos::predict {
 
 using faults::Refusal;
 
-// Whether the application may be touched.
+// Returns a refusal if the run may not disturb the application.
 std::optional<Refusal> permission(const run::Run& run, const run::Seen& seen);
 
-// What the spec cannot deliver, whatever the cluster looks like: expectations that ask nothing or
-// contradict each other, traffic too thin to prove anything, faults that cannot be applied here.
+// Returns a refusal if the spec cannot give a result in any cluster state: its expectations are
+// missing or contradictory, its traffic is too light, or this installation cannot inject its fault.
 std::optional<Refusal> feasibility(const run::Run& run, const run::Site& site);
 
-// What this application cannot answer: a question about an autoscaler that it does not have.
+// Returns a refusal if an expectation does not apply to this application, such as one about an
+// autoscaler that it lacks.
 std::optional<Refusal> answerable(const run::Run& run, const run::Seen& seen);
 
-// The fault that a run carries out: its spec's, or none for a control run. Null: no such fault.
+// Returns the run's fault, which is faults::none() for a control run, or null for an unknown type.
 const faults::Fault* faultOf(const run::Run& run);
 
 }  // namespace chaos::predict
