@@ -7,15 +7,15 @@
 namespace chaos::probe {
 namespace {
 
-// A count on its way may pass through the expected number.
+// How long the counts must stay unchanged. A rising count may pass through the expected number.
 constexpr std::chrono::milliseconds kCountsSteadyFor{2500};
 constexpr std::chrono::seconds kReadCountsWithin{25};
-// The log goes with the pod, which goes when this process ends.
+// How long the probe keeps running after the check passes. Its log is deleted with the pod.
 constexpr std::chrono::seconds kStayAfterPassing{20};
-// The kubelet ends the process earlier, at the end of the pod's grace period.
+// A generous limit. The kubelet ends the process earlier, when the pod's grace period is over.
 constexpr std::chrono::hours kRepeatAtMost{3};
 
-// No placeholder of a user has a colon.
+// Returns the capture name of a count. The colon avoids a collision with the user's placeholders.
 std::string nameOfCount(size_t index) {
     return "count:" + std::to_string(index);
 }

@@ -1,12 +1,5 @@
-// The closing check: a journey that is repeated after the load, one request a second.
-//
-//   ClosingCheck check(options, script, clock);
-//   if (auto ready = check.readCountsBefore(); !ready) { ... }
-//   ... the load ...
-//   check.repeat(succeeded, writeLine);
-//
+// The closing check is a journey that the probe repeats after the load, at one request a second.
 // The controller judges the attempts, because only it knows the journeys of all the run's pods.
-// Thread safety: none; one thread owns it.
 #pragma once
 
 #include <functional>
@@ -21,18 +14,21 @@ namespace chaos::probe {
 
 class ClosingCheck {
   public:
-    // `target`: the host, port, headers and fallback of the load. `clock` outlives this.
+    // `target` supplies the load's host, port, headers and fallback. `clock` must outlive the
+    // check.
     ClosingCheck(LoadOptions target, Script script, const base::Clock& clock);
 
-    // Fails if the counts cannot be read, or keep changing although the run sends no load yet.
+    // Reads the initial counts, before the load starts. Fails if they are unreadable or keep
+    // changing.
     base::Status readCountsBefore();
-    // Writes each attempt, until the check has passed for long enough for the controller to have read
-    // that. `succeeded`: by journey.
+    // Repeats the check and writes each attempt, until it has passed for long enough for the
+    // controller to read the result. `succeeded` has the number of successes of each journey.
     void repeat(const std::map<std::string, int64_t>& succeeded,
                 const std::function<void(const std::string&)>& write);
 
   private:
-    // Calls `isOver` with each attempt, and the time for which the attempts have been the same.
+    // Repeats the journey until `isOver` returns true. `isOver` gets each attempt, and how long the
+    // result has been unchanged.
     void attempt(
         std::chrono::seconds atMost,
         const std::function<bool(const ClosingAttempt&, std::chrono::milliseconds)>& isOver);

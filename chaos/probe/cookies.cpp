@@ -10,7 +10,7 @@
 namespace chaos::probe {
 namespace {
 
-// Servers refuse a longer Cookie header.
+// The limit on the Cookie header's size, because servers reject longer ones.
 constexpr size_t kMaxCookieBytes = 16'384;
 
 std::string withoutBlanks(std::string_view text) {
@@ -28,7 +28,7 @@ std::pair<std::string, std::string> takeCookiePair(std::string_view& text) {
 }
 
 bool isPastDate(std::string date, base::WallTime now) {
-    std::ranges::replace(date, '-', ' ');  // Netscape's format
+    std::ranges::replace(date, '-', ' ');  // accept Netscape's date format, which has hyphens
     std::tm parts{};
     return strptime(date.c_str(), "%a, %d %b %Y %H:%M:%S", &parts) != nullptr &&
            timegm(&parts) < std::chrono::system_clock::to_time_t(now);

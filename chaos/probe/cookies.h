@@ -1,5 +1,5 @@
 // The cookies of one visitor. All requests go to one site over HTTP inside the cluster, so Domain,
-// Path and Secure are ignored. Thread safety: none.
+// Path and Secure are ignored.
 #pragma once
 
 #include <map>
@@ -13,10 +13,10 @@ namespace chaos::probe {
 
 class CookieJar {
   public:
-    // The value of a Set-Cookie header.
+    // Stores or removes a cookie, given the value of a Set-Cookie header.
     void set(std::string_view header, base::WallTime now);
     std::optional<std::string> valueOf(const std::string& name) const;
-    // The value of a Cookie header; empty: there are none.
+    // Returns the value for a Cookie header, or "" if there are no cookies.
     std::string header() const;
 
   private:

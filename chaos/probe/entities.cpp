@@ -9,7 +9,7 @@ namespace {
 
 constexpr size_t kLongestEntity = 12;
 
-// `name` is the text between '&' and ';'. 0: it is no known reference.
+// Returns the code point of the reference `name`, the text between '&' and ';', or 0 if unknown.
 uint32_t codePointOfEntity(std::string_view name) {
     static const std::map<std::string_view, uint32_t> kNamed{
         {"amp", '&'},   {"lt", '<'},   {"gt", '>'},  {"quot", '"'},

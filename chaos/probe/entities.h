@@ -1,4 +1,4 @@
-// Character references of HTML, as template engines write them. Thread safety: a pure function.
+// Decodes HTML character references, as template engines write them.
 #pragma once
 
 #include <string>

@@ -8,9 +8,10 @@ namespace chaos::probe {
 struct Exchange {
     std::string method = "GET";
     std::string body = {};
-    int expectStatus = 0;         // 0: any below 400
-    std::string expectBody = {};  // the response's body has to contain it
-    // The load balancer's static response, which is a failure whatever its status. 0: it has none.
+    int expectStatus = 0;         // 0 accepts any status below 400
+    std::string expectBody = {};  // text that the response body must contain
+    // The load balancer's static response, which always counts as a failure. 0 means that there is
+    // none.
     int fallbackStatus = 0;
     std::string fallbackBody = {};
     bool redirectsFail = false;  // without `expectStatus`, only 2xx is a success

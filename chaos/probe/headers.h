@@ -1,6 +1,4 @@
-// The request headers that a probe is given on its command line.
-//
-//   auto headers = probe::parseHeaders({"Host: shop.example.com"});
+// Parses the request headers from a probe's command line.
 #pragma once
 
 #include <map>

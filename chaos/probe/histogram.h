@@ -1,11 +1,6 @@
-// How long things took, in bounded memory: counts in buckets that grow with the value, sixteen to
-// each doubling, so that any quantile is right within 6.25 % from 1 µs to over an hour.
-//
-//   Histogram latency;
-//   latency.add(std::chrono::milliseconds(12));
-//   latency.quantile(0.99);   // the upper edge of the bucket that holds it: never flatters
-//
-// Thread safety: as for a plain value.
+// A latency histogram in bounded memory. It has sixteen buckets for each doubling of the value, so
+// any quantile is accurate within 6.25 %, from 1 µs to over an hour. A quantile is the upper edge
+// of its bucket, and so never understates the latency.
 #pragma once
 
 #include <chrono>
@@ -22,13 +17,13 @@ class Histogram {
     void merge(const Histogram& other);
 
     int64_t count() const { return count_; }
-    // The smallest bucket edge that at least `share` (0..1] of the values do not exceed; 0 when
-    // empty.
+    // Returns the smallest bucket edge that at least `share` (0..1] of the values do not exceed, or
+    // 0 if the histogram is empty.
     Micros quantile(double share) const;
 
-    // Only buckets that hold something: index -> count.
+    // Returns the counts of the non-empty buckets, by bucket index.
     const std::map<int, int64_t>& buckets() const { return buckets_; }
-    // The inverse of buckets(). False (and nothing added) for an index or count no histogram has.
+    // Adds an entry of buckets(). Returns false and adds nothing if the index or count is invalid.
     bool addBucket(int index, int64_t count);
 
     bool operator==(const Histogram&) const = default;

@@ -59,7 +59,7 @@ std::optional<std::string> valueInJson(const std::string& body, const std::strin
     return value->is_string() ? value->get<std::string>() : base::dumpJson(*value);
 }
 
-// Its digits, without separators of thousands: "1,231" is 1231.
+// Returns the digits of the number that begins `text`, without thousands separators ("1,231").
 std::string numberAt(std::string_view text) {
     const auto digitsOf = [](std::string_view part) {
         return part.substr(0, part.find_first_not_of("0123456789"));
@@ -81,7 +81,7 @@ std::optional<std::string> valueInText(const std::string& body,
         return std::nullopt;
     }
     const auto begin = marker + capture.after.size();
-    if (capture.until.empty()) {  // a count of the closing check
+    if (capture.until.empty()) {  // the closing check's counts have no end marker
         return numberAt(std::string_view(body).substr(begin));
     }
     const auto end = body.find(capture.until, begin);
@@ -97,7 +97,7 @@ std::optional<std::string> valueInHeaders(const Reply& reply, const std::string&
     return std::nullopt;
 }
 
-// The value as a browser's form or script would have it.
+// Returns the captured value, decoded as a browser's form or script would see it.
 std::optional<std::string> capturedValue(const api::JourneyCapture& capture, const Reply& reply,
                                          const CookieJar& cookies) {
     if (!capture.cookie.empty()) {
@@ -141,7 +141,7 @@ StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, co
     out.exchange.method = step.method;
     out.exchange.expectStatus = static_cast<int>(step.expectStatus.value_or(0));
     out.exchange.expectBody = filledIn(step.expectBody, values, unescaped);
-    // A redirect is what a visitor without a session gets.
+    // An unexpected redirect is a failure, because visitors without a session are redirected.
     out.exchange.redirectsFail = step.expectLocation.empty();
     const bool readsBody = std::ranges::any_of(step.captures, [](const api::JourneyCapture& one) {
         return one.cookie.empty() && one.header.empty();
@@ -158,7 +158,8 @@ bool captureValues(const api::JourneyStep& step, const std::string& path, const 
             return false;
         }
         values[capture.name] = value;
-        // A link is also kept under the path that follows it.
+        // If the value is a link, also store its target under "/{{name}}", the path of a step that
+        // follows the link.
         const auto followedBy = "/{{" + capture.name + "}}";
         const bool mayBeRelative = base::lowerCase(capture.header) == "location";
         if (const auto target = targetOfLink(value, mayBeRelative ? path : "")) {

@@ -1,5 +1,5 @@
-// One step of a journey: its request with the placeholders filled in, and the values that it takes
-// from the response. Thread safety: pure functions.
+// Builds the request of one journey step by filling in its placeholders, and captures values from
+// the response.
 #pragma once
 
 #include <map>
@@ -22,29 +22,29 @@ struct StepRequest {
     std::string path;
     Headers headers;  // by lower-case name
     Exchange exchange;
-    size_t bodyBytes = 0;  // so much of the response's body has to be kept
+    size_t bodyBytes = 0;  // how much of the response body must be kept
 };
 
 struct Reply {
     Outcome outcome = Outcome::Ok;
-    unsigned status = 0;                                            // 0: there was no response
+    unsigned status = 0;                                            // 0 if there was no response
     std::vector<std::pair<std::string, std::string>> headers = {};  // with lower-case names
     std::string body = {};
 };
 
-// Each value is escaped for its place: a path, a form, JSON or a header. `common`: the headers of
-// every request.
+// Builds a step's request. Each value is escaped for its context: a path, a form, JSON or a header.
+// `common` has the headers of every request.
 StepRequest requestOfStep(const api::JourneyStep& step, const Values& values, const Headers& common,
                           const CookieJar& cookies);
 
-// Adds what the step captures to `values`. False: the response lacks a value. `path`: of the request.
+// Adds the step's captures to `values`. Returns false if one is missing. `path` is the request's.
 bool captureValues(const api::JourneyStep& step, const std::string& path, const Reply& reply,
                    const CookieJar& cookies, Values& values);
 
-// Empty if the response has none.
+// Returns the response's Location header, or "" if it has none.
 std::string locationOf(const Reply& reply);
 
-// Whether the response is what the step's `expectLocation` asks for. True if it has none.
+// Whether the response matches the step's `expectLocation`. True if the step sets none.
 bool hasExpectedLocation(const api::JourneyStep& step, const std::string& path, const Reply& reply,
                          const Values& values);
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::chrono::minutes kPauseAfterRejectedLogin{1};
 
-// The steps of the login are numbered first.
+// Returns the step at `index`, where the login steps come before the journey's own steps.
 const api::JourneyStep& stepAt(const api::ChaosJourney& journey, size_t index) {
     return index < journey.login.size() ? journey.login[index]
                                         : journey.steps.at(index - journey.login.size());
@@ -38,7 +38,7 @@ Journeys::Micros Journeys::Track::workOf(size_t count) const {
     return loginCost.value_or(Micros(0)) * static_cast<int64_t>(count);
 }
 
-// As many requests would be unanswered now if none had waited.
+// Returns how many requests would be in flight now if none had waited for a session.
 size_t Journeys::Track::sessionsNeeded(Micros now) const {
     if (unanswered.empty()) {
         return 0;
@@ -60,7 +60,8 @@ Journeys::Journeys(const std::vector<Script>& scripts, Headers common, std::stri
     }
 }
 
-// Smooth, so that a short fault meets the rare journeys too.
+// Picks the next journey by smooth weighted round robin, so that a short fault also meets rare
+// ones.
 size_t Journeys::nextByWeight() {
     int64_t total = 0;
     for (auto& track : tracks_) {
@@ -78,7 +79,8 @@ void Journeys::due(Micros intended) {
     ++tracks_[index].requestsDue;
 }
 
-// Null if the journey's oldest request has to wait for a session.
+// Returns the visit for the journey's oldest waiting request, or null if it must wait for a
+// session.
 std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     const auto paused = std::ranges::find_if(
         betweenSteps_, [&](const std::shared_ptr<Visit>& one) { return one->track == index; });
@@ -108,7 +110,7 @@ std::shared_ptr<Journeys::Visit> Journeys::visitFor(size_t index, Micros now) {
     } else if (isFree || tooFew) {
         visit->session = *leastUsed;
         visit->step = journey.login.size();
-        // In turns, so that lost sessions show at once.
+        // Rotate through the sessions, so that a lost session is noticed quickly.
         std::rotate(leastUsed, leastUsed + 1, sessions.end());
         if (!isFree) {
             recorder_.tally(track.waiting.front(), sharedSessionsOf(journey.name), false);
@@ -159,7 +161,7 @@ std::optional<Journeys::Call> Journeys::next(Micros now) {
     return std::nullopt;
 }
 
-// Of a response whose status and body are as expected.
+// Checks the redirect and the captures of a response whose status and body are as expected.
 Outcome Journeys::judge(const Call& call, const Reply& reply) {
     auto& visit = *call.visit;
     const auto& journey = tracks_[visit.track].script.journey;
@@ -178,7 +180,8 @@ Outcome Journeys::judge(const Call& call, const Reply& reply) {
     return Outcome::Ok;
 }
 
-// Only a session that has worked shows that the site itself is well.
+// Whether the site rejected a login although another session has worked. Without a working session,
+// the site itself may be broken.
 bool Journeys::isRejectedLogin(const Visit& visit, Outcome outcome) const {
     const auto& track = tracks_[visit.track];
     return visit.step < track.script.journey.login.size() &&

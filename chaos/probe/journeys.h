@@ -1,24 +1,23 @@
-// Decides what each request of an open-loop load is, when the load consists of journeys. It knows no
-// socket and no clock.
+// Decides which request an open-loop load sends next, when the load consists of journeys (sequences
+// of requests by one visitor). The class does no I/O, reads no clock, and is not thread-safe.
 //
 //   journeys.due(intended);                      // at the load's fixed rate
 //   while (auto call = journeys.next(now)) { send it }
 //   if (auto outcome = journeys.finished(call, reply, now, wall)) { record it }
 //
-// A request that is due continues a journey whose last step has succeeded, or else begins one, by
-// weight. The rate therefore stays that of requests, however many steps a journey has.
+// A due request continues a journey whose last step succeeded, or begins a new one, chosen by
+// weight. The request rate therefore does not depend on the number of steps.
 //
-// A session serves one journey at a time, and is then reused. If all are busy, a further visitor logs
-// in. A login is costly on purpose, so several run at once only while the requests that the site has
-// not answered yet need more sessions than there are. A request that may only be queued behind those
-// logins does not count, or each login would cause more. Other requests wait for a session, and their
-// timeout starts when they get one. Only if no further login is allowed do journeys share a session,
-// and are counted: sending less would hide the site's errors. Without any session, one login runs,
-// and requests that wait for it longer than their timeout fail.
+// A session serves one journey at a time, and is then reused. If all sessions are busy, another
+// visitor logs in. Logins are expensive, so several run at once only while the unanswered requests
+// need more sessions than exist. Requests that may merely be queued behind those logins do not
+// count, or each login would cause more. Other requests wait for a session, and their timeout
+// starts when they get one. If no further login is allowed, journeys share a session and are
+// counted, because sending less would hide the site's errors. While there is no session at all, one
+// login runs, and requests fail if they wait longer than their timeout.
 //
-// Sites limit logins. If one rejects a further login while it accepts other sessions, that is the
-// probe's doing: the request is sent again with a shared session, and no visitor logs in for a minute.
-// Thread safety: none; one thread owns it.
+// Sites limit logins. A login that is rejected while other sessions work is therefore no failure.
+// The request is resent with a shared session, and no visitor logs in for a minute.
 #pragma once
 
 #include <chrono>
@@ -35,18 +34,18 @@
 
 namespace chaos::probe {
 
-// Of one journey, in progress at once. Each login that fails lowers the limit, so that password
-// hashes do not keep a site overloaded.
+// The maximum number of concurrent logins of one journey. Each failed login lowers the limit, so
+// that password hashing does not keep a site overloaded.
 inline constexpr size_t kMaxLogins = 32;
-// What those logins may cost the site together. With more, their password hashes would turn a short
-// stall into timeouts, and the fault would get the blame.
+// The maximum total server time of the concurrent logins. With more, password hashing would turn a
+// short stall into timeouts that would be blamed on the fault.
 inline constexpr std::chrono::seconds kMaxLoginWork{6};
 
 struct Script {
     api::ChaosJourney journey;
     Values secrets = {};  // by placeholder, such as "secret.password"
-    // Is told how each journey ended, with the values that it has captured. `failure`: the step and
-    // its outcome; empty if the journey succeeded.
+    // Called when a journey ends, with its captured values. `failure` names the failed step and its
+    // outcome, and is empty on success.
     std::function<void(const std::string& failure, const Values& values)> onEnd = {};
 };
 
@@ -59,19 +58,20 @@ class Journeys {
         Micros timeout;  // counted from `intended`
         StepRequest request;
         std::shared_ptr<Visit> visit;
-        std::string step = {};  // JOURNEY/STEP
+        std::string step = {};  // the name as "JOURNEY/STEP"
     };
 
-    // `scripts` is not empty. Every {{unique}} begins with `uniquePrefix`. `recorder` outlives this.
+    // `scripts` must not be empty, and `recorder` must outlive this object. Every {{unique}} value
+    // begins with `uniquePrefix`.
     Journeys(const std::vector<Script>& scripts, Headers common, std::string uniquePrefix,
              Recorder& recorder);
 
-    // After Recorder::sent for the same time.
+    // Queues a request that is due at `intended`. Call Recorder::sent for that time first.
     void due(Micros intended);
-    // Also finishes, in the recorder, the requests that have waited for longer than their timeout.
+    // Returns the next request to send, if any. Also records requests that timed out while waiting.
     std::optional<Call> next(Micros now);
     // Returns the request's outcome, which also depends on the values that it had to capture.
-    // Empty: the request is due again.
+    // Returns nullopt if the request was queued again.
     std::optional<Outcome> finished(const Call& call, const Reply& reply, Micros now,
                                     base::WallTime wall);
 
@@ -79,21 +79,22 @@ class Journeys {
     struct Session {
         CookieJar cookies;
         Values values;
-        int64_t visits = 0;  // that use it now
+        int64_t visits = 0;  // the number of visits that use the session now
         bool hasWorked = false;
     };
     struct Track {
         Script script;
-        int64_t credit = 0;  // of the weighted round robin
+        int64_t credit = 0;  // the journey's credit in the weighted round robin
         std::deque<Micros> waiting = {};
-        std::vector<std::shared_ptr<Session>> sessions = {};  // the least recently taken first
-        size_t logins = 0;                                    // in progress
+        std::vector<std::shared_ptr<Session>> sessions = {};  // the least recently used first
+        size_t logins = 0;                                    // the number of logins in progress
         size_t loginLimit = kMaxLogins;
         size_t requestsDue = 0;
-        // Of the steps in flight, by `requestsDue` when each was sent: until when logins may delay it.
+        // The steps in flight. Each key is `requestsDue` at the time of sending, and each value is
+        // the time until which logins may delay the step.
         std::multimap<size_t, Micros> unanswered = {};
         std::optional<Micros> loginCost = {};  // the slowest step of the quickest login
-        Micros noLoginBefore{0};               // unless no session is left
+        Micros noLoginBefore{0};               // no login starts earlier, unless no session is left
 
         size_t sessionsNeeded(Micros now) const;
         bool mayAddLogin() const;

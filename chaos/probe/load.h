@@ -1,29 +1,22 @@
-// Open-loop HTTP load: requests start when they are due, whether or not earlier ones were answered,
-// so that a stalled service cannot hide behind a slow client.
+// An open-loop HTTP load. Requests start when they are due, whether or not earlier ones were
+// answered, so that a stalled service cannot slow the client down and hide its outage.
 //
-//   probe::Load load({.host = "shop.shop.svc", .port = 80, .requestsPerSecond = 100,
-//                     .duration = std::chrono::minutes(5)},
-//                    recorder, clock);
-//   // Until the duration is over or stop() is called; every second goes to the recorder.
-//   load.run();
+// Every fifth request uses a new connection, like a new visitor. The others share 16 keep-alive
+// connections, like returning visitors or a proxy. If the server closes a keep-alive connection
+// before the first byte of a response, the request is resent once, as browsers do, with its
+// original start time and deadline. A POST or PATCH must not be sent twice, so it always gets a new
+// connection. Interim responses (1xx) are skipped.
 //
-// Connections: every fifth request opens one of its own and closes it (what a new visitor meets);
-// the others take turns on 16 kept-alive ones (what a returning visitor or a proxy meets). A
-// kept-alive connection that the server closed before the first byte of an answer is replaced once
-// and the request sent again, as browsers and HTTP libraries do; it keeps its intended start and
-// its deadline. A POST or PATCH must not be sent twice, so each has a connection of its own.
-// Interim responses (1xx) are skipped.
-// The host name is resolved before the first request and again every second in the
-// background, the last good answer staying in use: name resolution is no part of the latency. Where
-// no address was ever found, requests fail as Resolve. A name with several addresses is asked at
-// each in turn; where one refuses, the next is tried. One thread; memory is bounded by rate ×
-// time-out, however long the answers are: bodies are read and not kept.
+// The host name is resolved before the first request and then every second in the background, so
+// DNS adds no latency. The last good result stays in use; without one, requests fail as Resolve.
+// Several addresses are used in turn, and the next is tried if one refuses. Bodies are read and
+// discarded, so memory is bounded by rate × timeout.
 //
-// A local port whose connection got no answer is not used again for five minutes. The node's
+// A local port whose connection got no response is not reused for five minutes. The node's
 // connection tracking would send the next connection from that port to the same lost pod, long
-// after it has left the Service, whereas a new visitor comes from an address of its own.
-// Thread safety: stop() from any thread and from signal handlers' threads; the rest from
-// one.
+// after the pod has left the Service, whereas a real new visitor has an address of its own.
+//
+// The load runs on one thread. Only stop() may be called from another.
 #pragma once
 
 #include <chrono>
@@ -47,13 +40,14 @@ struct LoadOptions {
     std::string path = "/";
     Headers headers{};  // these replace the default Host and User-Agent
     int requestsPerSecond = 100;
-    int64_t stepSeconds = 0;  // the rate rises by `requestsPerSecond` this often; 0: never
+    // the interval at which the rate rises by `requestsPerSecond`; 0 for never
+    int64_t stepSeconds = 0;
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
     int newConnectionEvery = 5;
     size_t keptConnections = 16;
     Exchange exchange{};
-    std::vector<Script> journeys{};  // in place of `path`, `timeout` and most of `exchange`
+    std::vector<Script> journeys{};  // if set, replaces `path`, `timeout` and most of `exchange`
 };
 
 class Load {
@@ -64,8 +58,9 @@ class Load {
     Load(const Load&) = delete;
     Load& operator=(const Load&) = delete;
 
-    // Blocks. `onStart` is told the wall time of the recorder's zero, before the first request.
-    // Every request that was started has come out when it returns.
+    // Sends the load until the duration is over or stop() is called, and all requests have
+    // finished. `onStart` is called before the first request, with the wall time of the recorder's
+    // zero.
     void run(const std::function<void(base::WallTime)>& onStart = {});
     void stop();
 

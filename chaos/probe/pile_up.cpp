@@ -5,11 +5,12 @@
 namespace chaos::probe {
 namespace {
 
-// Visitors who wait for a lock may look for the result only once a second.
+// How much earlier a later request must finish to count as overtaking. Requests that wait for a
+// lock may poll for the result only once a second.
 constexpr std::chrono::milliseconds kOvertakingMargin{1200};
 constexpr std::chrono::milliseconds kSlowRequest{500};
 constexpr int64_t kSlowInARow = 4;
-// Longer than any timeout of a journey.
+// How long fast requests are remembered. This is longer than any journey's timeout.
 constexpr std::chrono::seconds kQuickRemembered{12};
 
 }  // namespace

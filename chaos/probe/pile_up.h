@@ -1,13 +1,9 @@
-// Tells a stampede from other slow requests, for the requests of one step.
+// Distinguishes a cache stampede from other slow requests, for the requests of one step.
 //
-// When one visitor rebuilds a cache entry and the others wait for it, they all finish together. When
-// each of them rebuilds it, the first result fills the cache, and later requests overtake the rest. One
-// stalled pod is overtaken too, but there the slow requests alternate with the other pods' quick ones.
-//
-//   const auto number = pileUp.begun();
-//   if (pileUp.finished(number, succeeded, took, now)) { ... }
-//
-// Thread safety: none; one thread owns it.
+// If one request rebuilds a cache entry and the others wait for it, they all finish together. If
+// each rebuilds it, the first result fills the cache, and later requests overtake the rest. A
+// stalled pod's requests are overtaken too, but they alternate with fast requests to the other
+// pods.
 #pragma once
 
 #include <chrono>
@@ -29,9 +25,9 @@ class PileUp {
   private:
     int64_t next_ = 0;
     std::deque<std::pair<Micros, int64_t>> recent_;  // successes within the margin, by their end
-    int64_t overtaker_ = -1;                         // the highest number of the earlier successes
+    int64_t overtaker_ = -1;  // the highest request number of older successes
     std::deque<std::pair<Micros, int64_t>> quickByEnd_;
-    std::set<int64_t> quick_;  // the same numbers
+    std::set<int64_t> quick_;  // the request numbers in `quickByEnd_`, for lookup
 };
 
 }  // namespace chaos::probe

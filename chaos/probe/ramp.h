@@ -1,11 +1,6 @@
-// The steps of a load ramp: when each request is due, and whether a step stayed within its bounds.
-//
-//   auto steps = probe::judgeSteps(ramp, series.seconds);
-//   if (!steps.empty() && steps.back().outcome != probe::StepOutcome::Held) { ... it is over ... }
-//
-// The probe stops by this judgement, so an overload ends even if the controller is down. The
-// controller repeats it on the probe's log.
-// Thread safety: pure functions.
+// Computes when each request of a load ramp is due, and whether a step stayed within its bounds.
+// The probe stops at the first step that did not, so an overload ends even if the controller is
+// down. The controller repeats the judgement on the probe's log.
 #pragma once
 
 #include <chrono>
@@ -22,7 +17,7 @@ struct Ramp {
     int64_t maxErrorPercent = 0;
 };
 
-// NotMeasured: the probe itself was late too often to judge the application.
+// The result of a ramp step. NotMeasured means that the probe itself was late too often.
 enum class StepOutcome { Held, Latency, Errors, NotMeasured };
 
 struct JudgedStep {

@@ -10,7 +10,7 @@ std::string_view withoutQuery(std::string_view target) {
     return target.substr(0, target.find('?'));
 }
 
-// Empty for the home page.
+// Returns the path without its query and trailing slashes, which is "" for the home page.
 std::string_view pageOf(std::string_view target) {
     const auto path = withoutQuery(target);
     return path.substr(0, path.find_last_not_of('/') + 1);
@@ -59,11 +59,12 @@ bool leadsToLogin(const std::string& location, const std::string& from,
                   const api::ChaosJourney& journey, const api::JourneyStep& step) {
     const auto target = targetOfLink(location, from).value_or("/");
     const auto page = pageOf(target);
-    // A successful form may well lead to the home page or to itself, even if they hold the login.
+    // A successful form may redirect to the home page or to itself, even if the login form is
+    // there.
     if (page.empty() || page == pageOf(from) || page == pageOf(step.expectLocation)) {
         return false;
     }
-    // Pages after the credentials were sent are those of a user who is logged in.
+    // Only pages up to the submission of the credentials are login pages. Later ones are not.
     bool isLoginPage = false;
     for (const auto& one : journey.login) {
         isLoginPage = isLoginPage || page == pageOf(one.path);

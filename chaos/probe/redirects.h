@@ -1,4 +1,4 @@
-// Where a response leads, and whether a journey's step accepts that. Thread safety: pure functions.
+// Resolves redirects and links, and checks whether a journey's step accepts their targets.
 #pragma once
 
 #include <optional>
@@ -11,12 +11,13 @@ namespace chaos::probe {
 
 bool isRedirect(unsigned status);
 
-// The path and query of a URL or an absolute path. The host is dropped, because the probe visits one
-// site only. With `from`, the path of a request, the link may also be relative. Empty: it is none of
-// these, or has characters that do not belong in a request.
+// Returns the path and query of a URL or an absolute path. The host is dropped, because the probe
+// visits only one site. A relative link is resolved against `from`, a request's path, if that is
+// given. Returns nullopt for any other link, or one with characters that a request cannot have.
 std::optional<std::string> targetOfLink(std::string_view link, std::string_view from = {});
 
-// `expected` is the beginning of a URL or of a path. A lone "/" is the home page.
+// Whether `location` begins with `expected`, a URL or a path. A lone "/" matches only the home
+// page.
 bool leadsTo(const std::string& location, const std::string& from, const std::string& expected);
 
 // Whether the step's redirect to `location` sends the visitor back to the journey's login form.

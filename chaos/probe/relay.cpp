@@ -26,15 +26,15 @@ using Acceptor = boost::asio::ip::tcp::acceptor;
 
 constexpr size_t kMaxOrderBytes = 256;
 
-// What all connections share.
+// The current disturbance, which all connections share.
 struct Disturbance {
     enum class Effect { None, Delay, Silence, Reset };
     Effect effect = Effect::None;
     std::chrono::milliseconds delay{0};
-    int64_t connections = 0;  // that were opened or sent something while it was in force
+    int64_t connections = 0;  // connections that were opened or sent data during the disturbance
 };
 
-// One connection through the relay. It lives on the relay's thread.
+// One connection through the relay. Only the relay's thread uses it.
 class RelayLink : public std::enable_shared_from_this<RelayLink> {
   public:
     using Socket = boost::asio::ip::tcp::socket;
@@ -51,7 +51,7 @@ class RelayLink : public std::enable_shared_from_this<RelayLink> {
         Clock::time_point arrived;
         std::string bytes;
     };
-    // One direction.
+    // The state of one direction of the connection.
     struct Pipe {
         Socket& from;
         Socket& to;
@@ -90,9 +90,10 @@ class RelayLink : public std::enable_shared_from_this<RelayLink> {
 
 using RelayEffect = Disturbance::Effect;
 
-// For each direction. Beyond it the relay stops reading, and TCP slows the sender down.
+// The buffer limit of each direction. Beyond it the relay stops reading, and TCP slows the sender.
 constexpr size_t kMaxQueuedBytes = 262'144;
-// Resetting a connection that a pool has not used for longer shows nothing about the requests.
+// A reset counts as a disturbance only if the connection was used this recently. Resetting an idle
+// pooled connection says nothing about the requests.
 constexpr std::chrono::seconds kRecentlyUsed{10};
 
 RelayLink::RelayLink(Socket client, const RelayRoute& route, Disturbance& disturbance)
@@ -125,13 +126,13 @@ void RelayLink::countAsDisturbed() {
     }
 }
 
-// Starts whatever can be started now. The link ends when no handler refers to it any more.
+// Starts all I/O that is possible now. The link is destroyed when no handler refers to it.
 void RelayLink::advance() {
     if (!client_.is_open()) {
         return;
     }
     const bool silent = disturbance_.effect == RelayEffect::Silence;
-    // A client that gives up on a silent server would otherwise leave its socket until the end.
+    // Also reset when a client gives up on a silent server, or its socket would stay open.
     if (disturbance_.effect == RelayEffect::Reset || (silent && requests_.ended)) {
         return reset();
     }
@@ -140,7 +141,7 @@ void RelayLink::advance() {
         read(responses_);
     }
     if (silent) {
-        // Keeps the link alive if both queues are full. disturbanceChanged() ends the wait.
+        // This wait keeps the link alive if both queues are full. disturbanceChanged() cancels it.
         awaitTime(Clock::time_point::max());
     } else if (connected_) {
         write(requests_);
@@ -192,7 +193,8 @@ void RelayLink::read(Pipe& pipe) {
         });
 }
 
-// Each chunk is late by the same time, so a long response keeps its throughput.
+// Whether a response chunk must still wait, in which case the timer is started. Each chunk is
+// delayed by the same time, so a long response keeps its throughput.
 bool RelayLink::isDelayed(const Chunk& response) {
     const auto due = response.arrived + disturbance_.delay;
     if (disturbance_.effect != RelayEffect::Delay || due <= Clock::now()) {
@@ -285,7 +287,8 @@ struct Relay::Impl {
                     serve(std::move(socket));
                     return accept(acceptor, serve);
                 }
-                // Probably out of file descriptors, so trying again at once would spin.
+                // The process is probably out of file descriptors, so an immediate retry would
+                // spin.
                 auto pause =
                     std::make_shared<boost::asio::steady_timer>(io, std::chrono::milliseconds(100));
                 pause->async_wait([this, &acceptor, serve, pause](const RelayError&) {
@@ -328,7 +331,7 @@ struct Relay::Impl {
         until = std::chrono::steady_clock::now() + std::chrono::seconds(order.durationSeconds);
         disturbance.delay = std::chrono::milliseconds(order.delayMilliseconds);
         setEffect(kEffects.at(order.effect));
-        // It sends nothing more, so this ends when it disconnects.
+        // The client sends nothing after its order, so this wait ends when the client disconnects.
         client->socket.async_wait(RelayLink::Socket::wait_read, [this, client](const RelayError&) {
             if (commander == client) {
                 endDisturbance();
@@ -342,7 +345,7 @@ struct Relay::Impl {
         const bool over = now >= until;
         const auto text = writeRelayed(disturbance.connections) + "\n" +
                           (over ? writeEnd("Finished") + "\n" : "");
-        RelayError ignored;  // an hour of these lines fits into the socket's buffer
+        RelayError ignored;  // the write cannot block: the socket buffers an hour of these lines
         boost::asio::write(commander->socket, boost::asio::buffer(text), ignored);
         if (over) {
             return endDisturbance();
@@ -401,7 +404,8 @@ base::Status Relay::listen() {
             relay.relay(std::move(socket), route);
         });
     }
-    // Last, because the pod's startup probe connects to it. A kernel may lack IPv6.
+    // Open the control port last, because the pod's startup probe connects to it. Fall back to IPv4
+    // if the kernel lacks IPv6.
     auto& control = relay.acceptors.emplace_back(relay.io);
     const auto port = relay.options.controlPort;
     if (openAcceptor(control, "::", port)) {

@@ -1,13 +1,9 @@
 // The TCP relay between the copy of a web pod and one of its dependencies.
 //
-//   Relay relay({.routes = {{"127.77.0.1", "shop-pg-rw.ns.svc", 5432}}, .token = runUid});
-//   if (auto listening = relay.listen(); listening) { relay.run(); }
-//
-// It passes bytes unchanged, and so TLS too, until a client of its control port sends the line of
-// orderLine(). That disturbance ends when the client disconnects or its time is over, so nothing can
-// leave it behind. Meanwhile the client receives the lines of a probe's log (samples.h), with the
-// number of connections that were disturbed.
-// Thread safety: stop() from any thread; the rest from one.
+// The relay forwards bytes unchanged, including TLS, until a client sends an orderLine() to its
+// control port. The disturbance ends when that client disconnects or the duration is over, so it
+// cannot be left behind. Meanwhile the client receives probe log lines (samples.h) with the number
+// of disturbed connections. Only stop() may be called from another thread.
 #pragma once
 
 #include <chrono>
@@ -25,12 +21,12 @@ inline constexpr uint16_t kRelayControlPort = 18474;
 struct RelayRoute {
     std::string listenAddress;
     std::string host;
-    uint16_t port = 0;  // the same at both ends
+    uint16_t port = 0;  // both the port to listen on and the port of `host`
 };
 
 struct RelayOptions {
     std::vector<RelayRoute> routes;
-    std::string token;  // that an order has to name
+    std::string token;  // the token that an order must contain
     uint16_t controlPort = kRelayControlPort;
 };
 

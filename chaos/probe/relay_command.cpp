@@ -56,7 +56,7 @@ int relayCommand(int argc, char** argv) {
         }
         options.routes.push_back({route.substr(0, equals), server->host, server->port});
     }
-    // The pod's /etc/hosts leads these names to the relay itself.
+    // Resolve with DNS only, because the pod's /etc/hosts points these names at the relay itself.
     __nss_configure_lookup("hosts", "dns");
     if (rlimit files{}; getrlimit(RLIMIT_NOFILE, &files) == 0) {
         files.rlim_cur = files.rlim_max;
@@ -69,7 +69,7 @@ int relayCommand(int argc, char** argv) {
     }
     stopOnSignal([&] { relay.stop(); });
     relay.run();
-    std::_Exit(0);  // the signal thread still refers to the relay
+    std::_Exit(0);  // skip destructors, because the signal thread still refers to the relay
 }
 
 int disturbCommand(int argc, char** argv) {

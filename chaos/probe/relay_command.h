@@ -6,7 +6,7 @@
 
 namespace chaos::probe {
 
-// The exit code; empty if the arguments name neither subcommand.
+// Runs the subcommand and returns its exit code, or nullopt if the arguments name neither.
 std::optional<int> runRelayCommand(int argc, char** argv);
 
 }  // namespace chaos::probe

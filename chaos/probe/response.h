@@ -1,4 +1,4 @@
-// How the probe judges a response. Thread safety: plain values.
+// Classifies an HTTP response as a success or as a kind of failure.
 #pragma once
 
 #include <string>
@@ -12,9 +12,9 @@ namespace chaos::probe {
 // A body that is searched as it arrives, so that slow responses take little memory at any length.
 struct SearchedBody {
     std::string_view missing;  // the expected text, until it is found
-    std::string tail;          // in which a match may have begun
+    std::string tail;          // the last bytes received, in which a match may have begun
     size_t headSize = 0;
-    std::string head;  // its first `headSize` bytes
+    std::string head;  // the first `headSize` bytes of the body
 
     void add(std::string_view bytes);
 };

@@ -1,5 +1,5 @@
-// What a probe says about the service, second by second, and how it is written: JSON lines on the
-// probe's standard output, read back through the pod's log.
+// The probe's results for each second, and their format: JSON lines on standard output, which the
+// controller reads from the pod's log.
 //
 //   {"probe":1,"startedAt":"2026-01-31T12:00:00.000000Z","target":"http://shop.ns.svc/",
 //    "requestsPerSecond":100,"timeoutMilliseconds":2000}
@@ -7,29 +7,24 @@
 //    "lastErrorMs":140,"gapMs":30,"gapEndMs":150,"latency":[[120,90],[121,8]]}
 //   {"end":"Duration"}
 //
-// A ledger (ledger/ledger.h) writes the same of its writes, and from time to time how many of the
-// acknowledged ones it found when it read all of them back:
-//
+// A ledger (ledger/ledger.h) reports its writes in the same way, and adds each read-back's result:
 //   {"readBack":"2026-01-31T12:00:05.000000Z","acknowledged":250,"lost":0}
 //
-// Lines about another place than the target itself carry its name, "view":"loadBalancer"; the first
-// line of all names them in their order: {"views":["loadBalancer","web"]}
+// Lines about an address other than the target carry its name, as in "view":"loadBalancer". The
+// first line lists the views in order: {"views":["loadBalancer","web"]}
 //
-// With journeys, a second counts each one that ended and each step, and how many of them failed:
-// "tallies":{"order":[5,1],"order/pay":[5,1]}. The pod of a Dependency fault writes how many
-// connections the relay has disturbed: {"relayed":12}
+// With journeys, each second has the total and failed counts of the journeys and steps that ended:
+// "tallies":{"order":[5,1],"order/pay":[5,1]}. A Dependency fault's pod reports the disturbed
+// connections: {"relayed":12}. Each attempt of a closing check has a line too:
+// {"closing":{"counted":[571],"steady":true}}
 //
-// After the load, each attempt of a closing check: {"closing":{"counted":[571],"steady":true}}
+// "lateMs" is how late the probe began a request. Above half a second the probe itself stalled, and
+// nothing is known about the service in that second.
 //
-// "lateMs": how long after it was due the probe itself began a request. Over half a second it was
-// the probe that stood still, and nothing is known of the service in that second.
-//
-// Times are the probe's own: seconds and milliseconds since its start on a clock that never jumps,
-// anchored to the wall clock once by `startedAt`. `at` is the wall clock when the line was written:
-// whoever reads it can tell how far the two machines' clocks are apart.
-// A request belongs to the second of its *intended* start (open loop: the next request does not
-// wait for the last answer), and so does its latency: a stalled server is not flattered.
-// Thread safety: plain values.
+// Times count from the probe's start on a monotonic clock, which `startedAt` anchors to the wall
+// clock. `at` is the wall time when the line was written, from which a reader can detect clock
+// skew. A request belongs to the second in which it was due, and its latency counts from that time
+// too, so a stalled server cannot look faster than it is.
 #pragma once
 
 #include <array>
@@ -47,10 +42,10 @@
 
 namespace chaos::probe {
 
-// How a request came out. Only 2xx and 3xx are Ok: a service that answers 404 to its visitors does
-// not serve them. Refused: a server that speaks no HTTP answered with an error.
-// Unexpected: not the status or the body that the experiment expects (exchange.h).
-// Fallback: the load balancer's static response.
+// The outcome of a request. Only 2xx and 3xx are Ok, because a 404 does not serve a visitor.
+//   Refused: a server that does not use HTTP returned an error.
+//   Unexpected: the status or the body is not what the experiment expects (exchange.h).
+//   Fallback: the load balancer sent its static response.
 enum class Outcome {
     Ok,
     Resolve,
@@ -66,13 +61,13 @@ enum class Outcome {
 inline constexpr size_t kOutcomes = 10;
 const char* name(Outcome outcome);
 
-// An answer that took longer is a good one that nobody waited for.
+// A successful response counts as slow if it takes longer than this.
 inline constexpr std::chrono::milliseconds kSlow{1000};
 
-// A probe that begins its requests later than this has no say about how they came out.
+// If the probe begins a request later than this, its results for that second count as unobserved.
 inline constexpr std::chrono::milliseconds kBlind{500};
 
-inline constexpr size_t kMostViews = 32;  // more are malformed
+inline constexpr size_t kMostViews = 32;  // further views count as malformed lines
 inline constexpr size_t kMostShardAccounts = 256;
 
 struct Header {
@@ -94,18 +89,18 @@ struct Second {
     int64_t second = 0;
     base::WallTime writtenAt;
     int64_t sent = 0;
-    std::array<int64_t, kOutcomes> outcomes{};  // by Outcome; their sum is `sent`
-    std::map<int64_t, int64_t> statusCodes;     // of the responses that failed
-    std::optional<int64_t> firstErrorMs;        // intended start since the probe's start
+    std::array<int64_t, kOutcomes> outcomes{};  // counts indexed by Outcome; they sum to `sent`
+    std::map<int64_t, int64_t> statusCodes;     // the counts of failed responses, by status code
+    std::optional<int64_t> firstErrorMs;        // when the first failed request was due
     std::optional<int64_t> lastErrorMs;
-    std::optional<int64_t> gapEndMs;  // the good answer that ended that stretch; empty: none yet
-    int64_t slow = 0;                 // good answers that took longer than kSlow
+    std::optional<int64_t> gapEndMs;  // the success that ended `gapMs`; empty if none has yet
+    int64_t slow = 0;                 // successes that took longer than kSlow
     std::optional<int64_t> firstSlowMs;
     std::optional<int64_t> lastSlowMs;
-    int64_t gapMs = 0;  // the longest stretch between good answers that reached into this second
-    int64_t reconnected = 0;  // stale kept-alive connections replaced before an answer began
-    int64_t lateMs = 0;       // the most that a request began after it was due
-    Histogram latency;        // of good answers, from the intended start
+    int64_t gapMs = 0;        // the longest time between two successes that overlaps this second
+    int64_t reconnected = 0;  // stale keep-alive connections replaced before a response began
+    int64_t lateMs = 0;       // the longest delay between a request's due time and its start
+    Histogram latency;        // the latency of successes, counted from their due times
     std::map<std::string, Tally> tallies = {};  // by JOURNEY and JOURNEY/STEP
 
     int64_t ok() const { return outcomes[static_cast<size_t>(Outcome::Ok)]; }
@@ -114,7 +109,7 @@ struct Second {
     bool operator==(const Second&) const = default;
 };
 
-// What became of the writes to one shard, in the whole run.
+// The results of the writes to one shard, over the whole run.
 struct ShardAccount {
     std::string name;
     int64_t acknowledged = 0;
@@ -124,20 +119,20 @@ struct ShardAccount {
     bool operator==(const ShardAccount&) const = default;
 };
 
-// What a ledger found when it read its records back. With a problem it found nothing out.
+// The result of a ledger reading its records back. The counts are meaningless if `problem` is set.
 struct ReadBack {
-    base::WallTime at;  // it began: what was acknowledged by then is accounted for
+    base::WallTime at;  // when the read began; it covers all writes acknowledged by then
     int64_t acknowledged = 0;
-    int64_t lost = 0;                       // of those: not there
-    int64_t doubled = 0;                    // of a queue: deliveries of what had arrived already
-    std::string problem;                    // why it could not read them
-    std::vector<ShardAccount> shards = {};  // the totals include them
+    int64_t lost = 0;                       // acknowledged records that are missing
+    int64_t doubled = 0;                    // duplicate deliveries from a queue
+    std::string problem;                    // why the records could not be read
+    std::vector<ShardAccount> shards = {};  // per-shard results, which the totals include
     bool operator==(const ReadBack&) const = default;
 };
 
 // How far a queue burst has got (ledger/burst.h). Times count from its first message.
 struct BurstProgress {
-    int64_t published = 0;  // confirmed by the broker
+    int64_t published = 0;  // the messages that the broker confirmed
     int64_t publishMilliseconds = 0;
     int64_t backlogBefore = 0;
     int64_t backlogPeak = 0;
@@ -147,15 +142,15 @@ struct BurstProgress {
     int64_t consumersBefore = 0;
     int64_t consumersPeak = 0;
     std::optional<int64_t> moreConsumersMilliseconds = {};
-    std::optional<int64_t> deadLettered = {};  // empty: the dead letters could not be counted
+    std::optional<int64_t> deadLettered = {};  // empty if dead letters could not be counted
     std::string problem = {};
     bool operator==(const BurstProgress&) const = default;
 };
 
 // The last attempt of the closing check (closing.h).
 struct ClosingAttempt {
-    std::string failedStep = {};  // empty: every step succeeded
-    // For each step with a count: by how much it has risen since the probe started.
+    std::string failedStep = {};  // empty if every step succeeded
+    // For each step with a count, how much the count has risen since the probe started.
     std::vector<int64_t> counted = {};
     bool steady = false;  // the counts have stopped changing
     bool operator==(const ClosingAttempt&) const = default;
@@ -166,27 +161,27 @@ struct View;
 // One probe's whole output as far as it could be read.
 struct Series {
     std::optional<Header> header;
-    std::vector<Second> seconds;              // ascending, no second twice
+    std::vector<Second> seconds;              // in ascending order, without duplicates
     std::string end;                          // why the probe ended; empty while it runs
-    std::optional<ReadBack> readBack;         // the last one
-    int malformed = 0;                        // lines that are no line of a probe
+    std::optional<ReadBack> readBack;         // the latest read-back
+    int malformed = 0;                        // the number of lines that could not be parsed
     std::vector<View> views;                  // in the order in which they were named
-    std::optional<BurstProgress> burst = {};  // the last one
-    std::optional<int64_t> relayed = {};      // the last count
+    std::optional<BurstProgress> burst = {};  // the latest progress of a queue burst
+    std::optional<int64_t> relayed = {};      // the latest count of disturbed connections
     std::optional<ClosingAttempt> closing = {};
 
-    // Wall time at which a second began, by the probe's anchor. Precondition: header.
+    // Returns the wall time at which a second began, by the probe's clock. Requires `header`.
     base::WallTime startOf(const Second& second) const;
 };
 
-// What was seen elsewhere meanwhile; its series has neither views nor an end of its own.
+// The results for an additional address or a ledger's store. Its series has no views and no end.
 struct View {
     std::string name;
     Series series;
 };
 
 std::string writeViews(const std::vector<std::string>& names);
-// `view` empty: the target itself.
+// In these functions, an empty `view` means the probe's main target.
 std::string writeHeader(const Header& header, const std::string& view = "");
 std::string writeSecond(const Second& second, const std::string& view = "");
 std::string writeReadBack(const ReadBack& found, const std::string& view = "");
@@ -195,8 +190,8 @@ std::string writeRelayed(int64_t connections);
 std::string writeClosing(const ClosingAttempt& attempt);
 std::string writeEnd(const std::string& reason);
 
-// Never fails as a whole: a log may be cut anywhere. A last line without its newline is not counted
-// as malformed: it is still being written.
+// Parses a probe's log. It never fails, because a log may be cut anywhere. A last line without a
+// newline is still being written, and does not count as malformed.
 Series parseSeries(std::string_view text);
 
 }  // namespace chaos::probe

@@ -1,9 +1,4 @@
-// How a program that a run sends is ended: by a signal, after which it still tells what it saw.
-//
-//   chaos::probe::stopOnSignal([&] { visitors.stop(); });    // before any other thread
-//
-// Thread safety: called once, from main; `stop` is called from a thread of its own, which ends with
-// the process.
+// Signal handling for the probe and the ledger, which still report their results after a signal.
 #pragma once
 
 #include <csignal>
@@ -11,11 +6,12 @@
 
 namespace chaos::probe {
 
-// For a program that starts a thread before it can call stopOnSignal(). A thread that has not
-// blocked these signals may receive them instead, and then nothing stops in order.
+// Blocks SIGTERM and SIGINT, for a program that starts a thread before it can call stopOnSignal().
+// Otherwise that thread could receive the signal, and the program would not stop cleanly.
 sigset_t blockStopSignals();
 
-// At the first SIGTERM or SIGINT.
+// Calls `stop` on a background thread at the first SIGTERM or SIGINT. Call this once from main,
+// before other threads start.
 void stopOnSignal(std::function<void()> stop);
 
 }  // namespace chaos::probe

@@ -11,18 +11,18 @@ inline constexpr const char* kUncheckedRedirects = ":redirects";
 // Requests whose connection was closed, or that got a 502, after the server had worked on them.
 inline constexpr const char* kCutOff = ":cutOff";
 
-// Requests with a session that had worked, and that the site no longer accepted.
+// Requests that the site rejected although their session had worked before.
 inline constexpr const char* kLostSessions = ":lostSessions";
 
 // Slow requests that later ones have overtaken (pile_up.h).
 inline constexpr const char* kPiledUp = ":piledUp";
 
-// Further logins that the site rejected while it accepted other sessions.
+// Returns the tally key for logins that the site rejected while it accepted other sessions.
 inline std::string rejectedLoginsOf(const std::string& journey) {
     return journey + ":rejectedLogins";
 }
 
-// Journeys that began with a session which another journey was using.
+// Returns the tally key for journeys that began with a session that another journey was using.
 inline std::string sharedSessionsOf(const std::string& journey) {
     return journey + ":shared";
 }

@@ -1,12 +1,5 @@
-// All of several equals, each call beginning with the next one: who cannot be reached is followed
-// by the others, and nobody is always first.
-//
-//   Turns<tcp::endpoint> addresses;
-//   addresses.set({a, b});
-//   addresses.next();   // a, b
-//   addresses.next();   // b, a
-//
-// Thread safety: none; one thread owns it.
+// A round-robin list. next() returns all items, starting one item later at each call: (a, b), then
+// (b, a). A caller can thus fall back to the other items, and no item is always first.
 #pragma once
 
 #include <algorithm>
@@ -20,7 +13,7 @@ class Turns {
   public:
     void set(std::vector<T> all) { all_ = std::move(all); }
     bool empty() const { return all_.empty(); }
-    // Precondition: not empty.
+    // Returns all items in the next rotation. The list must not be empty.
     std::vector<T> next() {
         auto out = all_;
         auto first = static_cast<std::ptrdiff_t>(turn_++ % out.size());

@@ -1,7 +1,4 @@
-// The few URLs a probe can load: http://HOST[:PORT][/PATH], nothing else.
-//
-//   auto url = probe::parseUrl("http://shop.shop.svc:8080/cart?id=1");
-//   url->host;   // "shop.shop.svc"
+// Parses the only URL form that a probe supports: http://HOST[:PORT][/PATH].
 #pragma once
 
 #include <cstdint>
@@ -15,10 +12,10 @@ namespace chaos::probe {
 struct Url {
     std::string host;
     uint16_t port = 80;
-    std::string path = "/";  // with the query
+    std::string path = "/";  // includes the query
 };
 
-// Error: what is wrong with the text and what a right one looks like.
+// Parses a URL. The error says what is wrong, and shows the expected form.
 base::Result<Url> parseUrl(std::string_view text);
 
 }  // namespace chaos::probe

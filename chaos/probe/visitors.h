@@ -1,13 +1,7 @@
-// What one probe's process does: visitors at a steady rate, and beside them a lighter load at each
-// other place that is looked at, every one with its own connections, seconds and lines.
-//
-//   probe::Visitors visitors({.url = *parseUrl("http://shop.ns.svc/"), .requestsPerSecond = 100,
-//                             .views = {{"web", *parseUrl("http://shop-web.ns.svc:8080/")}}},
-//                            [](const std::string& line) { std::cout << line << '\n'; }, clock);
-//   visitors.run();   // blocks until the duration is over or stop() is called
-//
-// A thread for each view: one that is stuck does not delay the visitors.
-// Thread safety: stop() from any thread; `write` is called by one thread at a time.
+// The probe's main loop. It sends a steady load to the target URL, and a lighter load to each view
+// (an additional URL). Each view has its own connections, log lines and thread, so a stuck view
+// does not delay the main load. Any thread can call stop(), and `write` is called by one thread at
+// a time.
 #pragma once
 
 #include <chrono>
@@ -33,29 +27,29 @@ struct NamedUrl {
 
 struct VisitorOptions {
     Url url{};
-    Headers headers{};  // also of the requests to the views
+    Headers headers{};  // sent to the views too
     int requestsPerSecond = 100;
     std::vector<NamedUrl> views{};
-    int viewRequestsPerSecond = 5;  // at each
+    int viewRequestsPerSecond = 5;  // the rate for each view
     std::chrono::milliseconds timeout{2000};
     std::chrono::milliseconds duration{60000};
-    // Each step adds `requestsPerSecond` at `url`, until one does not hold.
+    // If set, each step adds `requestsPerSecond` at `url`, until a step exceeds its bounds.
     std::optional<Ramp> ramp{};
     Exchange exchange{};
-    std::vector<Script> journeys{};        // at `url`; the views keep their one request
-    std::optional<Script> closingCheck{};  // at `url`, once the load has been stopped
+    std::vector<Script> journeys{};        // sent to `url` only; views keep their single request
+    std::optional<Script> closingCheck{};  // sent to `url` after the load has been stopped
 };
 
 class Visitors {
   public:
-    // `clock` outlives them.
+    // `clock` must outlive this object.
     Visitors(VisitorOptions options, std::function<void(const std::string&)> write,
              const base::Clock& clock);
     ~Visitors();
     Visitors(const Visitors&) = delete;
     Visitors& operator=(const Visitors&) = delete;
 
-    // Every line is out when it returns, the end's included.
+    // Blocks until the duration is over or stop() is called, and the last line has been written.
     void run();
     void stop();
 
@@ -64,10 +58,10 @@ class Visitors {
     std::unique_ptr<Impl> impl_;
 };
 
-// The url as it was written.
+// Formats a Url as text.
 std::string textOf(const Url& url);
 
-// "NAME=URL"; the error says what is wrong with which part.
+// Parses "NAME=URL". The error says which part is wrong, and why.
 base::Result<NamedUrl> parseNamedUrl(const std::string& text);
 
 }  // namespace chaos::probe
