@@ -1,4 +1,4 @@
-// A baseline holds only for the experiment that it was measured with. Thread safety: pure.
+// Compares runs with a baseline, which is valid only for the experiment that it was measured with.
 #pragma once
 
 #include <string>
@@ -7,10 +7,11 @@
 
 namespace chaos::report {
 
-// A digest of what is tested, without how often. It is the same for an experiment and its runs.
+// Returns a digest of what an experiment tests, ignoring how often. Its runs have the same digest.
 std::string experimentHash(const base::Json& spec);
 
-// `status.regression`. `isComparable`: the baseline is of the present experiment.
+// Returns `status.regression`. `isComparable` says that the baseline is from the current
+// experiment.
 base::Json regressionOf(const base::Json& accepted, const base::Json& statistics,
                         bool isComparable);
 

@@ -10,7 +10,7 @@
 namespace chaos::report {
 namespace {
 
-// The definitions' bound. It can only matter for the caveats of an older run, which are computed.
+// The CRDs' limit on a caveat's length. Only the recomputed caveats of an older run can exceed it.
 constexpr size_t kMaxCaveatBytes = 1024;
 
 std::string sourcesOf(const SharedFinding& one) {
@@ -145,7 +145,7 @@ std::string findingsHtml(const std::vector<SharedFinding>& all) {
     std::string items;
     for (const auto& one : all) {
         const auto sources = sourcesOf(one);
-        // The link stays text: it names a page of the manual, which is not beside this file.
+        // The link is plain text, because the manual that it points to is not next to the report.
         items += "<li><b>" + escaped(one.finding.reason) + ":</b> " +
                  escaped(one.finding.evidence) + "<br><b>Fix:</b> " + escaped(one.finding.remedy) +
                  "<p class=\"sub\">" +
@@ -177,7 +177,7 @@ std::string remainingHarm(const base::Json& run) {
         harm.append(harm.empty() ? ": " : "; ").append(base::textAt(one, "/message"));
     }
     const auto app = base::textAt(run, "/spec/app");
-    // Cut here, so that the command fits into a field of a status.
+    // Truncate the harm, so that the whole message with its command fits into a status field.
     constexpr size_t kMaxHarmBytes = 512;
     return "run " + base::textAt(run, "/metadata/name") + " left " + app + " broken" +
            base::cutUtf8(base::oneLine(harm), kMaxHarmBytes) +

@@ -1,10 +1,4 @@
-// The findings of runs, and the harm that a run has left, in the words that all outputs share.
-//
-//   std::vector<report::SharedFinding> all;
-//   report::addFindings(report::findingsIn(run.at("status")), "web-pod", all);
-//   std::cout << report::findingsText(all);
-//
-// Thread safety: pure functions.
+// Formats findings and remaining harm, in the wording that all report formats share.
 #pragma once
 
 #include <string>
@@ -16,39 +10,39 @@
 
 namespace chaos::report {
 
-// `holder`: anything with `findings` and `caveats`, such as a document or a schedule's status.
+// These read the `findings` and `caveats` of `holder`, such as a report or a schedule's status.
 std::vector<run::Finding> findingsIn(const base::Json& holder);
 std::vector<std::string> caveatsIn(const base::Json& holder);
-// Sets these two fields of `holder` to those of a ChaosRun, or removes them.
+// Copies a ChaosRun's findings and caveats to `holder`, and removes a field if the run has none.
 void putFindingsAndCaveats(const base::Json& run, base::Json& holder);
 base::Json findingJson(const run::Finding& finding);
 
-// One reason, however many runs have found it.
+// A finding, merged over all the runs that reported its reason.
 struct SharedFinding {
-    run::Finding finding;  // of the first of them
+    run::Finding finding;  // as the first of those runs reported it
     std::vector<std::string> seenIn;
 };
 
-// Keeps `all` sorted, the worst first. An empty `source` is not listed.
+// Merges `findings` into `all`, which stays sorted by severity. An empty `source` is not listed.
 void addFindings(const std::vector<run::Finding>& findings, const std::string& source,
                  std::vector<SharedFinding>& all);
-// Of documents or history entries, oldest first. The evidence is that of the newest.
+// Merges the findings of reports or history entries, given oldest first. The newest evidence wins.
 std::vector<SharedFinding> findingsOfRuns(const base::Json& runs);
 
-// The section "What to fix". Empty without findings.
+// These return the report section "What to fix", or "" if there are no findings.
 std::string findingsText(const std::vector<SharedFinding>& all);
 std::string findingsHtml(const std::vector<SharedFinding>& all);
 
-// "CPULimit: EVIDENCE", and "REMEDY (LINK)". Each is one line.
+// These format a finding as one line each: "CPULimit: EVIDENCE" and "REMEDY (LINK)".
 std::string evidenceLine(const run::Finding& finding);
 std::string remedyLine(const run::Finding& finding);
-// The name and value of a JUnit property.
+// Returns a finding as the name and value of a JUnit property.
 std::pair<std::string, std::string> findingProperty(const run::Finding& finding);
 
-// "; finding CPULimit: EVIDENCE; caveat: TEXT", to follow a verdict. Empty if there is neither.
+// Returns the text to append to a verdict, such as "; finding CPULimit: EVIDENCE; caveat: TEXT".
 std::string notesAfterVerdict(const base::Json& holder);
 
-// What a ChaosRun has left broken, and the command that repairs it. Empty if no harm remains.
+// Describes what a ChaosRun left broken, with the repair command. Returns "" if no harm remains.
 std::string remainingHarm(const base::Json& run);
 
 // A labelled line for each harm, each repair and the closing check of a document.

@@ -1,11 +1,9 @@
-// What the runs of a ChaosSchedule prove together, as far as they are kept.
+// Computes the statistics, the accepted baseline and the regression of a ChaosSchedule's retained
+// runs.
 //
-//   report::addHistory(schedule, runs, status);   // status.statistics, accepted, regression
-//
-// Resilient runs and others are kept for different times, and shares of what happens to be left
-// would be wrong: only runs count that ended since the last one that may have been removed. What
-// people accept is what there was at a time (annotation scalableapp.dev/accept); runs that ended
-// later are compared with it. Thread safety: pure.
+// Resilient runs and other runs have separate history limits, so ratios over all remaining runs
+// would be biased. Only runs that ended after the last possibly deleted run count. The annotation
+// scalableapp.dev/accept names a time: runs up to it are the baseline for later ones.
 #pragma once
 
 #include <vector>
@@ -14,13 +12,13 @@
 
 namespace chaos::report {
 
-// Those of `runs` (any order) that are over and of whose time every run is still there, when the
-// last `resilient` and the last `others` are kept.
+// Returns the finished `runs` from the period in which no run has been deleted, given the history
+// limits `resilient` and `others`. `runs` may be in any order.
 std::vector<base::Json> complete(const std::vector<base::Json>& runs, int64_t resilient,
                                  int64_t others);
 
-// `schedule` and `runs` as the API server gave them. Runs from before an edit of the experiment do
-// not count.
+// Sets `statistics`, `accepted` and `regression` in a schedule's status, from the API objects
+// `schedule` and `runs`. Runs from before an edit of the experiment do not count.
 void addHistory(const base::Json& schedule, const std::vector<base::Json>& runs,
                 base::Json& status);
 

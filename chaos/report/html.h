@@ -1,8 +1,4 @@
 // The parts that all HTML reports share, so that they look alike.
-//
-//   report::page("shop", "<table><tr>" + report::cell("web") + "</tr></table>");
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>

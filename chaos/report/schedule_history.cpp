@@ -22,7 +22,7 @@ constexpr std::array kHistoryFigures{HistoryFigure{"errorMilliseconds", "errors"
                                      HistoryFigure{"writeGapMilliseconds", "write gap"},
                                      HistoryFigure{"recoveryMilliseconds", "recovery"}};
 
-// Of two objects whose `spec` is an experiment.
+// Whether the `spec` fields of two objects describe the same experiment.
 bool isSameExperiment(const base::Json& one, const base::Json& other) {
     const auto first = api::parseChaosSpec(one);
     const auto second = api::parseChaosSpec(other);

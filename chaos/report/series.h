@@ -1,11 +1,5 @@
-// All runs of one generation of an experiment together: for people, and for a build server as one
-// file.
-//
-//   auto all = report::seriesDocument(experiment, runs);   // statistics, and each run's document
-//   report::seriesText(all);                               // for a terminal
-//   report::junit(report::documentsOf(all));
-//
-// Thread safety: pure.
+// Reports all runs of one generation of an experiment together: their statistics, and each run's
+// document. report::junit(documentsOf(series)) gives one JUnit file for all of them.
 #pragma once
 
 #include <string>
@@ -15,8 +9,7 @@
 
 namespace chaos::report {
 
-// `experiment` and `runs` as the API server gave them; runs of other generations are left out, the
-// others are put in their order.
+// Builds the report from the API objects. It sorts `runs`, and omits those of other generations.
 base::Json seriesDocument(const base::Json& experiment, std::vector<base::Json> runs);
 std::string seriesText(const base::Json& series);
 std::vector<base::Json> documentsOf(const base::Json& series);

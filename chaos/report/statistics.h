@@ -1,12 +1,9 @@
-// What several runs of one experiment prove together.
+// Statistics over several runs of one experiment. Inconclusive runs and control runs are excluded.
 //
-//   auto all = report::statistics(runs);           // ChaosRuns as the API server gives them
-//   all.failureBoundPermille;                      // 0 failures in 10 runs: 259
-//
-// The bound is the upper end of the one-sided 95 % interval of Clopper and Pearson ("The use of
-// confidence or fiducial limits illustrated in the case of the binomial", Biometrika 26, 1934): the
-// share of runs that would not be Resilient is at most this, or one was unlucky as one is in
-// twenty. Inconclusive runs and control runs prove nothing and are left out. Thread safety: pure.
+// `failureBoundPermille` bounds the share of runs that would not be Resilient, with 95 %
+// confidence. For 0 failures in 10 runs it is 259. It is the upper end of the one-sided interval of
+// Clopper and Pearson ("The use of confidence or fiducial limits illustrated in the case of the
+// binomial", Biometrika 26, 1934).
 #pragma once
 
 #include <cstdint>
@@ -24,39 +21,40 @@ struct Statistics {
     int64_t resilient = 0;
     int64_t inconclusive = 0;
     int64_t failureBoundPermille = 1000;  // rounded up
-    // Of the time until whole (after the end of a fault that lasts), where it was seen to become
-    // so.
+    // The number of runs whose recovery was observed, followed by the quantiles of their recovery
+    // times. For a lasting fault, the time counts from the fault's end.
     int64_t recovered = 0;
     int64_t p50Milliseconds = 0;
     int64_t p95Milliseconds = 0;
     int64_t maxMilliseconds = 0;
 };
 
-// A measure of a run's status, or of its report, with its bounds; empty: it has none.
+// Returns the bounds of a measurement in a run's status or report, or nullopt if it is absent.
 std::optional<run::Span> spanOf(const base::Json& of, const std::string& measure);
-// The time until whole that counts.
+// Returns the recovery time: from the end of a lasting fault, and otherwise from the first delete.
 std::optional<run::Span> recoveryOf(const base::Json& of);
 
 Statistics statistics(const std::vector<base::Json>& runs);
 base::Json toJson(const Statistics& all);
-// Of counts that contradict each other the smaller ones count: no more are Resilient than were
-// judged.
+// Parses stored statistics. Contradictory counts are reduced, so `resilient` never exceeds
+// `judged`.
 Statistics parseStatistics(const base::Json& json);
 
-// A set of runs against one that people have accepted.
+// The comparison of a set of runs with the accepted baseline.
 struct Regression {
     const char* verdict = "Unknown";  // Worse | Same | Better | Unknown
-    std::string message;              // with the numbers
+    std::string message;              // the explanation, with the numbers
 };
-// Worse: more runs than before were not Resilient, and chance alone would do that at most once in
-// twenty times (Fisher's exact test, one-sided); or the median time until whole is over the 95th
-// percentile of the accepted set. Better: the same the other way round. Unknown: fewer than five
-// judged runs on either side.
+// Compares runs with the baseline. The verdict is Worse if significantly more runs were not
+// Resilient (Fisher's exact test, one-sided, p ≤ 0.05), or if the median recovery time exceeds the
+// baseline's 95th percentile. Better is the reverse. With under five judged runs on a side, it is
+// Unknown.
 Regression compare(const Statistics& accepted, const Statistics& now);
-// The chance of at least so many failures in the second set, were both alike.
+// Returns the probability of at least `failuresNow` failures if both sets had the same failure
+// rate.
 double fisher(int64_t failuresBefore, int64_t runsBefore, int64_t failuresNow, int64_t runsNow);
 
-// Upper end for `failures` in `runs`, 0..1; 1 without runs.
+// Returns the upper confidence bound of the failure rate, in 0..1. Returns 1 if there are no runs.
 double failureBound(int64_t failures, int64_t runs, double confidence = 0.95);
 // The smallest value that at least `share` of the sorted values do not exceed.
 int64_t quantile(const std::vector<int64_t>& sorted, double share);

@@ -64,7 +64,7 @@ LabelledLines burstLines(const run::BurstResult& burst) {
 }  // namespace
 
 LabelledLines throughputLines(const base::Json& document) {
-    // A report has these parts of a run's status under the same names.
+    // A report has `ramp` and `burst` under the same names as a run's status, so parse it as one.
     const auto status = run::parseStatus(document);
     if (status.ramp) {
         return rampLines(*status.ramp);

@@ -1,5 +1,4 @@
-// The results of a LoadRamp or a QueueBurst as labelled lines, for every report format.
-// Thread safety: pure functions.
+// Formats the results of a LoadRamp or a QueueBurst as labelled lines, for every report format.
 #pragma once
 
 #include <string>
@@ -10,7 +9,7 @@
 
 namespace chaos::report {
 
-// Empty for other faults. `document`: of report::document.
+// Returns the lines for a result of report::document(), or none for other faults.
 std::vector<std::pair<std::string, std::string>> throughputLines(const base::Json& document);
 
 }  // namespace chaos::report

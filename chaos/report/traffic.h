@@ -1,4 +1,4 @@
-// What a report says about the run's own requests. Thread safety: pure functions.
+// The parts of a report about the run's own requests.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace chaos::report {
 
-// A labelled line for each journey and each step, and for the connections through a relay.
-// `document`: of report::document.
+// Returns a labelled line for each journey, each step and the relayed connections, from a result of
+// report::document().
 std::vector<std::pair<std::string, std::string>> trafficLines(const base::Json& document);
 
-// The fault's warning if the load may never have met it; otherwise empty. `object`: the ChaosRun.
+// Returns a warning if the load of the ChaosRun `object` may never have reached the fault, or "".
 std::string unreachedWarning(const base::Json& object);
 
 }  // namespace chaos::report
