@@ -22,7 +22,8 @@ std::optional<Refusal> whyTooLate(const Run& run, const Seen& seen,
                 std::to_string(spec.startingDeadlineSeconds) + " s (spec.startingDeadlineSeconds)" +
                 (seen.otherRun.empty() ? "" : " for ChaosRun " + seen.otherRun)};
     }
-    // The starting deadline may be shorter than the steady state, so it no longer applies.
+    // Once the run has left Pending, the starting deadline no longer applies, because it may be
+    // shorter than the steady state.
     const auto limit = steadyStateLimit(run, seen) + kProbeStart;
     if (seen.now <= run.status.startedAt.value_or(seen.now) + limit) {
         return std::nullopt;
@@ -41,7 +42,7 @@ std::optional<Refusal> whyScheduleForbids(const Run& run, const Seen& seen, cons
     const auto due = run.scheduledAt.value_or(base::WallTime());
     auto state = maker.state;
     state.now = seen.now;
-    // A pending run has not read the application yet.
+    // A pending run has not read the application yet, so assume that it has long been Ready.
     state.appReadySince = seen.app ? seen.app->readySince : base::WallTime();
     if (const auto why = schedule::whyForbidden(spec, zone, state, due)) {
         return Refusal{why->reason, named + " forbids it: " + why->text};

@@ -1,9 +1,6 @@
-// Whether a run's fault may start now. A run asks at every step until the fault is injected, because
-// it can wait for other runs, for the steady state and for a controller that is down.
-//
-//   if (auto refusal = run::whyNotCleared(run, seen)) { end the run untouched }
-//
-// Thread safety: pure functions.
+// Checks whether a run's fault may start now. A run repeats the check at every step until it
+// injects the fault, because it may have waited for other runs, the steady state or a stopped
+// controller.
 #pragma once
 
 #include <chrono>
@@ -13,10 +10,11 @@
 
 namespace chaos::run {
 
-// What its origin forbids: a restore, a missing owner, an edit of its experiment, and the rules of its schedule.
+// Returns a refusal if the run was restored from a backup, has lost its owner, belongs to an
+// experiment that was edited, or is forbidden by its schedule.
 std::optional<faults::Refusal> whyNotCleared(const Run& run, const Seen& seen);
 
-// The run, or the experiment that it belongs to, has the pause annotation.
+// Whether the run, or the experiment that it belongs to, has the pause annotation.
 bool isOnHold(const Run& run, const Seen& seen);
 
 // How long a run may take to start its pods and to see the steady state.

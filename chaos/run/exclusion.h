@@ -1,13 +1,9 @@
-// One run per application at a time, and one outage of a zone in the whole cluster, whoever asks for
-// it: who goes first.
+// Decides which of several conflicting runs goes first. An application has one run at a time, and
+// the whole cluster has one zone outage at a time.
 //
-//   std::string first = run::goesFirst({.name = "kill-2", .app = "shop", ...}, others);
-//   if (!first.empty()) { wait for it }
-//
-// A run that has gone further goes first; of two that are equally far, the older one (then by
-// name), so that any two runs agree on it whoever looks. Finished runs stand in nobody's way,
-// nor do paused ones that have not begun, and deleted ones whose fault is taken back.
-// Thread safety: pure.
+// The run in the later phase goes first, then the older one, then by name, so all runs agree on the
+// order. A run blocks no other if it has finished, is paused and has not begun, or is deleted and
+// has reverted its fault.
 #pragma once
 
 #include <chrono>
@@ -23,26 +19,26 @@ namespace chaos::run {
 struct Contender {
     std::string name;
     std::string app;
-    std::string createdAt;  // metav1.Time: ordered as text
+    std::string createdAt;  // a metav1.Time, which sorts correctly as text
     Phase phase = Phase::Pending;
-    bool deleting = false;  // and holds nothing
+    bool deleting = false;  // the run is being deleted, and has nothing to revert
     std::string namespace_{};
-    bool closesZone = false;  // and so stands in the way of each other one that does
-    bool paused = false;      // and Pending
+    bool closesZone = false;  // if true, the run conflicts with all others that close a zone
+    bool paused = false;      // the run is paused and still Pending
     std::optional<base::WallTime> abortAt{};
-    bool holdsSomething = false;  // that has to be given back
+    bool holdsSomething = false;  // the run has effects that must be reverted
     bool switchesNodes = false;
 };
 
-// The message of the condition Complete of a paused run, by which other runs know of its pause.
+// The message of a paused run's condition Complete. Other runs detect the pause by this message.
 inline constexpr const char* kPausedMessage = "paused";
-// A run that waits gives up once the one before it is this late, so that it cannot strike days later.
+// A waiting run gives up once the run ahead is this overdue, so that it cannot inject days later.
 inline constexpr std::chrono::minutes kStuckAfter{10};
 
 Contender parseContender(const base::Json& run);
 
-// The name of a run that goes before `self`, as "namespace/name" where it is in another one; empty: it
-// is our turn.
+// Returns the name of a run that goes before `self`, or "" if `self` may start. A run in another
+// namespace is named "namespace/name".
 std::string goesFirst(const Contender& self, const std::vector<Contender>& others);
 
 // A run of another namespace counts only from its start until its time limit, and afterwards while
@@ -50,7 +46,7 @@ std::string goesFirst(const Contender& self, const std::vector<Contender>& other
 bool isOverdueElsewhere(const Contender& self, const Contender& other, base::WallTime now);
 bool countsFor(const Contender& self, const Contender& other, base::WallTime now);
 
-// Sets `otherRun`, `otherRunIsStuck` and `waitingRun`.
+// Sets `otherRun`, `otherRunIsStuck` and `waitingRun` in `seen`.
 void noteContenders(const Contender& self, const std::vector<Contender>& others, base::WallTime now,
                     Seen& seen);
 

@@ -1,29 +1,27 @@
-// One run as a pure function: what is known and what is seen -> what is known now and what to do.
+// The state machine of a run. next() is a pure function from the run and the observed state to the
+// new status and the actions to take. The current time and randomness come in through `Seen`.
 //
 //   Pending -> Predicting -> SteadyState -> Injecting -> Observing -> Reverting -> Verifying -> Done
 //
 //   for (;;) {
 //       run::Step step = run::next(run, seen);
-//       if (step.status != run.status) { write it; stop here when that fails }
-//       do step.actions, collect their results, look again with them in `seen.results`
+//       if (step.status != run.status) { write it; stop here if that fails }
+//       execute step.actions, and read the cluster again, with their results in `seen.results`
 //   }
 //
-// The order is the safety: a status is durable before any action that follows from it, every action
-// can be repeated (pods have fixed names, a delete carries the UID, a patch the version), and no
-// action is asked for that the durable status does not call for. So a process may die after any
-// write and another goes on: nothing is injected twice, what has to be given back is known from the
-// intent on, and where evidence was lost with the process the verdict is Inconclusive.
+// This order makes a run crash-safe. The status is saved before any action that follows from it,
+// and every action is idempotent: pods have fixed names, deletes carry a UID, and patches carry a
+// resourceVersion. Another process can therefore continue after any write. Nothing is injected
+// twice, the effects to revert are always known, and lost evidence makes the verdict Inconclusive.
 //
-// A run whose fault has to be given back carries a finalizer from before the first effect until the
-// last one is gone. Deleted meanwhile, it only takes back, and then goes; after kLetGo it goes in
-// any case, and the sweep (sweep.h) does the rest without it. Any other run has no finalizer and
-// does nothing once it is being deleted.
+// A run has a finalizer from before its first effect until its last effect is reverted. If it is
+// deleted in that time, it only reverts. After kLetGo it drops the finalizer anyway, and the sweep
+// (controller/sweep.h) does the rest. A deleted run without the finalizer does nothing.
 //
-// Where the API server refuses what has to be seen (a right is missing), people have until the end
-// of the run, or of the fault, to mend it. Then it is given back without, and proves nothing.
+// If a missing permission blocks a read, the user has until the end of the run or the fault to
+// grant it. After that the run reverts the fault without that data, and proves nothing.
 //
-// Knows no fault by name: faults/fault.h is all it asks.
-// Thread safety: pure. Time and chance come in through `Seen`.
+// The machine knows no fault by name, and uses only the interface in faults/fault.h.
 #pragma once
 
 #include <chrono>
@@ -37,7 +35,7 @@ namespace chaos::run {
 
 struct Note {
     bool warning = false;
-    std::string reason;  // CamelCase
+    std::string reason;  // the event's reason, in CamelCase
     std::string text;
 };
 
@@ -45,13 +43,15 @@ struct Step {
     Status status;
     std::vector<Action> actions;
     std::vector<Note>
-        notes;  // events on the run and on the app, to send once the status is durable
-    std::optional<std::chrono::milliseconds> lookAgain;  // empty: only when something changes
-    std::vector<std::string> tenantsOf;  // nodes: who is on them is to be seen next (Needs)
+        notes;  // events for the run and the application, to emit after the status is saved
+    // the next poll; empty to wait for a change
+    std::optional<std::chrono::milliseconds> lookAgain;
+    std::vector<std::string> tenantsOf;  // the nodes whose pods the next poll must list
 };
 
 Needs needs(const Run& run);
-// What suffices to give back what the fault holds, where the API server refuses to show the rest.
+// Returns the minimal reads that reverting the fault needs, for when the API server refuses the
+// rest.
 Needs needsToGiveBack(const Run& run);
 Step next(const Run& run, const Seen& seen);
 
@@ -61,7 +61,7 @@ inline constexpr std::chrono::seconds kProbeStart{60};
 inline constexpr std::chrono::seconds kProbeLag{12};
 // How long a ledger may take to read everything back once more.
 inline constexpr std::chrono::seconds kLedgerLag{40};
-// How long a deleted run waits for what it holds.
+// How long a deleted run waits for its effects to be reverted before it drops its finalizer.
 inline constexpr std::chrono::seconds kLetGo{60};
 
 }  // namespace chaos::run

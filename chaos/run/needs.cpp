@@ -24,7 +24,7 @@ Needs needs(const Run& run) {
     out.capacity = active;
     out.probe = active || phase == Phase::Done;
     out.ledger = out.probe && !ledgersOf(run.spec).empty();
-    // A long run has a long log: it is read as a whole before the fault and when all is over.
+    // A long run has a long log, so the whole log is read only before and after the fault.
     out.series = phase == Phase::SteadyState ||
                  (phase == Phase::Verifying && run.status.observedUntil.has_value());
     out.series = out.series || (active && run.status.recovery && run.status.recovery->since);

@@ -11,7 +11,7 @@ std::string conditionState(const api::Condition& condition) {
            condition.reason + ")";
 }
 
-// "shop-pg-10" does not name shop-pg-1.
+// Whether `message` contains the whole pod name. For example, "shop-pg-10" does not name shop-pg-1.
 bool namesPod(const std::string& message, const std::string& pod) {
     const auto inName = [&](size_t at) {
         return at < message.size() &&

@@ -1,7 +1,7 @@
-// Whether the application's own status names a target of the fault.
+// Detects whether the application's own status names a target of the fault.
 //
 // Healthy conditions name pods too, such as the primary. So a condition counts only if it is new,
-// or its status or reason has changed since before the fault. Thread safety: pure.
+// or its status or reason has changed since before the fault.
 #pragma once
 
 #include "api/condition.h"
@@ -10,7 +10,7 @@
 namespace chaos::run {
 
 void rememberConditions(Status& status, const api::Conditions& ofApp);
-// Sets `status.reportedAt` once.
+// Sets `status.reportedAt` the first time that a new or changed condition names a target.
 void watchConditions(Status& status, const api::Conditions& ofApp, base::WallTime now);
 
 }  // namespace chaos::run

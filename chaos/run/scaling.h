@@ -1,13 +1,10 @@
-// The autoscaler's stopwatch: load step -> metric -> more asked for -> ready -> latency back, and
-// whether it overshot, flapped, and came down again.
+// Times the autoscaler's reaction to added load: the metric rises, the desired replicas rise, the
+// pods become ready, and latency recovers. It also records overshoot, flapping and the later
+// scale-down.
 //
-//   run::beginScaling(status, asked);                 // with the intent
-//   run::watchScaling(status, seen, asked, ready);    // at every look from then on
-//   run::finishScaling(status, series, stepSeries);   // when the series are known
-//
-// Moments are the controller's, to the precision of its looks (a second at most); the load's begin
-// and the latency's return are the probe's.
-// Thread safety: pure.
+// A run calls beginScaling() at the fault's start, watchScaling() at every poll, and
+// finishScaling() once it has read the logs. The start of the load and the recovery of latency use
+// the probe's clock. The other times are the controller's, and are precise to a second.
 #pragma once
 
 #include "chaos/model/seen.h"
@@ -15,11 +12,11 @@
 namespace chaos::run {
 
 void beginScaling(Status& status, int64_t asked);
-// `ready`: pods that serve now; `asked`: replicas asked for.
+// `asked` is the desired number of replicas, and `ready` is the number of pods that serve now.
 void watchScaling(Status& status, const Seen& seen, int64_t asked, int64_t ready);
 
-// Latency is back when from then on no second has a p99 over twice the one before the fault, or
-// over 100 ms where that is more, while the load lasts.
+// Records when latency recovered. From that time to the end of the load, no second's p99 exceeds
+// twice the p99 before the fault, or 100 ms if that is more.
 void finishScaling(Status& status, const probe::Series& series, const probe::Series& step);
 
 }  // namespace chaos::run

@@ -1,10 +1,4 @@
-// Is the application in its steady state, and has it been so long enough to disturb it?
-//
-//   SteadyLook look = run::steadyState(spec, status, seen);
-//   look.well      // as far as the application itself goes, now
-//   look.problem   // what is missing for the fault, empty when the hold time is complete
-//
-// Thread safety: pure.
+// Checks whether the application has been in its steady state for long enough to start the fault.
 #pragma once
 
 #include <optional>
@@ -15,17 +9,19 @@
 namespace chaos::run {
 
 struct SteadyLook {
-    // Ready, enough pods where spec.steadyState.minimumReady asks for them, and nothing unseen:
-    // otherwise the steady state begins anew.
+    // True if the application is Ready, has spec.steadyState.minimumReady pods, and was observed
+    // without a gap. Otherwise the steady state starts over.
     bool well = false;
-    std::string reason;  // CamelCase of what is missing
+    std::string reason;  // the CamelCase reason for `problem`
+    // What still prevents the fault. Empty once the hold time is complete.
     std::string problem;
 };
 
-// Of the application itself, whatever its traffic shows. Empty: it is well.
+// Returns why the application itself is unhealthy, regardless of its traffic, or "" if it is
+// healthy.
 std::string whyUnwell(const api::ChaosExperimentSpec& spec, const Seen& seen);
 
-// `unprepared`: what the fault itself still waits for.
+// Evaluates the steady state. `unprepared` is what the fault itself still waits for.
 SteadyLook steadyState(const api::ChaosExperimentSpec& spec, const Status& status, const Seen& seen,
                        const std::optional<faults::Refusal>& unprepared = {});
 

@@ -1,4 +1,4 @@
-// One call of run::next: reads the run, builds the step. Internal to run/.
+// A Turn is one call of run::next, which reads the run and builds the Step. Internal to run/.
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ class Turn {
     Step take();
 
   private:
-    // turn_prepare.cpp: before anything is touched
+    // The phases before the fault, defined in turn_prepare.cpp.
     bool isForbidden();
     void pending();
     void predicting();
@@ -28,7 +28,7 @@ class Turn {
     void noteRelease();
     void intend();
     bool asksWhoIsThere(const std::vector<Effect>& effects);
-    // turn_pods.cpp: the run's own pods
+    // The management of the run's own pods, defined in turn_pods.cpp.
     void startPods();
     probes::PodRequest probeRequest() const;
     probes::PodRequest ledgerRequest() const;
@@ -37,12 +37,12 @@ class Turn {
     bool keepsLedger() const { return !ledgersOf(spec_).empty(); }
     std::string rejectedProbe() const;
     void cleanUp();
-    // machine.cpp: in every phase
+    // The work that every phase shares, defined in machine.cpp.
     void unseen();
     void describe();
     bool watching() const;
     void writeLookDown();
-    // turn_fault.cpp: while the fault is there
+    // Injecting, holding and reverting the fault, defined in turn_fault.cpp.
     std::string endedBy() const;
     void noteEnd(const std::string& why);
     void heedEnd();
@@ -64,9 +64,9 @@ class Turn {
     bool nothingHeld() const;
     void leave();
     void leaveBehind();
-    // turn_rolling.cpp: spec.fault.oneAtATime
+    // The pacing for spec.fault.oneAtATime, defined in turn_rolling.cpp.
     bool mustWaitForItsTurn(const Evidence& target);
-    // turn_verify.cpp: what is seen, and what it means
+    // Observation, measurement and the verdict, defined in turn_verify.cpp.
     void watchProbe();
     void watchTargets();
     void watchPrimary();
@@ -87,7 +87,7 @@ class Turn {
     void takeMeasurements();
     void addFindings(const probe::Series& series);
     void giveVerdict();
-    // turn_recovery.cpp: whether the application works again
+    // The wait for the application to work again, defined in turn_recovery.cpp.
     bool hasWatchedRecovery();
     std::optional<base::WallTime> serversBackSince() const;
     base::WallTime patienceEnd(base::WallTime since) const;
@@ -97,7 +97,7 @@ class Turn {
     Recovery& recovery() {
         return status().recovery ? *status().recovery : status().recovery.emplace();
     }
-    // turn_repair.cpp: spec.safety.replaceBrokenPods
+    // The repairs of spec.safety.replaceBrokenPods, defined in turn_repair.cpp.
     bool mayRepair() const;
     void planRepairs();
     void addRepair(const Harm& harm);
@@ -105,7 +105,7 @@ class Turn {
     bool isRepairing();
     void replaceNextPod(Repair& repair);
     void judgeRepair(Repair& repair);
-    // turn_closing.cpp: the closing check
+    // The closing check, defined in turn_closing.cpp.
     bool isClosing();
     void beginClosing();
     bool noteAttempt(const probe::ClosingAttempt& attempt, Closing& state);
@@ -139,7 +139,8 @@ inline bool hasSuffered(const Status& status) {
     return status.aborted.contains("abortErrorPercent");
 }
 
-// A fault moves fast: what is observed by looking is stamped no later than this.
+// The poll intervals while a fault progresses quickly, and otherwise. They limit the precision of
+// observed times.
 inline constexpr std::chrono::milliseconds kWatchClosely{250};
 inline constexpr std::chrono::milliseconds kWatch{1000};
 

@@ -1,5 +1,6 @@
-// The closing check. Nothing can reach the probe, so the run deletes its pod with a long grace period:
-// at SIGTERM the probe ends the load and repeats the check, and its log stays readable meanwhile.
+// Runs the closing check. The controller cannot connect to the probe, so it deletes the probe's pod
+// with a long grace period. On SIGTERM the probe stops the load and repeats the check, and its log
+// stays readable meanwhile.
 #include <algorithm>
 
 #include "chaos/run/turn.h"
@@ -8,10 +9,10 @@
 namespace chaos::run {
 namespace {
 
-// For the load's last requests, and for the log to arrive.
+// The time for the load's last requests to finish, and for their log lines to arrive.
 constexpr std::chrono::seconds kLoadEndsWithin{12};
 constexpr std::chrono::seconds kWorkersReplacedWithin{240};
-// A count that has stood still for this long is not waiting for slow workers.
+// If a count has not changed for this long, the workers are idle and not merely slow.
 constexpr std::chrono::seconds kWorkersIdleFor{20};
 
 std::chrono::seconds timeForCheck(const api::ChaosExperimentSpec& spec) {
@@ -19,7 +20,8 @@ std::chrono::seconds timeForCheck(const api::ChaosExperimentSpec& spec) {
         spec.load.closingChecks.front().withinSeconds.value_or(api::kDefaultClosingSeconds));
 }
 
-// Also the seconds in which the probe stood still: their journeys have reached the application.
+// Sums a tally over the whole run. Seconds in which the probe stalled count too, because their
+// journeys still reached the application.
 probe::Tally totalTally(const Seen& seen, const std::string& name) {
     probe::Tally out;
     for (const auto* series : {&seen.series, &seen.stepSeries}) {
@@ -47,7 +49,7 @@ std::vector<ClosingCount> closingCounts(const api::ChaosLoad& load,
         const auto journey =
             std::ranges::find(load.journeys, count->journey, &api::ChaosJourney::name);
         const auto ended = totalTally(seen, count->journey);
-        // The end of the load leaves journeys between two steps.
+        // Count begun journeys by their first step, because the load can end in the middle of one.
         const auto begun =
             journey == load.journeys.end()
                 ? 0
@@ -64,7 +66,8 @@ bool isShort(const ClosingCount& count) {
 
 }  // namespace
 
-// Workers whose backlog the run cannot see may have lost their server without a sign.
+// Whether the run may replace the workers if jobs are missing. Workers whose backlog the run cannot
+// see may have lost their server without any sign.
 bool Turn::mayRepairIdleWorkers() const {
     const auto& s = step_.status;
     return mayRepair() && seen_.app && !fault_->serversHit(spec_, s).empty() && s.recovery &&
@@ -81,7 +84,7 @@ void Turn::beginClosing() {
         RemoveProbe{probes::podName(run_.name), seen_.probe.uid, grace.count()});
 }
 
-// True while it goes on.
+// Advances the closing check, and returns true while it is still running.
 bool Turn::isClosing() {
     auto& state = recovery().closing;
     const bool isUseless = isCalledOff() || !status().aborted.empty() || recovery().harmRemains ||
@@ -105,7 +108,7 @@ bool Turn::isClosing() {
         state->endedAt = now();
         return false;
     };
-    // The journeys of a pod that adds load count too, so they have to be known.
+    // The journeys of a pod that adds load count too, so that pod's log is required as well.
     const bool isComplete =
         seen_.series && seen_.series->header && (!fault_->addsRequests() || seen_.stepSeries);
     const auto attempt = isComplete ? seen_.series->closing : std::nullopt;
@@ -136,7 +139,7 @@ bool Turn::isClosing() {
     return end(ClosingOutcome::Failed);
 }
 
-// True if nothing is missing any more.
+// Records an attempt of the closing check. Returns true if the counts are stable and none is short.
 bool Turn::noteAttempt(const probe::ClosingAttempt& attempt, Closing& state) {
     state.failedStep = attempt.failedStep;
     if (auto counts = closingCounts(spec_.load, attempt, seen_);

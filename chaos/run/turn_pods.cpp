@@ -10,7 +10,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// `known`: the UID of the pod that it was to be.
+// Explains why one of the run's pods is lost. `known` is the UID that the pod should have.
 std::string whyLost(const ProbeSeen& pod, const std::string& known,
                     const std::optional<probe::Series>& series) {
     if (pod.uid.empty()) {
@@ -19,7 +19,7 @@ std::string whyLost(const ProbeSeen& pod, const std::string& known,
     if (pod.uid != known) {
         return "another pod has replaced it";
     }
-    // It says itself what it could not do, unless it was ended.
+    // Prefer the reason in the pod's log, unless Kubernetes reports a more specific one.
     bool plain = pod.problem.empty() || pod.problem == "Error" || pod.problem == "Completed";
     if (plain && series && !series->end.empty()) {
         return series->end;
@@ -29,7 +29,7 @@ std::string whyLost(const ProbeSeen& pod, const std::string& known,
 
 }  // namespace
 
-// Where a pod whose word this run relies on is not the one it started: what is known of why.
+// Returns the reason if the probe, the twin or the ledger has ended or been replaced.
 std::optional<std::string> Turn::probeLost() {
     auto lost = [](std::string& known, const ProbeSeen& pod) {
         known = known.empty() ? pod.uid : known;
@@ -48,7 +48,8 @@ std::optional<std::string> Turn::probeLost() {
 }
 
 void Turn::startPods() {
-    // While a change is rolled out, the Deployment may still have the previous release.
+    // Create the twin only from a healthy application. During a rollout, the Deployment may still
+    // have the previous release.
     if (hasTwin() && seen_.twin.uid.empty() && whyUnwell(spec_, seen_).empty()) {
         if (auto twin = fault_->twin(scene(), probeRequest())) {
             step_.actions.emplace_back(CreateProbe{std::move(*twin)});
@@ -90,7 +91,7 @@ probes::PodRequest Turn::probeRequest() const {
     pod.overrides = spec_.load.overrides;
     fault_->aimProbe(scene(), pod);
     pod.placeRequestsPerSecond = probes::rateOf(pod.requestsPerSecond);
-    // Longer than the run may last: its end is never what a run sees last.
+    // The probe outlives the run's time limit, so it never stops before the run does.
     pod.lifetime = seconds(spec_.safety.abortAfterSeconds) + 2 * kProbeStart;
     auto plan = fault_->plan(scene(), static_cast<uint64_t>(step_.status.seed.value_or(0)));
     for (const auto& target : plan.targets) {
@@ -99,12 +100,13 @@ probes::PodRequest Turn::probeRequest() const {
             (fault_->takesZone() ? pod.avoidZones : pod.nearZones).insert(target.zone);
         }
     }
-    // A probe in a failed domain has nothing to say about visitors elsewhere.
+    // A probe on a failed node or zone could not measure what clients elsewhere see.
     pod.mustAvoid = fault_->lasts() && !fault_->targetsReturn();
     return pod;
 }
 
-// Acknowledgements are kept outside of what fails.
+// Returns the ledger's pod. It avoids the targets' zones, because it holds the only record of the
+// acknowledged writes.
 probes::PodRequest Turn::ledgerRequest() const {
     auto pod = probeRequest();
     pod.name = probes::ledgerName(run_.name);

@@ -18,12 +18,12 @@ using namespace std::chrono_literals;
 using std::chrono::seconds;
 
 constexpr uint64_t kSeedMask = (uint64_t{1} << 53U) - 1;
-// What a fault that ends by itself may take longer than it was asked to.
+// The extra time before the deadline that a fault gets if it ends by itself.
 constexpr auto kSlack = 30s;
 
 constexpr const char* kAnew = "the steady state starts over: ";
 
-// What kept it from holding for long enough, the last time; empty: nothing did.
+// Returns a message suffix with the last reason why the steady state started over, or "".
 std::string lastSetback(const Status& status) {
     std::string out;
     for (const auto& entry : status.timeline) {
@@ -36,7 +36,7 @@ std::string lastSetback(const Status& status) {
 
 }  // namespace
 
-// True if that has ended the run.
+// Ends the run if it may no longer inject its fault, and returns true in that case.
 bool Turn::isForbidden() {
     const auto refusal = whyNotCleared(run_, seen_);
     if (refusal) {
@@ -107,7 +107,7 @@ void Turn::predicting() {
     enter(Phase::SteadyState);
 }
 
-// True when it has to be seen first who is on the nodes that these take something from.
+// Requests the pod lists of the nodes that `effects` disrupt. Returns true if any is still missing.
 bool Turn::asksWhoIsThere(const std::vector<Effect>& effects) {
     bool asks = false;
     for (const auto& effect : effects) {
@@ -122,7 +122,8 @@ bool Turn::asksWhoIsThere(const std::vector<Effect>& effects) {
     return asks;
 }
 
-// True if that has ended the run. A schedule has checked already, but its run may have waited since.
+// Ends the run if the application is busy, and returns true in that case. A schedule has checked
+// this already, but its run may have waited since.
 bool Turn::appIsBusy() {
     using topology::Busy;
     const auto& [busy, why] = seen_.app->activity;
@@ -140,7 +141,7 @@ bool Turn::appIsBusy() {
     return false;
 }
 
-// What has changed since the release was noted; empty: nothing.
+// Describes how the application has changed since its release was recorded, or returns "".
 std::string Turn::changeOfApp() const {
     const auto& noted = step_.status;
     if (seen_.app && seen_.app->generation != noted.appGeneration) {
@@ -155,7 +156,8 @@ std::string Turn::changeOfApp() const {
                : "";
 }
 
-// True if that has ended the run.
+// Ends the run if the application changed after the twin was created, and returns true in that
+// case.
 bool Turn::twinIsOutdated() {
     const auto change = status().release && !seen_.twin.uid.empty() ? changeOfApp() : "";
     if (!change.empty()) {
@@ -166,7 +168,8 @@ bool Turn::twinIsOutdated() {
     return !change.empty();
 }
 
-// The steady state and the fault have to be of the same release.
+// Records the application's release. A change restarts the steady state, which must be measured on
+// the same release as the fault.
 void Turn::noteRelease() {
     if (status().steadySince && status().release && !changeOfApp().empty()) {
         tell(kAnew + std::string("the application was changed"));
@@ -203,7 +206,7 @@ void Turn::steady() {
     noteRelease();
     noteBacklogs(seen_, status());
     startPods();
-    // It may have been unwell while nobody watched.
+    // After an observation gap, start over: the application may have been unhealthy meanwhile.
     if (!seen_.lastLook || now() > *seen_.lastLook + kOutOfSight) {
         if (status().steadySince) {
             tell(kAnew + std::string("the controller missed part of the observation"));
@@ -236,7 +239,8 @@ void Turn::steady() {
     again(kWatch);
 }
 
-// The last look before the fault; what it decides is durable before anything is touched.
+// Makes the final plan, and records its targets and effects in the status. The status is saved
+// before anything is disturbed.
 void Turn::intend() {
     if (!seen_.otherRun.empty()) {
         return finish(Verdict::Inconclusive, "AnotherRunActive",

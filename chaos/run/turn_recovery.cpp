@@ -1,5 +1,5 @@
-// After the fault: the run goes on watching until the application works as it did before, or until
-// its errors can no longer be a back-off.
+// Watches the application after the fault, until it works as before or its errors have lasted too
+// long to be a back-off.
 #include <algorithm>
 
 #include "chaos/model/harm.h"
@@ -10,12 +10,12 @@
 namespace chaos::run {
 namespace {
 
-// A circuit breaker commonly stays open for a minute.
+// The minimum wait for a recovery. A circuit breaker commonly stays open for a minute.
 constexpr std::chrono::seconds kLeastPatience{75};
-// The kubelet waits up to five minutes before it restarts a container.
+// The wait for a recovery after a crash. The kubelet delays a restart by up to five minutes.
 constexpr std::chrono::seconds kPatienceWithCrashes{330};
 
-// The longest that the experiment lets anything fail; empty: only its time limit says.
+// Returns the experiment's longest limit on errors, in seconds, or nullopt if it sets none.
 std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expected) {
     auto out = std::max(
         {expected.maxErrorSeconds, expected.maxReadOutageSeconds, expected.maxWriteOutageSeconds});
@@ -27,27 +27,29 @@ std::optional<int64_t> longestAllowedErrors(const api::ChaosExpectations& expect
 
 }  // namespace
 
-// Whoever ends a run does not want to wait for a recovery either. If the errors ended it, a run
-// that may repair the application stays to see whether that is needed.
+// Whether the run was aborted, and so does not wait for a recovery. A run that errors aborted still
+// waits if it may repair the application, to see whether a repair is needed.
 bool Turn::isCalledOff() const {
     const auto& s = step_.status;
     return !endedBy().empty() ||
            (!s.aborted.empty() && !(hasSuffered(s) && spec_.safety.replaceBrokenPods));
 }
 
-// At the time limit, the run still takes the one poll that reads the logs for its last seconds.
+// Whether the time limit has passed. The run still gets one poll to read the logs' last seconds.
 bool Turn::isOutOfTime() const {
     const auto isWatched = [](const Status& one) { return one.recovery && one.recovery->since; };
     return late() && (isWatched(run_.status) || !isWatched(step_.status));
 }
 
-// Empty while the fault itself explains errors, or has only just ended.
+// Returns when the fault was over and the servers were back, or nullopt while the fault itself
+// explains errors or has only just ended.
 std::optional<base::WallTime> Turn::serversBackSince() const {
     const auto& s = step_.status;
     if (s.wholeAt) {
         return seenEnough() || late() ? faultOverAt() : std::nullopt;
     }
-    // A fault of a node counts all pods, and web pods that have not reconnected may stay unready.
+    // Do not wait for unready pods that were not targets. A node fault counts all pods, and web
+    // pods that have not reconnected may stay unready.
     const auto subjects = fault_->subjects(scene());
     const auto unready = std::ranges::count_if(unreadyBystanders(seen_, s), [&](const auto& pod) {
         return std::ranges::count(subjects, pod.uid, &topology::Pod::uid) > 0;
@@ -61,7 +63,7 @@ std::optional<base::WallTime> Turn::serversBackSince() const {
 base::WallTime Turn::patienceEnd(base::WallTime since) const {
     const auto& s = step_.status;
     const auto limit = s.abortAt.value_or(since);
-    // A repair has to fit into the run's time limit too.
+    // Leave half of the remaining time for a repair, if one is allowed.
     const auto latest = mayRepair() ? since + (limit - since) / 2 : limit;
     const auto allowed = longestAllowedErrors(spec_.expectations);
     const bool restarts = std::ranges::any_of(unreadyBystanders(seen_, s), [](const auto& pod) {

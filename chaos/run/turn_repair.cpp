@@ -1,5 +1,5 @@
-// spec.safety.replaceBrokenPods: the pods of a program that stays broken are replaced one at a time,
-// and the run sees whether that has helped.
+// Implements spec.safety.replaceBrokenPods. The run replaces web or worker pods that stay broken,
+// one at a time, and checks whether that helped.
 #include <algorithm>
 
 #include "chaos/model/harm.h"
@@ -11,10 +11,10 @@
 namespace chaos::run {
 namespace {
 
-// For the new pods to warm up, and for as many requests as prove that all of them work.
+// The time for new pods to warm up, and to serve enough requests to prove that all of them work.
 constexpr std::chrono::seconds kRepairShowsWithin{75};
 
-// A count that moves later may be of jobs that were waiting for their retry.
+// The time in which new workers must raise the count. A later rise may come from retried jobs.
 constexpr std::chrono::seconds kWorkersResumeWithin{20};
 
 std::vector<topology::Pod> podsOfRepair(const Repair& repair, std::vector<topology::Pod> pods) {
@@ -46,10 +46,11 @@ bool Turn::mayRepair() const {
            !isCalledOff() && !predict::permission(run_, seen_);
 }
 
-// The unready ones first, because deleting them takes no capacity.
+// Returns the pods to replace, the unready ones first, because deleting those costs no capacity.
 std::vector<topology::Pod> Turn::podsToReplace(const Repair& repair) const {
     const auto& s = step_.status;
-    // Otherwise only the new pods can be at fault, and more like them would make it worse.
+    // Without added load or a lost server, only pods created during the run can be broken.
+    // Replacing the older ones would create more broken pods.
     const bool allWereExposed = fault_->addsRequests() || !fault_->serversHit(spec_, s).empty();
     auto out = podsOfRepair(repair, programsOf(seen_, s));
     const bool onlyUnready =
@@ -128,7 +129,7 @@ void Turn::judgeRepair(Repair& repair) {
     const auto finishedAt = repair.finishedAt.value_or(now());
     const bool timeIsUp = now() >= finishedAt + kRepairShowsWithin;
     waiting_ = "watching whether the new pods work";
-    // The load has stopped for the closing check, whose counts are the only evidence then.
+    // During the closing check the load has stopped, so the check's counts are the only evidence.
     if (auto& closing = recovery().closing) {
         if (seen_.series && seen_.series->closing) {
             noteAttempt(*seen_.series->closing, *closing);
@@ -143,7 +144,7 @@ void Turn::judgeRepair(Repair& repair) {
     const auto health = healthFrom(finishedAt);
     const bool lasts =
         std::ranges::any_of(health.harm, [&](const Harm& harm) { return isCuredBy(repair, harm); });
-    // The backlog also stops growing if no job arrives any more.
+    // Require the backlog to have shrunk, because it also stops growing if no more jobs arrive.
     const bool takesJobs = std::ranges::none_of(status().backlogs, [&](const Backlog& backlog) {
         return repair.harm.kind == HarmKind::Workers && backlog.worker == repair.harm.worker &&
                backlog.jobs > 0 && !backlog.grewBeforeFault && backlog.shrankAt < repair.startedAt;
@@ -156,7 +157,7 @@ void Turn::judgeRepair(Repair& repair) {
     }
 }
 
-// True while one goes on.
+// Advances the repairs, and returns true while one is still running.
 bool Turn::isRepairing() {
     auto& all = recovery().repairs;
     bool running = false;

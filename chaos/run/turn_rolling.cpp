@@ -1,4 +1,4 @@
-// spec.fault.oneAtATime: when the next target may be struck.
+// Implements spec.fault.oneAtATime, by deciding when the next target may be deleted.
 #include <algorithm>
 
 #include "chaos/model/harm.h"
@@ -8,10 +8,12 @@ namespace chaos::run {
 namespace {
 
 constexpr std::chrono::seconds kGoodSecondsBetweenTargets{5};
-// New pods that stay broken would otherwise take the place of all the working ones.
+// After this long with errors, the remaining targets are spared. Otherwise broken new pods would
+// replace all the working ones.
 constexpr std::chrono::seconds kLongestWaitForGoodSeconds{75};
 
-// `tail` has no headers, and its views started with it.
+// Whether the last seconds of `tail` have at most the usual error rate. A log's tail has no header,
+// so `probeStartedAt` supplies the start time of the series and its views.
 bool lastSecondsAreGood(probe::Series tail, base::WallTime probeStartedAt, base::WallTime from,
                         int64_t usualPercent) {
     if (tail.seconds.empty()) {
@@ -33,7 +35,7 @@ bool lastSecondsAreGood(probe::Series tail, base::WallTime probeStartedAt, base:
 
 }  // namespace
 
-// Its turn never came.
+// Whether the pod was a target of a oneAtATime fault that was skipped.
 bool Turn::wasSpared(const topology::Pod& pod) const {
     return spec_.fault.oneAtATime &&
            std::ranges::any_of(step_.status.evidence, [&](const Evidence& one) {
