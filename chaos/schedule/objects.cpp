@@ -33,7 +33,8 @@ bool hasNewTiming(const base::Json& schedule, const api::ChaosScheduleSpec& spec
     if (!recorded) {
         return edits > 0;
     }
-    // Two edits that the controller has not seen may have suspended and resumed it.
+    // Two unobserved edits count as a change, because they may have suspended and resumed the
+    // schedule.
     return *recorded != timingHashOf(spec) || edits > 1;
 }
 

@@ -1,10 +1,6 @@
-// A ChaosSchedule and its runs, from the API server's objects to the values that decide.h takes.
-//
-//   auto timetable = schedule::timetableOf(object);     // error: a reason and a message
-//   auto seen = schedule::seenOf(object, *timetable, runs, now);
-//
-// The schedule's reconciler and each of its runs read it in the same way.
-// Thread safety: pure, except that the time zone comes from the system's database.
+// Converts the API objects of a ChaosSchedule and its runs into the values that decide.h takes. The
+// schedule's reconciler and each run share these functions. Time zones come from the system's
+// database.
 #pragma once
 
 #include <string>
@@ -20,10 +16,11 @@ base::Result<Timetable, Told> timetableOf(const base::Json& schedule, base::Wall
 
 Restore restoreOfSchedule(const base::Json& schedule);
 
-// A digest of all that decides when runs start.
+// Returns a digest of all the fields that decide when runs start.
 std::string timingHashOf(const api::ChaosScheduleSpec& spec);
 
-// Without what is known of the application. `runs`: those that the schedule owns.
+// Returns the state of a schedule and of the `runs` that it owns. The application's fields stay
+// unset.
 Seen seenOf(const base::Json& schedule, const Timetable& timetable,
             const std::vector<base::Json>& runs, base::WallTime now);
 

@@ -16,11 +16,11 @@ namespace {
 constexpr const char* kScheduledCondition = "Scheduled";
 constexpr const char* kVerifiedCondition = "Verified";
 constexpr const char* kPausedReason = "Paused";
-// One inconclusive run happens by chance.
+// The number of consecutive inconclusive times that is a problem. A single one can be chance.
 constexpr int64_t kInconclusiveTimes = 2;
 constexpr size_t kMaxPendingNotifications = 20;
 constexpr int kMaxQuietTimes = 2000;
-// Well below the bound of a condition's message.
+// The limit on findings and caveats in a condition's message, well below the message's own limit.
 constexpr size_t kMaxNotesBytes = 8192;
 
 api::Condition conditionFor(const base::Json& schedule, const char* type, const char* status,
@@ -81,7 +81,7 @@ std::optional<base::WallTime> nextTimeOf(const Timetable& timetable, base::WallT
     return std::nullopt;
 }
 
-// Oldest first.
+// Returns the runs that finished after `status.lastRunTime`, oldest first.
 std::vector<const base::Json*> newlyFinished(const Reconciled& now) {
     const auto endOfRun = [](const base::Json* one) { return timeIn(*one, "/status/completedAt"); };
     const auto counted = timeIn(now.schedule, "/status/lastRunTime");
@@ -95,7 +95,7 @@ std::vector<const base::Json*> newlyFinished(const Reconciled& now) {
     return out;
 }
 
-// The fields of the status that outlast the runs.
+// Maintains the status fields that keep the results of runs after the runs are deleted.
 class RunRecord {
   public:
     RunRecord(const Reconciled& now, base::Json& status, api::Conditions& conditions)
@@ -164,7 +164,8 @@ class RunRecord {
                           now_.seen.now);
     }
 
-    // The reasons that the last conclusive run did not have. The evidence differs with every run.
+    // Returns the reasons of the findings that the last conclusive run did not have. Only reasons
+    // are compared, because the evidence differs with every run.
     std::vector<std::string> newFindingsOf(const base::Json& finished) const {
         const auto known = report::findingsIn(status_);
         std::vector<std::string> out;

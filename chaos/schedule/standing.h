@@ -1,11 +1,6 @@
-// The status of a ChaosSchedule: whether it starts runs, and what its runs have shown.
-//
-//   auto status = schedule::statusOf({object, timetable, seen, decision, runs, notifies});
-//   if (auto problem = schedule::problemOf(object)) { warn }
-//
-// Each finished run is counted once, in the write that moves `lastRunTime` past it. The status thus
-// keeps its result when the run is deleted.
-// Thread safety: pure functions.
+// Computes the status of a ChaosSchedule: whether it starts runs, and what its runs have shown.
+// Each finished run is counted once, in the write that moves `lastRunTime` past it, so the status
+// keeps the result after the run is deleted.
 #pragma once
 
 #include <optional>
@@ -27,14 +22,15 @@ struct Reconciled {
 };
 
 base::Json statusOf(const Reconciled& now);
-// Of a schedule whose timetable cannot be read.
+// Returns the status of a schedule whose timetable is invalid.
 base::Json statusOfInvalid(const base::Json& schedule, const Told& problem, base::WallTime now);
 
-// Lets a schedule continue that this run has stopped, and keeps the run.
+// Returns the kubectl command that resumes a schedule stopped by this run, without deleting the
+// run.
 std::string acknowledgeCommand(const std::string& namespace_, const std::string& runName);
 
-// From the status: that the schedule has stopped, that its last run failed, or that it proves
-// nothing. A suspension is deliberate, so it is no problem.
+// Returns the problem that a schedule's status shows: it has stopped, its last run failed, or its
+// runs prove nothing. A suspension is deliberate, and is not a problem.
 std::optional<Told> problemOf(const base::Json& schedule);
 
 }  // namespace chaos::schedule
