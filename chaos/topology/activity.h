@@ -1,5 +1,5 @@
-// Whether an application is busy or unwell, so that a fault would disturb it or prove nothing.
-// Schedules, runs and `chaos suite` all decide by this. Thread safety: pure.
+// Determines whether an application is busy or unhealthy, so that a fault would disrupt other work
+// or prove nothing. Schedules, runs and `chaos suite` all use this check.
 #pragma once
 
 #include <string>
@@ -14,9 +14,9 @@ namespace chaos::topology {
 
 enum class Busy {
     No,
-    Settling,   // not Ready, or rolling out: every run waits for the end
-    Working,    // an operation or HighErrorRate: a person may test that on purpose
-    Exclusive,  // the probe would not reach the application, or would vote on a release
+    Settling,   // not Ready, or rolling out; every run waits until that ends
+    Working,    // an operation runs, or HighErrorRate is set; only manual runs proceed
+    Exclusive,  // in maintenance or testing a canary; the probe would be blocked or skew the test
 };
 
 struct Activity {
@@ -24,7 +24,7 @@ struct Activity {
     std::string why = {};  // has no changing figures, because a schedule writes it to its status
 };
 
-// `spec`: what the parser has made of `app`.
+// Returns what the application is busy with. `spec` is the parsed form of `app`.
 Activity parseActivity(const base::Json& app, const api::ScalableApp& spec);
 bool isImporting(const api::ScalableApp& spec);
 

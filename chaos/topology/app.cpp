@@ -1,4 +1,4 @@
-// A ScalableApp as a run sees it. The spec comes from the operator's parser, with its defaults.
+// Parses a ScalableApp into a topology::App, with the operator's own parser and its defaults.
 #include <algorithm>
 #include <utility>
 
@@ -38,7 +38,8 @@ std::vector<std::string> primariesThatSteppedDown(const base::Json& app) {
     return out;
 }
 
-// Only a cache that may evict any key is known to hold nothing that the application needs.
+// Returns why the cache must not be flushed, or "". Only a cache that may evict any key is known to
+// hold nothing that the application needs.
 std::string cacheFlushObstacle(const api::ScalableApp& spec) {
     if (!spec.cache) {
         return "it has no spec.cache";
@@ -203,7 +204,7 @@ App parseApp(const base::Json& app) {
     out.reports = withWarnings(std::move(conditions), app);
     const auto spec = api::parseScalableApp(app, api::UnknownFields::Ignore);
     if (!spec) {
-        // The operator refuses it too, but may not have said so yet.
+        // The operator rejects this spec too, but may not have updated the status yet.
         out.ready = false;
         out.readySince.reset();
         out.readyMessage = out.whyNoCacheFlush = "its spec is not valid: " + spec.error().message;

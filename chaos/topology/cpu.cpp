@@ -7,7 +7,7 @@
 namespace chaos::topology {
 namespace {
 
-// Null if there is none.
+// Returns the item of the array `list` that has this name, or null if there is none.
 const base::Json* itemNamed(const base::Json& object, const char* list, const char* namePointer,
                             const std::string& name) {
     for (const auto& item : base::arrayAt(object, list)) {

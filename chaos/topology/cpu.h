@@ -1,8 +1,4 @@
-// How much of its CPU limit a pod uses, by the metrics API.
-//
-//   if (auto use = topology::cpuUseOf(pod, podMetrics)) { ... use->percentOfLimit ... }
-//
-// Thread safety: pure functions.
+// Computes how much of its CPU limit a pod uses, from the metrics API.
 #pragma once
 
 #include <cstdint>
@@ -21,8 +17,8 @@ struct CpuUse {
     base::WallTime at;  // the end of the interval that the value is averaged over
 };
 
-// Of the container that is closest to its limit. `podMetrics`: a PodMetricsList.
-// Empty if the pod has no sample, or none of its containers has a CPU limit.
+// Returns the CPU use of the container that is closest to its limit. `podMetrics` is a
+// PodMetricsList. Returns nullopt if the pod has no sample or no CPU limit.
 std::optional<CpuUse> cpuUseOf(const base::Json& pod, const base::Json& podMetrics);
 
 }  // namespace chaos::topology

@@ -1,5 +1,5 @@
-// The ephemeral containers of Freeze in a pod. Their arguments are the only record that the sweep
-// needs. Thread safety: pure.
+// Parses the injectors of a pod, which are the ephemeral containers of Freeze faults. Their
+// arguments are the only record that the sweep needs to thaw the pod.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 namespace chaos::topology {
 
 struct ProcessUser {
-    std::optional<int64_t> uid = {};  // empty: the pod's, or else the image's
+    std::optional<int64_t> uid = {};  // empty for the pod's user, or failing that the image's
     std::optional<int64_t> gid = {};
 };
 
@@ -22,22 +22,22 @@ struct Injector {
     bool thaws = false;
     std::string run;
     std::string runUid;
-    std::string containerId;  // of the target, when the injector was added
+    std::string containerId;  // the target container's ID when the injector was added
     base::WallTime until;
     ProcessUser user;
     bool running = false;
     std::optional<int64_t> exitCode;
     base::WallTime finishedAt;
-    std::string problem;  // why the kubelet cannot start it
+    std::string problem;  // why the kubelet cannot start the injector
     std::string log;      // read only while a run waits for the freeze
 };
 
 struct Injection {
-    std::string container;    // the first one, which is the target
-    std::string containerId;  // without the runtime's prefix; empty: it does not run
+    std::string container;    // the name of the first container, which is the target
+    std::string containerId;  // without the runtime's prefix; empty if it is not running
     ProcessUser user;
     bool hostPid = false;
-    size_t ephemeralContainers = 0;   // including those of `kubectl debug`
+    size_t ephemeralContainers = 0;   // the total, including those of `kubectl debug`
     std::vector<Injector> injectors;  // oldest first
 };
 

@@ -1,10 +1,5 @@
-// A pod as one of those who share a node: whoever takes the node's power or network takes it from
-// all of them.
-//
-//   auto tenant = topology::parseTenant(podJson);
-//   if (!tenant.ofNode && tenant.app != "shop") { ... }   // somebody else's
-//
-// Thread safety: plain values, pure functions.
+// A tenant is any pod on a node. A fault that cuts the node's power or network hits all its
+// tenants.
 #pragma once
 
 #include <string>
@@ -13,17 +8,17 @@
 
 namespace chaos::topology {
 
-// A pod that the kubelet started from a file, as the API server shows it.
+// The annotation on the mirror pod of a static pod.
 inline constexpr const char* kMirrorAnnotation = "kubernetes.io/config.mirror";
 
 struct Tenant {
     std::string namespace_;
     std::string name;
-    std::string app;     // the ScalableApp that it is of
-    std::string runUid;  // the ChaosRun that it is of: a probe, a load step
+    std::string app;     // the ScalableApp that the pod belongs to, if any
+    std::string runUid;  // the ChaosRun that owns the pod, such as a probe
     bool ended = false;
-    bool ofNode = false;        // one on every node, with nothing to lose but the node
-    bool controlPlane = false;  // the cluster itself stands on it
+    bool ofNode = false;        // a DaemonSet's pod or a static pod, which serves only its node
+    bool controlPlane = false;  // a static pod of the cluster's control plane
 
     std::string str() const { return namespace_ + "/" + name; }
 };

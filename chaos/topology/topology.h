@@ -1,14 +1,8 @@
-// What a chaos run knows of an application: who its pods are, what they serve, how many must be
-// there. Taken from the application's own labels, spec and status, never from a selector that a
-// person guesses.
+// What a chaos run knows about an application: its pods, their roles, and how many are required.
+// All of it comes from the application's own labels, spec and status, never from a user's selector.
 //
-//   topology::App app = topology::parseApp(json);
-//   std::vector<topology::Pod> pods = ...parsePod(podJson, zoneOfNode)...;
-//   topology::readyCount(pods);
-//
-// A tier is one line of the table in chaos/registry.cpp: its name in the API, the label of its pods
-// and its capacity rule. Nothing else knows tiers by name.
-// Thread safety: plain values, pure functions.
+// Each tier is one line of the table in chaos/registry.cpp, with its API name, its pods' label and
+// whether it has a primary.
 #pragma once
 
 #include <chrono>
@@ -32,22 +26,23 @@ namespace chaos::topology {
 inline constexpr const char* kOptInLabel = "scalableapp.dev/chaos";
 inline constexpr const char* kOptInValue = "allowed";
 inline constexpr const char* kZoneLabel = "topology.kubernetes.io/zone";
-// On a node that the cluster's own processes run on.
+// The label of control plane nodes.
 inline constexpr const char* kControlPlaneLabel = "node-role.kubernetes.io/control-plane";
-// On a node under a fault: who, until when, and what to give back (effects/node_mark.h).
+// The annotation on a node under a fault: the run, the deadline and the node's previous state.
 inline constexpr const char* kMarkAnnotation = "scalableapp.dev/chaos-fault";
 
-// On a pod whose container a run has ended: the run's uid, and how often it had restarted before.
+// The annotation on a pod whose container a run killed: the run's UID and the earlier restart
+// count.
 inline constexpr const char* kStruckAnnotation = "scalableapp.dev/chaos-struck";
 
-// The first container of a pod: of a tier's pods, the one that serves.
+// The first container of a pod, which is the serving container in every tier.
 struct Container {
-    size_t index = 0;  // in `spec.containers`
+    size_t index = 0;  // the index in `spec.containers`
     std::string image;
-    std::string imageId;  // of what runs, as its status says
+    std::string imageId;  // the running image's ID, from the container's status
     int64_t restarts = 0;
-    std::optional<base::WallTime> startedAt;      // by its node's clock; empty: it does not run
-    std::optional<base::WallTime> exitedAt = {};  // the last time
+    std::optional<base::WallTime> startedAt;      // by the node's clock; empty if not running
+    std::optional<base::WallTime> exitedAt = {};  // the container's last exit
     int64_t exitCode = 0;
 };
 
@@ -57,14 +52,14 @@ struct Pod {
     std::string uid;
     std::string tier;  // value of the tier label
     std::string node;
-    std::string address;    // its IP
-    std::string zone;       // empty: its node names none
-    std::string zoneLabel;  // its own: only of pods that the application has by zone
-    std::string role;       // as spec.target.role says it: "Primary", "Replica"; empty: it has none
-    std::string version;    // resourceVersion it was seen at
-    bool annotated = false;  // it has annotations at all
+    std::string address;     // the pod's IP address
+    std::string zone;        // the node's zone; empty if the node has none
+    std::string zoneLabel;   // the pod's own zone label; set only in per-zone workloads
+    std::string role;        // "Primary" or "Replica", as in spec.target.role, or empty
+    std::string version;     // the observed resourceVersion
+    bool annotated = false;  // the pod has at least one annotation
     Container container;
-    std::string struckBy;  // of kStruckAnnotation; empty: there is none
+    std::string struckBy;  // the run's UID from kStruckAnnotation; empty if absent
     int64_t restartsWhenStruck = 0;
     bool ready = false;
     bool ended = false;  // phase Succeeded or Failed, or every container terminated
@@ -73,7 +68,7 @@ struct Pod {
     std::optional<base::WallTime> createdAt = {};
     std::optional<base::WallTime> readyChangedAt = {};
     Injection injection = {};
-    std::string worker = {};  // the name of its worker; empty: it is of another tier
+    std::string worker = {};  // the worker's name; empty in other tiers
     bool isHttpWorker = false;
     bool isFinished = false;  // no container will start again, as after an eviction
 
@@ -83,21 +78,21 @@ struct Pod {
 struct Node {
     std::string name;
     std::string uid;
-    std::string version;  // resourceVersion it was seen at
+    std::string version;  // the observed resourceVersion
     std::string zone;
     bool ready = false;
     bool unschedulable = false;
     bool controlPlane = false;
     base::Json taints = base::Json::array();
-    std::string mark;  // the annotation of a fault on it, as text; empty: none
+    std::string mark;  // the value of kMarkAnnotation; empty if absent
 };
 
 // The autoscaler of the web tier, summed over zones.
 struct Scaler {
     int64_t desired = 0;
     int64_t maximum = 0;
-    bool metricOver = false;  // a metric it knows is over its target
-    // How long it keeps what it has after the load; Kubernetes' own default where none says.
+    bool metricOver = false;  // the measured utilization is above its target
+    // The scale-down stabilization window. It is Kubernetes' default if the autoscaler sets none.
     int64_t scaleDownAfterSeconds = 0;
 };
 
@@ -105,7 +100,7 @@ struct Scaler {
 struct MemberSet {
     std::string tier;  // value of the tier label
     int64_t size = 0;
-    std::string primary = {};  // a pod; empty: none
+    std::string primary = {};  // the primary pod's name; empty if there is none
     std::string binding = {};  // the Secret that the application logs in with
 };
 
@@ -122,7 +117,7 @@ struct App {
     std::string uid;
     int64_t generation = 0;
     bool optedIn = false;
-    // What its web pods need to be scheduled and to pull their image.
+    // The web pods' settings for pulling images and for scheduling.
     std::vector<std::string> imagePullSecrets;
     std::vector<api::Toleration> tolerations;
     std::map<std::string, std::string> nodeSelector;
@@ -130,81 +125,82 @@ struct App {
     bool deleting = false;
     bool ready = false;
     bool reconciling = false;    // a change is being rolled out
-    std::string readyMessage;    // of the Ready condition, for people
-    int64_t wantedReplicas = 0;  // of the web tier: replicas or minReplicas
-    int64_t startupSeconds = 0;  // how long one of its pods may take to start
+    std::string readyMessage;    // the message of the Ready condition
+    int64_t wantedReplicas = 0;  // the web tier's replicas or minReplicas
+    int64_t startupSeconds = 0;  // how long a web pod may take to start
     int64_t webPort = 0;
-    std::string healthHost;          // the Host header of its health check; empty: it sets none
-    std::vector<std::string> zones;  // by name, without drained ones; empty: it names none
-    int64_t balancers = 0;           // pods of the load balancer that are asked for
-    int64_t edges = 0;               // pods of the CDN, over all zones
+    std::string healthHost;          // the health check's Host header; empty if it sets none
+    std::vector<std::string> zones;  // the names of the spec's zones, except drained ones
+    int64_t balancers = 0;           // the desired number of load balancer pods
+    int64_t edges = 0;               // the desired number of CDN pods, over all zones
     int64_t poolers = 0;
-    // By the spec: a run may be created before the application has a status.
+    // These flags come from the spec, because a run may start before the application has a status.
     bool hasDatabase = false;
     bool hasQueue = false;
-    bool hasOtherWorkers = false;  // whose jobs are somewhere else, such as in the database
+    bool hasOtherWorkers = false;  // some workers take jobs from elsewhere, such as the database
     bool stickyClients = false;    // the load balancer keeps each client on one web pod
     std::map<std::string, AppQueue> queues = {};  // by name
     std::vector<MemberSet> sets;
-    std::map<int64_t, int64_t> shards;  // the cluster of each that has left the database `app`
+    std::map<int64_t, int64_t> shards;  // the cluster of each shard outside the database `app`
     std::optional<base::WallTime> readySince;
     Activity activity = {};
-    // Its conditions, followed by its warnings and its root cause, which have no `status`.
+    // The application's conditions, followed by its warnings and root cause, which have no
+    // `status`.
     api::Conditions reports = {};
-    std::vector<std::string> steppedDown = {};  // the primaries that did in the last ten minutes
-    int64_t fallbackStatus = 0;  // of resilience.degradation.staticResponse; 0: it has none
+    std::vector<std::string> steppedDown = {};  // primaries that stepped down in the last 10 min
+    int64_t fallbackStatus = 0;  // the status of resilience.degradation.staticResponse; 0 for none
     std::string fallbackBody = {};
-    std::string whyNoCacheFlush = {};  // empty: it has a cache whose keys may be lost
+    std::string whyNoCacheFlush = {};  // why the cache must not be flushed; empty if it may be
     std::map<std::string, api::WorkerHttp> workerRoutes = {};  // by the name of the worker
-    std::set<std::string> ownServers = {};                     // values of fault.dependency.name
-    // What serves, which is not the spec's release after a failed migration or canary.
-    int64_t releaseNumber = 0;  // 0: the status lists none
+    std::set<std::string> ownServers = {};  // the valid fault.dependency.name values
+    // The serving release, which differs from the spec's after a failed migration or canary.
+    int64_t releaseNumber = 0;  // 0 if the status lists no release
     std::string image = {};
     int64_t drainSeconds = 0;
-    // For each worker with a queue or with Redis lists; empty: the status does not say.
+    // The waiting jobs of each worker with a queue or Redis lists; nullopt if the status omits
+    // them.
     std::map<std::string, std::optional<int64_t>> backlogs = {};
 };
 
-// The tier label of the further clusters of a sharded database.
+// The tier label of a sharded database's additional clusters.
 inline constexpr const char* kSharding = "sharding";
 
-// The one among equals that takes the writes, in tiers that have one.
+// The role of the pod that accepts writes, in tiers that have such a pod.
 inline constexpr const char* kPrimary = "Primary";
 
-// What of an application is capacity of one kind.
+// A tier is a group of an application's pods that provide one kind of capacity.
 struct Tier {
-    const char* name;         // in spec.target.tier
+    const char* name;         // the value of spec.target.tier
     const char* label;        // value of scalableapp.dev/tier
-    bool hasPrimary = false;  // one of its pods, which another one can stand in for
+    bool hasPrimary = false;  // one pod is the primary, and another can take over
 };
-const std::vector<Tier>& tiers();           // chaos/registry.cpp
-const Tier* tierNamed(const std::string&);  // null: no such tier
-// Those, and a tier for each further cluster of a sharded database, labelled "sharding/s1" and so on.
+const std::vector<Tier>& tiers();           // defined in chaos/registry.cpp
+const Tier* tierNamed(const std::string&);  // returns null for an unknown tier
+// Returns tiers(), plus a tier for each additional database cluster, labelled like "sharding/s1".
 const std::vector<Tier>& tiersAndClusters();
-const Tier* tierOf(const api::ChaosTarget& target);  // null: no such tier
-// The tier label of an object, with the set for the further clusters.
+const Tier* tierOf(const api::ChaosTarget& target);  // returns null for an unknown tier
+// Returns an object's tier label. For an additional database cluster, the set's ID is appended.
 std::string tierLabelOf(const base::Json& object);
 const Tier* tierLabelled(const std::string&);
 
-// Of any object; empty: it has none of that name.
+// Returns the value of an object's label, or "" if the label is absent.
 std::string labelOf(const base::Json& object, const char* label);
 Pod parsePod(const base::Json& pod, const std::map<std::string, std::string>& zoneOfNode);
 App parseApp(const base::Json& app);
 Node parseNode(const base::Json& node);
 Scaler parseScalers(const std::vector<base::Json>& horizontalPodAutoscalers);
 
-// Pods that serve now: ready and not being deleted.
+// Counts the pods that serve now, which are ready and not being deleted.
 int64_t readyCount(const std::vector<Pod>& pods);
-// The same by zone; pods of nodes without one under "".
+// Counts the serving pods by zone. Pods on nodes without a zone count under "".
 std::map<std::string, int64_t> readyByZone(const std::vector<Pod>& pods);
-// Of a tier's pods the one that takes the writes; null: none says that it does.
+// Returns the primary among a tier's pods, or null if no pod has that role.
 const Pod* primaryOf(const std::vector<Pod>& pods);
 std::vector<Pod> ofTier(const std::vector<Pod>& pods, const std::string& label);
 
-// How many pods of a tier must serve after the fault. The application's own disruption budget says
-// so (`desiredHealthy`); where none exists, all but one of what was asked for, and never none at
-// all.
-// Workers without `http` have no minimum: their work waits in the queue.
+// Returns how many pods of a tier must still serve after the fault. That is the `desiredHealthy` of
+// its disruption budget or, without a budget, the desired replicas minus one, but at least one.
+// Workers without `http` have no minimum, because their jobs wait in the queue.
 int64_t minimumOf(const App& app, const std::string& tier,
                   std::optional<int64_t> budgetDesiredHealthy);
 
