@@ -1,9 +1,5 @@
-// Prediction against observation, line by line. A wrong prediction is a finding, not a failure: it
-// says that the application is not understood.
-//
-//   status.comparison = run::compare(status);   // after it was measured
-//
-// Thread safety: pure.
+// Compares a run's prediction with its measurements, item by item. A wrong prediction does not fail
+// the run. It shows that the application is not fully understood.
 #pragma once
 
 #include <vector>
@@ -12,10 +8,10 @@
 
 namespace chaos::run {
 
-// In place of a prediction: nothing can be as predicted then.
+// The text that replaces a prediction which could not be made. No observation matches it.
 inline constexpr const char* kNotKnown = "not known";
 
-// `readinessTells`: the fault makes its targets unready.
+// Returns the comparisons. `readinessTells` says that the fault makes its targets unready.
 std::vector<Comparison> compare(const Status& status, bool readinessTells = true);
 
 }  // namespace chaos::run

@@ -1,11 +1,5 @@
-// What an experiment may expect, one entry each in chaos/registry.cpp: whether it is asked for, and
-// what the measurements say to it, with the numbers.
-//
-//   for (const auto& expectation : verdict::expectations()) {
-//       if (expectation.asked(spec)) { auto assertions = expectation.judge({spec, status}); }
-//   }
-//
-// Thread safety: pure.
+// The expectations that an experiment can have, which chaos/registry.cpp lists. Each has a function
+// that says whether the spec sets it, and one that judges the measurements against it.
 #pragma once
 
 #include <string>
@@ -17,26 +11,26 @@
 
 namespace chaos::verdict {
 
-// Unknown: it holds, or does not, by what nobody saw (model/sight.h).
+// How well an expectation was met. Unknown means that an observation gap hides it (model/sight.h).
 enum class Grade { Holds, Narrowly, Broken, Unknown };
 
 struct Assertion {
     Grade grade = Grade::Holds;
-    std::string reason;  // CamelCase
+    std::string reason;  // the verdict's reason, in CamelCase, if this assertion fails
     std::string message;
 };
 
 struct Case {
     const api::ChaosExperimentSpec& spec;
-    const run::Status& status;  // with measurements
+    const run::Status& status;  // must have measurements
 };
 
 struct Expectation {
-    const char* field;  // under spec.expectations
+    const char* field;  // the field's name under spec.expectations
     bool (*asked)(const api::ChaosExperimentSpec& spec);
     std::vector<Assertion> (*judge)(const Case& of);
 };
-const std::vector<Expectation>& expectations();  // chaos/registry.cpp
+const std::vector<Expectation>& expectations();  // defined in chaos/registry.cpp
 
 bool asksWebErrors(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeWebErrors(const Case& of);
@@ -63,10 +57,10 @@ std::vector<Assertion> judgeQueue(const Case& of);
 bool asksAutoscaling(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeAutoscaling(const Case& of);
 
-// Whether the tier was whole again by the end; judged in every run.
+// Judges whether the tier had all its ready pods again by the end. Every run checks this.
 Assertion wholeAgain(const run::Status& status);
 
-// The share of failed requests, in percent: two bounds where nobody saw when the fault was over.
+// The bounds of the percentage of failed requests. They differ if the fault's end was not observed.
 struct Share {
     double least = 0;
     double most = 0;
@@ -76,19 +70,20 @@ Share errorsAfter(const run::Measurements& all);
 
 std::string text(const Share& share);
 
-// "errors lasted 9.0 s"
+// Returns text such as "errors lasted 9.0 s".
 std::string errorDuration(const run::ErrorMeasure& errors);
-// "48.00 % of the requests failed in the worst 5 s (120 of 250)"
+// Returns text such as "48.00 % of the requests failed in the worst 5 s (120 of 250)".
 std::string errorPeak(const run::ErrorMeasure& errors);
 
-// The measure that counts: of a fault that lasts, from its end on. Empty: never whole again.
+// Returns the name and value of the recovery time that is judged. For a lasting fault, it counts
+// from the fault's end. The value is empty if the tier never recovered.
 std::pair<const char*, std::optional<int64_t>> recovery(const run::Measurements& all);
-// The same in words: "whole again, after the fault's end".
+// Describes a recovery measurement in words, such as "recovered, after the fault's end".
 std::string since(const char* measure);
-// "4.2 s", or "2.1 to 18.0 s" where the measure has two bounds.
+// Formats a measurement as "4.2 s", or as "2.1 to 18.0 s" if it has two bounds.
 std::string took(const run::Measurements& all, const char* measure, int64_t most);
 std::string fixed(double value, int digits);
 std::string seconds(int64_t milliseconds);
-std::string range(const run::Span& span);  // "4.2 s", or "2.1 to 18.0 s"
+std::string range(const run::Span& span);  // returns "4.2 s" or "2.1 to 18.0 s"
 
 }  // namespace chaos::verdict

@@ -6,7 +6,7 @@
 namespace chaos::verdict {
 namespace {
 
-// "7 of 211 journeys failed, 7 at the step pay"
+// Returns text such as "7 of 211 journeys failed, 7 at the step pay".
 std::string journeyFailures(const run::JourneyMeasure& journey) {
     auto out = std::to_string(journey.failed) + " of " + std::to_string(journey.finished) +
                " journeys failed";

@@ -1,4 +1,4 @@
-// Judges `expectations.journeys`. Thread safety: pure.
+// Judges a run's measurements against `spec.expectations.journeys`.
 #pragma once
 
 #include <vector>

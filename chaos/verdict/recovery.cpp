@@ -8,7 +8,7 @@ namespace {
 
 constexpr const char* kNotRecovered = "NotRecovered";
 constexpr const char* kBrokenAfterFault = "the application is broken after the fault: ";
-// A client's back-off may take this long, so a shorter watch cannot call errors lasting.
+// The minimum observation before errors count as lasting. A client's back-off may take this long.
 constexpr std::chrono::seconds kShortestFairWatch{30};
 
 std::chrono::seconds watchedAfterRecovery(const run::Status& status) {
@@ -60,7 +60,7 @@ std::vector<Assertion> judgeRecovery(const Case& of) {
         return {};
     }
     if (recovery->harm.empty()) {
-        // Only the closing check has shown that the workers were idle.
+        // A repair without recorded harm means that only the closing check found the workers idle.
         const auto repair = std::ranges::find_if(recovery->repairs, [](const run::Repair& one) {
             return one.outcome != run::RepairOutcome::DidNotHelp;
         });

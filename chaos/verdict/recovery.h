@@ -1,5 +1,5 @@
-// What fails a run whatever it expects: harm that lasts, and a closing check that does not pass.
-// Thread safety: pure.
+// Judges the problems that fail a run regardless of its expectations: lasting harm, and a closing
+// check that does not pass.
 #pragma once
 
 #include <string>
@@ -9,19 +9,19 @@
 
 namespace chaos::verdict {
 
-// None if the application works again.
+// Judges lasting harm. Returns no assertions if the application works again.
 std::vector<Assertion> judgeRecovery(const Case& of);
-// None if the run had no closing check.
+// Judges the closing check. Returns no assertions if the run has none.
 std::vector<Assertion> judgeClosingCheck(const Case& of);
 
 bool asksNoFindings(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeNoFindings(const Case& of);
 
-// "2 web pods", "1 pod of the worker mail"
+// Describes the pods that a repair replaced, such as "2 web pods" or "1 pod of the worker mail".
 std::string replacedPods(const run::Repair& repair);
-// "571 journeys order succeeded, and the count of the step done rose by 534"
+// Returns text such as "571 journeys order succeeded, and the count of the step done rose by 534".
 std::string countText(const run::ClosingCount& count);
-// "75 s after the recovery". Precondition: status.recovery.
+// Returns text such as "75 s after the recovery". Requires status.recovery.
 std::string afterRecovery(const run::Status& status);
 
 }  // namespace chaos::verdict

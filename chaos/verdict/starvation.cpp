@@ -17,7 +17,8 @@ struct Coverage {
 std::vector<Coverage> coverageOf(const run::Status& status) {
     const auto& all = *status.measurements;
     std::vector<Coverage> out;
-    // The seconds after a pod has ended are missing for another reason, which the verdict gives.
+    // Skip this if a probe pod ended early. Its seconds are then missing for another reason, which
+    // the verdict reports.
     if (status.probeProblem.empty()) {
         const auto missed = all.during.missingSeconds + all.after.missingSeconds;
         out.push_back({"the probe", missed, missed + all.during.seconds + all.after.seconds});

@@ -1,8 +1,4 @@
-// Whether a run's observers saw too little for its figures to be taken at face value.
-//
-//   if (auto warning = verdict::starvation(status); !warning.empty()) { print(warning); }
-//
-// Thread safety: pure.
+// Detects that a run's observers missed too much time for its figures to be reliable.
 #pragma once
 
 #include <string>
@@ -11,8 +7,8 @@
 
 namespace chaos::verdict {
 
-// A sentence that names each of probe, ledgers and controller that missed at least a fifth of its
-// time. Empty if none did, or if nothing was measured.
+// Returns a warning that names each observer (probe, ledger or controller) that missed at least a
+// fifth of its time. Returns "" if none did, or if nothing was measured.
 std::string starvation(const run::Status& status);
 
 }  // namespace chaos::verdict

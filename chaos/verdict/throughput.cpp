@@ -3,7 +3,7 @@
 namespace chaos::verdict {
 namespace {
 
-// Two readings of the queue that are further apart do not tell when the backlog was cleared.
+// If two readings of the queue are further apart than this, the time of clearing is unknown.
 constexpr int64_t kMaxReadingGapMilliseconds = 2000;
 
 std::vector<Assertion> asserted(Grade grade, const char* reason, const std::string& name,
@@ -28,7 +28,7 @@ std::string rampSummary(const run::RampResult& ramp) {
     return out;
 }
 
-// Precondition: burst.queue.
+// Summarizes a burst for the verdict. `burst.queue` must be set.
 std::string burstSummary(const run::BurstResult& burst) {
     const auto& queue = *burst.queue;
     std::string out = queue.clearedMilliseconds

@@ -1,6 +1,5 @@
 // The expectations about throughput: the rate that held in a LoadRamp, and the time in which the
 // workers cleared a QueueBurst. Both are entries in chaos/registry.cpp.
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@ std::vector<Assertion> judgeMinRate(const Case& of);
 bool asksBacklogCleared(const api::ChaosExperimentSpec& spec);
 std::vector<Assertion> judgeBacklogCleared(const Case& of);
 
-// "held", "exceeded the latency bound"
+// Describes a ramp step's outcome, such as "held" or "exceeded the latency bound".
 const char* stepOutcomeText(probe::StepOutcome outcome);
 
 }  // namespace chaos::verdict

@@ -1,39 +1,32 @@
-// From what was measured to a word one can defend.
+// Derives a run's verdict from its measurements. Every reason comes with its measured numbers.
 //
-// First the gates. Where one does not hold, nothing was proved and the verdict is Inconclusive:
-//   the fault was there: every target observed dead after this run's own delete, every effect seen
-//     in force (Fault::unproved);
-//   at least 50 requests before the fault, and at least 80 % of the rate asked for;
-//   the probe alive; of seconds that it did not see, the verdict may not depend: it is the same
-//     whether all was well in them or nothing;
-//   the clocks of the controller, of the probe and of a load step's pod together, at the beginning
-//     and at the end;
-//   at least one expectation.
-// Then the expectations, each with its number:
-//   webErrorPercent: failed requests of all that were sent while the fault lasted (from the fault
-//     until the tier was whole and every target dead) and, separately, after it;
-//   maxErrorSeconds, peakErrorPercent: from the first failed request to the last, and the share that
-//     failed in the worst five seconds;
-//   maxReadOutageSeconds: the longest time between two good answers;
-//   redundancyRestoredSeconds: from the first delete until as many pods as before serve again, none
-//     of them a target. Not from the death: capacity is gone from the delete on. Of a fault that
-//     lasts: from its end.
-//   failover: whether another pod became the tier's primary;
-//   maxWriteOutageSeconds, lostWrites: what the ledger met from the fault on, and what it did not
-//     find again (ledger/ledger.h); its seconds and its rate have the same gates as the probe's.
-//   queue: the same of messages, of which some may also come twice.
-//   autoscaling: see run/scaling.h.
-// Whatever is expected, the application has to work again at the end (recovery.h).
-// And the word:
-//   Resilient: every expectation holds and the tier is whole.
-//   Degraded: the tier is whole at the end and visitors are served as expected again, but it was
-//     whole too late, or errors during the fault exceeded the limit by at most one point.
-//   Inconclusive: an expectation holds by one bound of its number and not by the other, because the
-//     controller did not watch when it happened (model/sight.h), and none is broken for certain.
-//   Failed: anything else. The tier never became whole, errors exceeded the limit by more, or they
-//     did not go away after the fault.
-// Reasons are made from the assertions themselves: there is no claim without a number behind it.
-// Thread safety: pure.
+// The verdict is Inconclusive unless all of these gates hold:
+//   - The fault took place: every target was seen dead after this run's own delete, and every
+//     effect was seen in force (Fault::unproved).
+//   - There were at least 50 requests before the fault, and at least 80 % of the requested rate.
+//   - The probe stayed alive, and the verdict does not depend on seconds that it missed.
+//   - The clocks of the controller, the probe and a load step's pod agree at the start and the end.
+//   - The spec has at least one expectation.
+// The expectations then limit these measurements:
+//   - webErrorPercent: the share of failed requests during the fault (until the tier has recovered
+//     and every target is dead) and, separately, after it.
+//   - maxErrorSeconds: the time from the first failed request to the last.
+//   - peakErrorPercent: the share of failed requests in the worst five seconds.
+//   - maxReadOutageSeconds: the longest time between two successful responses.
+//   - redundancyRestoredSeconds: the time until as many pods serve as before, none a target.
+//     It counts from the first delete, when capacity is lost, or from the end of a lasting fault.
+//   - failover: whether another pod became the tier's primary.
+//   - maxWriteOutageSeconds, lostWrites: the ledger's outage and missing records (ledger/ledger.h).
+//     The ledger has the same gates as the probe.
+//   - queue: the same for the ledger's messages, and also their duplicate deliveries.
+//   - autoscaling: see run/scaling.h.
+// In every run, the application must also work again at the end (recovery.h). The verdicts are:
+//   - Resilient: every expectation holds, and the tier has recovered.
+//   - Degraded: the tier and the requests recovered, but the tier did so too late, or errors during
+//     the fault exceeded the limit by at most one percentage point.
+//   - Inconclusive: an observation gap (model/sight.h) hides whether an expectation holds, and none
+//     is certainly broken.
+//   - Failed: anything else, such as a tier that never recovered, or higher or lasting errors.
 #pragma once
 
 #include <optional>
@@ -47,20 +40,21 @@ namespace chaos::verdict {
 
 struct Judgement {
     run::Verdict verdict = run::Verdict::Inconclusive;
-    std::string reason;  // CamelCase
+    std::string reason;  // the verdict's cause, as one CamelCase word
     std::vector<std::string> reasons;
 };
 
-// `status` carries measurements and evidence; `unproved`: what the fault itself finds missing.
+// Returns the verdict. `status` must have measurements and evidence, and `unproved` is the result
+// of Fault::unproved().
 Judgement judge(const api::ChaosExperimentSpec& spec, const run::Status& status,
                 const std::string& unproved);
 
-// Why a verdict would prove nothing.
+// A failed precondition of the verdict, which makes the run Inconclusive.
 struct Gate {
-    std::string reason;  // CamelCase
+    std::string reason;  // the verdict's reason, in CamelCase
     std::string message;
 };
-// Of the traffic before the fault: whether there was enough of it.
+// Returns a failed gate if there was too little traffic before the fault.
 std::optional<Gate> trafficGate(const api::ChaosExperimentSpec& spec,
                                 const run::PhaseMeasure& before);
 
@@ -70,7 +64,7 @@ bool asksAnything(const api::ChaosExperimentSpec& spec);
 inline constexpr int64_t kMinimumRequests = 50;
 // Excess over webErrorPercent, in percentage points, up to which a run is Degraded and not Failed.
 inline constexpr double kDegradedExcess = 1.0;
-// Share of the asked rate that must have been sent.
+// The share of the requested rate that must have been sent.
 inline constexpr double kMinimumRateShare = 0.8;
 
 }  // namespace chaos::verdict
