@@ -55,7 +55,8 @@ std::string optionTable(const CLI::App& command) {
     return rows.empty() ? "" : "\n| argument | default | meaning |\n|---|---|---|\n" + rows;
 }
 
-// Leaves the examples of subcommands to their own sections.
+// Returns the table of a command's examples. The examples of subcommands are left to their own
+// sections.
 std::string exampleTable(const CLI::App& command, const std::string& path) {
     std::string rows;
     for (const auto& example : cli::examples()) {

@@ -1,8 +1,5 @@
-// docs/commands.md: every command of the plugin, with the options and examples of its --help.
-//
-//   page = definitions::commandsPage();
-//
-// Thread safety: pure function.
+// Generates docs/commands.md: every command of the plugin, with the options and examples of its
+// --help.
 #pragma once
 
 #include <string>

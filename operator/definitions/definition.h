@@ -1,16 +1,12 @@
-// A CustomResourceDefinition from its two halves: the schema that the operator's own code describes
-// (api::describe), and a part with what it does not read: names, columns, the status.
-//
-//   auto definition = definitions::definitionOf(part, api::describeScalableApp(problem));
-//
-// Thread safety: pure function.
+// Builds a CustomResourceDefinition from two halves: the schema of the spec, which the operator's
+// code describes (api::describe), and a YAML part with the names, the columns and the status.
 #pragma once
 
 #include "base/json.h"
 
 namespace definitions {
 
-// `part`: the whole definition with an empty `spec` among the properties.
+// Returns the complete CRD. `part` is the CRD with an empty `spec` among its properties.
 base::Json definitionOf(base::Json part, const base::Json& described);
 
 }  // namespace definitions

@@ -1,8 +1,4 @@
-// The definitions of the project's kinds, from operator/api and the YAML files beside this header.
-//
-//   auto kinds = definitions::loadKinds(tree);
-//
-// Thread safety: any thread. Blocking: reads files.
+// Loads the CRDs of the project's kinds from operator/api and the YAML files beside this header.
 #pragma once
 
 #include <filesystem>
@@ -16,16 +12,16 @@ namespace definitions {
 
 struct Kind {
     std::string name;
-    std::string file;      // in operator/definitions and in crds
+    std::string file;      // the file name, both in operator/definitions and in crds/
     base::Json described;  // the schema from operator/api, with every default
     base::Json full;       // the CRD with every description and keyword
-    base::Json shipped;    // the CRD as in crds
+    base::Json shipped;    // the CRD as it is published in crds/
 };
 
-// ScalableApp is the first. `tree` is the repository.
+// Returns all kinds, with ScalableApp first. `tree` is the root directory of the repository.
 base::Result<std::vector<Kind>> loadKinds(const std::filesystem::path& tree);
 
-// Empty if the file cannot be read.
+// Returns the content of a file, or an empty string if the file cannot be read.
 std::string contentOf(const std::filesystem::path& path);
 
 }  // namespace definitions

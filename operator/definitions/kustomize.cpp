@@ -23,7 +23,7 @@ constexpr auto kReferredKinds = std::to_array<ReferredKind>({{"ConfigMap", ""},
                                                              {"ServiceAccount", ""},
                                                              {"StorageClass", "storage.k8s.io"}});
 
-// Empty: the field names no object.
+// Returns the kind of the object that a field names, or an empty string if the field names none.
 std::string referredKindOf(std::string_view name, std::string_view description) {
     if (name == "secretName" || name.ends_with("SecretName")) {
         return "Secret";
@@ -44,10 +44,11 @@ std::string referredKindOf(std::string_view name, std::string_view description) 
 
 struct FieldSpecs {
     Json images = Json::array();
-    std::map<std::string, Json> references;  // by the kind that they name
+    std::map<std::string, Json> references;  // keyed by the kind that the fields refer to
 };
 
-// Kustomize follows a path through lists by itself.
+// Collects the image and reference fields below `path`. Paths have no list indexes, because
+// Kustomize descends into lists by itself.
 void collectFieldSpecs(const Json& schema, const std::string& kind, const std::string& path,
                        FieldSpecs& out) {
     const auto& value = schema.contains("items") ? schema.at("items") : schema;
@@ -70,7 +71,8 @@ void collectFieldSpecs(const Json& schema, const std::string& kind, const std::s
     }
 }
 
-// Null: neither it nor a field below it is a list with a key.
+// Returns a field's schema, reduced to its lists with merge keys. Returns null if there is no such
+// list at or below the field.
 Json mergeKeysOf(const std::string& name, const Json& schema) {
     if (name == "podTemplatePatch") {
         return {{"$ref", "#/definitions/io.k8s.api.core.v1.PodTemplateSpec"}};

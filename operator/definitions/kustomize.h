@@ -1,8 +1,6 @@
-// The Kustomize component in charts/kustomize, from the descriptions of the fields. A field takes part
-// if it is called `image`, if its description begins with the kind that it names ("Secret with ...",
-// "Name of the ConfigMap."), or if it is a list with a key.
-//
-// Thread safety: pure functions.
+// Generates the Kustomize component in charts/kustomize from the descriptions of the fields. A
+// field is included if it is called `image`, if its description begins with the kind that it names
+// ("Secret with ...", "Name of the ConfigMap."), or if it is a list with a key.
 #pragma once
 
 #include <string>
@@ -15,10 +13,11 @@ namespace definitions {
 
 using SchemasByKind = std::vector<std::pair<std::string, base::Json>>;
 
-// For `configurations`: the images and the references to other objects.
+// Returns the file for Kustomize's `configurations`: the image fields and the references to other
+// objects.
 base::Json kustomizeFields(const SchemasByKind& schemas);
 
-// For `openapi`: the merge keys of the lists.
+// Returns the file for Kustomize's `openapi`: the merge keys of the lists.
 base::Json kustomizeSchema(const SchemasByKind& schemas);
 
 }  // namespace definitions

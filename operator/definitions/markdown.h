@@ -1,8 +1,4 @@
 // Turns text that was written for a terminal into Markdown.
-//
-//   row = "| " + definitions::escapeMarkdown("a|b") + " |";
-//
-// Thread safety: pure function.
 #pragma once
 
 #include <string>
@@ -10,7 +6,7 @@
 
 namespace definitions {
 
-// The result fits into a table cell. Code spans stay code spans.
+// Returns the text escaped for a table cell. Code spans stay code spans.
 inline std::string escapeMarkdown(std::string_view text) {
     std::string out;
     bool inCode = false;

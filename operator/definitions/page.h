@@ -1,8 +1,4 @@
-// docs/fields.md and docs/status-fields.md: every field of every kind in tables.
-//
-//   page = definitions::pageOf({{"ScalableApp", api::describeScalableApp(problem)}});
-//
-// Thread safety: pure function.
+// Generates docs/fields.md and docs/status-fields.md, which list every field of every kind.
 #pragma once
 
 #include <string>
@@ -13,10 +9,10 @@
 
 namespace definitions {
 
-// Kinds with their schemas.
+// Returns docs/fields.md. `kinds` pairs the name of each kind with its schema.
 std::string pageOf(const std::vector<std::pair<std::string, base::Json>>& kinds);
 
-// Kinds with the schemas of their `status`.
+// Returns docs/status-fields.md. `kinds` pairs the name of each kind with its status schema.
 std::string statusPageOf(const std::vector<std::pair<std::string, base::Json>>& kinds);
 
 }  // namespace definitions

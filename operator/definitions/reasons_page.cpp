@@ -26,7 +26,7 @@ std::string remedyAsMarkdown(std::string text, const std::string& tier) {
     plan::fillIn(text, "$LOGS", "POD");
     plan::fillIn(text, "$POD", "POD");
     plan::fillIn(text, "$NODE", "NODE");
-    // A command runs to the end of its clause.
+    // Each kubectl command becomes a code span, which ends at the next comma or semicolon.
     for (size_t at = text.find("kubectl "); at != std::string::npos;
          at = text.find("kubectl ", at + 1)) {
         if (std::ranges::count(text.substr(0, at), '`') % 2 == 0) {
@@ -46,7 +46,7 @@ RemediesByReason remediesInCode() {
         }
     };
     for (const auto& failure : plan::failures()) {
-        // A fix for a log line makes no sense without that line.
+        // Fixes for log lines are left out, because they make no sense without the line.
         if (failure.source != plan::Source::Log) {
             const std::string fix = plan::fixFor(failure.fix, "TIER");
             add(failure.reason, remedyAsMarkdown(fix.empty() ? failure.command : fix, "TIER"));
@@ -72,7 +72,8 @@ std::string remedyCell(const RemediesByReason& remedies, const std::string& reas
     return out;
 }
 
-// An entry is a meaning, or a list of a meaning and a remedy that replaces those of the code.
+// Returns a table of reasons. Each entry is either a meaning, or a list of a meaning and a remedy
+// that replaces the remedies from the code.
 base::Result<std::string> reasonTable(const base::Json& entries, const RemediesByReason& remedies) {
     std::string narrow = "| reason | meaning |\n|---|---|\n";
     std::string wide = "| reason | meaning | what to do |\n|---|---|---|\n";

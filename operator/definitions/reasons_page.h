@@ -1,8 +1,5 @@
-// docs/reasons.md: the meanings in reasons.yaml, with the remedies that `status` prints.
-//
-//   auto page = definitions::reasonsPage(contentOf("operator/definitions/reasons.yaml"));
-//
-// Thread safety: pure function.
+// Generates docs/reasons.md from the meanings in reasons.yaml and the remedies that the `status`
+// command prints.
 #pragma once
 
 #include <string>
@@ -11,7 +8,7 @@
 
 namespace definitions {
 
-// Fails if the catalog lacks a reason of plan::failures() or of a tier's remedies.
+// Returns the page. Fails if `catalog` lacks a reason of plan::failures() or of a tier's remedies.
 base::Result<std::string> reasonsPage(const std::string& catalog);
 
 }  // namespace definitions

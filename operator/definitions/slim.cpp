@@ -12,7 +12,7 @@ namespace {
 
 using base::Json;
 
-// The fields of an object or of a list's items; null for any other type.
+// Returns the fields of an object or of a list's items, or null for any other type.
 Json* fieldsOf(Json& schema) {
     Json& object = schema.contains("items") ? schema["items"] : schema;
     return object.contains("properties") ? &object["properties"] : nullptr;
@@ -27,7 +27,8 @@ void dropDescriptions(Json& fields) {
     }
 }
 
-// `firstPaths` is keyed by the fields as JSON text.
+// Replaces the descriptions in a repeated structure with a reference to its first use. `firstPaths`
+// maps the JSON text of each structure to the path of that use.
 void referToFirstUse(Json& fields, const std::string& prefix,
                      std::map<std::string, std::string>& firstPaths) {
     constexpr size_t kShortestWorthAReference = 400;
@@ -93,7 +94,8 @@ void dropKeywordsWithoutEffect(Json& schema) {
     }
 }
 
-// A period before a lowercase letter ends an abbreviation.
+// Returns the end of the sentence at `begin`. A period before a lowercase letter only ends an
+// abbreviation.
 size_t endOfSentence(const std::string& text, size_t begin) {
     size_t period = text.find(". ", begin);
     while (period != std::string::npos &&
@@ -103,7 +105,8 @@ size_t endOfSentence(const std::string& text, size_t begin) {
     return period == std::string::npos ? text.size() : period + 1;
 }
 
-// Defaults, references, and warnings about what cannot be undone.
+// Returns whether a sentence must be kept: it gives a default, a reference, or a warning about
+// something that cannot be undone.
 bool isEssential(const std::string& sentence) {
     constexpr std::array kPhrases{"Default",           "Same fields as", "Cannot be changed",
                                   "cannot be changed", " deletes ",      " can lose "};

@@ -1,9 +1,5 @@
-// Keeps a CustomResourceDefinition small enough for `kubectl apply`, which stores all of it in an
-// annotation of at most 256 KiB.
-//
-//   size_t bytes = definitions::appliedSizeOf(definitions::slimmed(definition));
-//
-// Thread safety: pure functions.
+// Keeps a CustomResourceDefinition small enough for `kubectl apply`, which stores the whole object
+// in an annotation of at most 256 KiB.
 #pragma once
 
 #include <cstddef>
@@ -12,12 +8,12 @@
 
 namespace definitions {
 
-// Accepts and defaults exactly what `definition` does. It has no keywords without effect, no
-// descriptions below `status`, and shortened descriptions in `spec`. A structure that repeats, such
+// Returns a smaller CRD with the same validation and defaults. It has no keywords without effect,
+// no descriptions below `status`, and shortened descriptions in `spec`. A repeated structure, such
 // as `overrides`, is described only at its first use.
 base::Json slimmed(base::Json definition);
 
-// The bytes of the definition in kubectl's encoding.
+// Returns the size of the definition in bytes, as kubectl encodes it.
 size_t appliedSizeOf(const base::Json& definition);
 
 }  // namespace definitions
