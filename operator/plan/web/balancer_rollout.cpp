@@ -16,21 +16,23 @@ namespace {
 using base::Json;
 
 constexpr int64_t kLongestDnsCacheSeconds = 30;
-// For an annotation to reach a balancer, or for the EndpointSlices and the next DNS query.
+// The time for an annotation to reach a balancer, or for the EndpointSlices and the next DNS query.
 constexpr int64_t kDiscoverySeconds = 2;
 
 bool replacesWebPods(const Json& wanted, const Json& present) {
-    // New resources may be applied in place. If they are not, the counts show the rollout.
+    // Resources are ignored, as they may be changed in place. Otherwise the replica counts show the
+    // rollout.
     const Json podTemplate{
         {"spec", {{"template", withoutResources(wanted.at("spec").at("template"))}}}};
-    // Right after a write, the counts are still those of the previous template.
+    // Right after a write, the replica counts still describe the previous template.
     const bool isDelayed = countAt(&present, "/spec/minReadySeconds") > 0;
     return (isDelayed && !hasOnlyCurrentPods(present)) ||
            countAt(&present, "/status/updatedReplicas") < countAt(&present, "/status/replicas") ||
            differs(podTemplate, present);
 }
 
-// The same edit may lower `loadBalancer.drainSeconds`, or remove the tier.
+// Returns the longest drain time of any existing or planned balancer. The edit that causes the
+// rollout may also lower `loadBalancer.drainSeconds` or remove the tier.
 int64_t longestBalancerDrain(const api::ScalableApp& app, const Observed& observed) {
     int64_t out = app.loadBalancer.proxyDrainSeconds();
     for (const auto* child : childrenOf(observed, kBalancerTier)) {

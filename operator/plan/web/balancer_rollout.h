@@ -1,10 +1,6 @@
-// A rollout of the web pods while load balancers are being replaced. The kubelet updates no volume of
-// a terminating pod, so such a balancer learns of new web pods only from DNS, which may be cached.
-// Without a delay, every web pod that it knows could stop while it still has clients.
-//
-//   plan::outlastOldBalancers(app, observed, deployment);
-//
-// Thread safety: pure functions.
+// Slows a rollout of the web pods while load balancers are being replaced. The kubelet updates no
+// volume of a terminating pod, so such a balancer learns of new web pods only from DNS, which may
+// be cached. Without a delay, every web pod that it knows could stop while it still has clients.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -13,8 +9,8 @@
 
 namespace plan {
 
-// Sets `minReadySeconds` of the planned Deployment for as long as both rollouts last. An old web pod
-// then stays until a balancer that missed its successor has drained, or has found that one in DNS.
+// Sets `minReadySeconds` of the planned Deployment while both rollouts last. An old web pod then
+// stays until each terminating balancer has drained or has found the new pod in DNS.
 void outlastOldBalancers(const api::ScalableApp& app, const Observed& observed,
                          base::Json& deployment);
 

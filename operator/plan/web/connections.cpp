@@ -24,7 +24,8 @@ using ConnectionsByAddress = std::map<std::string, int64_t>;
 
 constexpr const char* kConnectionsPoll = "web/connections";
 
-// Behind a mesh, no address is that of a pod.
+// Adds the reported database connections by client address. Behind a service mesh, no address
+// matches a pod.
 void addConnectionsIn(const PodAnswer& answer, ConnectionsByAddress& out) {
     constexpr int64_t kMostOfOneAddress = 100'000;
     const auto body = base::parseJson(answer.body);
@@ -48,7 +49,8 @@ int64_t mostConnectionsOfAPod(const ConnectionsByAddress& connections, const Obs
     return out;
 }
 
-// Another release may have other pools.
+// Returns the recorded counts if they belong to the current release, as another may have other pool
+// sizes.
 Json recordedConnections(const api::ScalableApp& app) {
     const auto* before = base::at(app.remembered.scaling, "/connections");
     return before != nullptr && base::viewAt(*before, "/release") == canaryReleaseId(app)
@@ -69,7 +71,8 @@ std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Obser
             return pod->at("metadata").at("labels").value(api::kRoleLabel, "") != "primary";
         });
     }
-    // A pod's connections are spread over the poolers, so each one's highest count has to wake the plan.
+    // A change in any pooler's highest count causes a reconcile, because a pod's connections are
+    // spread over the poolers.
     const auto digest = [](const PodAnswer& answer) {
         ConnectionsByAddress connections;
         addConnectionsIn(answer, connections);
@@ -95,11 +98,12 @@ void reportConnections(const api::ScalableApp& app, const Observed& observed, Ti
     for (const auto& [pod, answer] : answersTo(observed, kConnectionsPoll)) {
         addConnectionsIn(*answer, connections);
     }
-    // During a rollout, the pods are those of two releases.
+    // Nothing is measured during a rollout, when the pods belong to two releases.
     const int64_t web = out.settled ? mostConnectionsOfAPod(connections, observed, kWebTier) : 0;
     if (web > 0) {
         const int64_t workers = mostConnectionsOfAPod(connections, observed, "workers");
-        // Only load makes an autoscaler add pods. Without one, the count never grows with the load.
+        // An autoscaler adds pods only under load. Without an autoscaler, the count never grows
+        // with the load, so every count is treated as one under load.
         const bool underLoad =
             base::boolAt(record, "/underLoad") == true || !app.web.autoscaling ||
             countAt(&out.summary, "/ready") >

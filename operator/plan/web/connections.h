@@ -1,10 +1,5 @@
-// Measures the database connections of each web pod and worker, for plan/capacity.h.
-//
-//   auto polls = plan::connectionPolls(app, observed);
-//   plan::reportConnections(app, observed, state);   // status.web.scaling.connections
-//
-// The status keeps the highest count of a release, so that an idle application causes no write.
-// Thread safety: pure functions.
+// Measures the database connections of each web pod and worker, for plan/capacity.h. The status
+// keeps the highest count of a release, so that an idle application causes no write.
 #pragma once
 
 #include <vector>
@@ -15,7 +10,8 @@ namespace plan {
 
 std::vector<PodRequest> connectionPolls(const api::ScalableApp& app, const Observed& observed);
 
-// `out`: the web tier's state, with its counts and whether it is settled.
+// Writes `status.web.scaling.connections`. `out` must already have the web tier's pod counts and
+// `settled`.
 void reportConnections(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -20,13 +20,16 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::seconds kDoublingPeriod{15};
-// Until the requests that piled up have drained and left the mean.
+// How long scaling stays on hold after the cause has ended, so that the requests that piled up can
+// drain and leave the mean.
 constexpr auto kHoldAfterCause = Gauge::kMeanOver + std::chrono::seconds(5);
 constexpr std::chrono::seconds kCheckHoldEvery{3};
-// Until the mean of the requests in flight has caught up, even without a stabilization window.
+// The least time for which a surge's pods stay, even without a stabilization window, so that the
+// mean of the requests in flight can catch up.
 constexpr std::chrono::seconds kSurgeKeptAtLeast{30};
 
-// A value, because the gauge's digest keeps a copy.
+// The settings for scaling by requests. The struct has no references, as a poll's digest keeps a
+// copy.
 struct RequestTarget {
     int64_t perPod;
     int64_t least;
@@ -39,7 +42,8 @@ struct RequestTarget {
     bool isExceededBy(const Level& level) const {
         return level.mean > static_cast<double>(perPod * most);
     }
-    // It rises with the mean, and falls only with the peak.
+    // Returns the next floor, which rises with the mean of the requests and falls only with their
+    // peak.
     int64_t nextFloor(int64_t floor, const Level& level) const {
         return std::max(podsFor(level.mean),
                         level.peak ? std::min(floor, podsFor(*level.peak)) : floor);
@@ -72,7 +76,7 @@ int64_t askedWebPods(const Observed& observed) {
     return out;
 }
 
-// `status.web.scaling.held`; null: the floor may rise.
+// Returns `status.web.scaling.held`, or null if the floor may rise.
 base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, int64_t pods) {
     if (const auto hold = scalingHold(app, observed, pods)) {
         return {{"tier", hold->tier},
@@ -90,7 +94,8 @@ base::Json heldSummary(const api::ScalableApp& app, const Observed& observed, in
     return out;
 }
 
-// Every rise restarts the period, so that no 15 s have more than a doubling, except in a surge.
+// Returns the floor, raised towards `wanted`. Every rise restarts kDoublingPeriod, so that the
+// floor at most doubles in any 15 s, except in a surge.
 int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api::ScalableApp& app,
                     const Observed& observed, WebFloor& out) {
     const int64_t floor = lastRequestFloor(app);
@@ -107,7 +112,7 @@ int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api
     int64_t raised = std::max(floor, std::min(wanted, 2 * from));
     if (surge) {
         raised = std::max(raised, surge->pods);
-        from = std::max(from, raised / 2);  // its pods get a whole period to start
+        from = std::max(from, raised / 2);  // the surge's pods get a whole period to start
         out.summary["surge"] = {{"at", base::formatTime(observed.now)},
                                 {"podRequestsPerMinute", surge->podRequestsPerMinute}};
     }
@@ -122,7 +127,7 @@ int64_t riseTowards(int64_t wanted, const std::optional<Surge>& surge, const api
     return raised;
 }
 
-// True while the floor must not fall, because the peak does not show the last surge yet.
+// Returns true while the floor must not fall, because the peak does not show the last surge yet.
 bool keepLastSurge(const api::ScalableApp& app, const Observed& observed, WebFloor& out) {
     const auto at = rememberedTime(app, "/surge/at");
     const auto kept =
@@ -162,7 +167,8 @@ int64_t requestFloor(const api::ScalableApp& app, const Observed& observed, WebF
     const int64_t floor =
         wanted > before || surge ? riseTowards(wanted, surge, app, observed, out) : wanted;
     if (floor != before) {
-        sooner(out.requeueAfter, std::chrono::seconds(1));  // the gauge's digest has the old one
+        // The plan is repeated soon, because the poll's digest still uses the old floor.
+        sooner(out.requeueAfter, std::chrono::seconds(1));
     }
     return floor;
 }
@@ -272,7 +278,8 @@ void reportFloor(const api::ScalableApp& app, const Observed& observed, TierStat
 }
 
 std::vector<PodRequest> floorPolls(const api::ScalableApp& app, const Observed& observed) {
-    // Without readings the floor stays, so the pods are still there when maintenance ends.
+    // Nothing is polled in maintenance. The floor then stays, so the pods are still there
+    // afterwards.
     if (!app.scalesByRequests() || app.maintenance.enabled) {
         return {};
     }

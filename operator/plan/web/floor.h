@@ -1,10 +1,5 @@
-// Scaling by requests and by time. The autoscaler still follows CPU; the operator only raises its
-// `minReplicas` to a floor, which needs no metrics adapter.
-//
-//   const WebFloor floor = plan::floorOf(app, observed);
-//   bounds.least = std::max(group.least, plan::shareOfFloor(app, floor, handover, group));
-//
-// Thread safety: pure functions.
+// Scaling by requests and by schedule. The autoscaler still follows CPU. The operator only raises
+// its `minReplicas` to a computed "floor", which needs no metrics adapter.
 #pragma once
 
 #include <chrono>
@@ -18,32 +13,34 @@
 
 namespace plan {
 
-// The condition, which is there only while it is True, and the reason of its warning and event.
+// The type of the condition, which exists only while True, and the reason of its warning and event.
 inline constexpr const char* kScalingHeld = "ScalingHeld";
 inline constexpr const char* kRequestsGauge = "web/requests";
 
 struct WebFloor {
-    int64_t replicas = 0;  // of all zones together
+    int64_t replicas = 0;  // the total for all zones
     const char* from = "Spec";
-    base::Json summary = base::Json::object();  // `status.web.scaling`
+    base::Json summary = base::Json::object();  // the value of `status.web.scaling`
     std::optional<std::chrono::milliseconds> requeueAfter = {};
     std::optional<Cause> problem = {};
 };
 
-// It has a target for requests, or schedules.
+// Returns whether the application scales by requests or has scaling schedules.
 bool hasFloor(const api::ScalableApp& app);
 
-// Empty without hasFloor().
+// Returns the current floor, or nothing unless hasFloor() is true.
 std::optional<WebFloor> floorOf(const api::ScalableApp& app, const Observed& observed);
 
-// 0 for a zone that is lost.
+// Returns one zone's part of the floor, which is 0 for a lost zone.
 int64_t shareOfFloor(const api::ScalableApp& app, const WebFloor& floor, const Handover& handover,
                      const WebGroup& group);
 
-// "5 requests in flight per pod; 10 pods for 120 minutes from 30 8 * * 1-5 UTC"
+// Returns the scaling rules as text, such as "5 requests in flight per pod; 10 pods for 120 minutes
+// from 30 8 * * 1-5 UTC".
 std::string floorRules(const api::ScalableApp& app);
 
-// More than `maxReplicas`, and no hold says that more pods would not help.
+// Returns whether the requests need more than `maxReplicas` pods, and more pods would help
+// (hold.h).
 bool requestsNeedMorePods(const api::ScalableApp& app, const Observed& observed);
 
 void reportFloor(const api::ScalableApp& app, const Observed& observed, TierState& out);

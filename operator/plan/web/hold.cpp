@@ -19,7 +19,7 @@ namespace {
 
 constexpr const char* kWaitsPoll = "web/waits";
 
-// Returns the sum of that figure over the members and poolers that report it.
+// Returns the sum of the figure at `pointer` over all database members and poolers that report it.
 int64_t waitingFor(const char* pointer, const Observed& observed) {
     constexpr int64_t kMostOfOnePod = 1'000'000;
     int64_t out = 0;
@@ -31,7 +31,8 @@ int64_t waitingFor(const char* pointer, const Observed& observed) {
     return out;
 }
 
-// These tiers also have the pods of Jobs.
+// Returns whether `child` is a ready database member. The owner is checked, because these tiers
+// also have pods of Jobs.
 bool isReadyMember(const base::Json& child) {
     const auto tier = tierOf(child);
     return (tier == kDatabaseTier || tier.starts_with(kShardingTier)) &&
@@ -93,19 +94,21 @@ std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observ
     if (unfinishedMigration(observed) != nullptr) {
         return ScalingHold{kMigrationTier, "MigrationRunning", "it is still running"};
     }
-    // A pooler keeps the connections that it has, however many pods there are.
+    // Full slots matter only without a pooler, which keeps its connections however many pods there
+    // are.
     if (databaseSlotsAreFull(app, observed) && !app.database->pooler) {
         return ScalingHold{
             kDatabaseTier, "TooManyConnections",
             std::string("every connection slot is taken; ") + kMoreConnectionsRemedy};
     }
     const auto advise = "`kubectl scalableapp advise " + app.name + " -n " + app.namespace_ + "`";
-    // A few sessions of background work must not keep a large tier from growing.
+    // The threshold is one waiting session per web pod, so that a little background work does not
+    // keep a large tier from growing.
     if (waitingFor("/lockWaits", observed) >= webPods) {
         return ScalingHold{kDatabaseTier, "LockWaits",
                            "sessions wait for locks; " + advise + " shows who holds them"};
     }
-    // A large tier always has a few clients that wait.
+    // The threshold is a tenth of the clients, because a large tier always has a few that wait.
     if (const auto waiting = waitingFor("/clientsWaiting", observed);
         waiting > 0 && waiting * 10 >= waitingFor("/clients", observed)) {
         const bool hasShards = app.database && app.database->sharding;

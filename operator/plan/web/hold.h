@@ -1,8 +1,5 @@
-// Why more web pods would not help although requests pile up.
-//
-//   if (auto hold = plan::scalingHold(app, observed, pods)) { ... the floor does not rise ... }
-//
-// Thread safety: pure functions.
+// Finds a reason why more web pods would not help although requests pile up. The floor of the
+// autoscaler (floor.h) does not rise while there is such a reason.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +14,12 @@ namespace plan {
 
 struct ScalingHold {
     std::string tier;
-    std::string reason;   // CamelCase
-    std::string message;  // without figures, which would cause a write at every reconcile
+    std::string reason;   // a condition reason, in CamelCase
+    std::string message;  // has no figures, which would cause a status write at every reconcile
 };
 
-// They never cause a reconcile: their answers matter only when the floor is about to rise.
+// Returns the polls for waiting database sessions. Their responses cause no reconcile, because they
+// matter only when the floor is about to rise.
 std::vector<PodRequest> holdPolls(const api::ScalableApp& app, const Observed& observed);
 
 std::optional<ScalingHold> scalingHold(const api::ScalableApp& app, const Observed& observed,

@@ -19,10 +19,11 @@ namespace {
 
 using base::Json;
 
-// "READY@TIME": the ready pods when the slots were first seen full in this rollout. The present
-// count cannot serve, because each pod that goes would allow the next.
+// An annotation "READY@TIME" with the number of ready pods when this rollout first found the slots
+// full. The current number cannot be used, because each removed pod would allow the next removal.
 constexpr const char* kFullSlotsAnnotation = "scalableapp.dev/full-slots";
-// For a pod to drain, for the pooler to take its slots, and for a new pod's next readiness probe.
+// The time between removals of old pods. In that time, a pod drains, the pooler takes its slots,
+// and a new pod gets its next readiness probe.
 constexpr std::chrono::seconds kBetweenOldPods{30};
 
 struct FullSlots {
@@ -81,7 +82,8 @@ bool freeSlotsForPooler(const api::ScalableApp& app, const WebGroup& group,
     }
     // Kubernetes counts the pods that are missing or unready against `maxUnavailable` too.
     const int64_t staying = full.readyPods - going;
-    // A count that this plan lowers would otherwise take the pods that have to stay.
+    // If this plan scales down, the lower count applies, or pods that have to stay would be
+    // removed.
     const int64_t replicas =
         std::min<int64_t>(countAt(present, "/spec/replicas"), std::max(group.most, group.count));
     deployment["spec"]["strategy"]["rollingUpdate"]["maxUnavailable"] =

@@ -1,8 +1,4 @@
 // Events for the releases of the web tier, which the live page and `kubectl describe` show.
-//
-//   plan::reportRelease(app, image, state);   // after `state.settled` is known
-//
-// Thread safety: a pure function.
 #pragma once
 
 #include <string>
@@ -12,7 +8,8 @@
 
 namespace plan {
 
-// `templateImage`: what the Deployments ask for, which is not the spec's until its migration is done.
+// Records the release and adds its events. `out.settled` must already be set. `templateImage` is
+// the Deployments' image, which differs from the spec's until the migration is done.
 void reportRelease(const api::ScalableApp& app, const std::string& templateImage, TierState& out);
 
 }  // namespace plan

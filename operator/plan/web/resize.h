@@ -1,20 +1,14 @@
-// Other resources for the web pods that run, without a restart: in place, where the cluster can
-// (the `resize` of pods, Kubernetes 1.33 and later).
+// Changes the resources of running web pods in place, without a restart, if the cluster supports
+// the `resize` subresource of pods (Kubernetes 1.33 and later).
 //
-//   Resize resize = plan::resizeOf(app, deployment, children, observed);
-//   // apply resize.deployment, then send resize.patches
-//
-// A Deployment's controller rolls on every change of its template, so that comes last:
-//   1. the pods get the new resources, a few at a time; the template is the old one;
-//   2. all pods have them: the Deployment is paused, and gets the new template;
-//   3. its controller has seen that (it makes no ReplicaSet while it is paused): the ReplicaSet gets
-//      the new template too;
-//   4. its controller counts the ReplicaSet's pods as up to date, so that there is nothing to roll:
-//      it is paused no longer.
-// Every step follows from what the cluster shows; whoever comes after a crash goes on with it. When
-// it does not work out, the Deployment gets the new template at once and rolls, as by any other
-// change.
-// Thread safety: pure functions.
+// Every change of a Deployment's template starts a rollout, so the template changes last:
+//   1. The pods get the new resources, a few at a time.
+//   2. The Deployment is paused, and gets the new template.
+//   3. Once the Deployment controller has seen that, the ReplicaSet gets the new template too. The
+//      controller creates no ReplicaSet for a paused Deployment.
+//   4. Once the controller counts the pods as up to date, the Deployment is resumed.
+// Each step follows from the cluster's state, so a restarted operator continues the resize. If the
+// resize fails, the Deployment gets the new template at once and rolls out as usual.
 #pragma once
 
 #include <chrono>
@@ -27,24 +21,26 @@
 
 namespace plan {
 
-// Where a resize in place is: "InPlace DIGEST TIME" (of what is asked for, since when), "Abandoned"
-// (it rolls, and pods may still be asked for what they cannot have); absent: there is none.
+// An annotation with the state of a resize. "InPlace DIGEST TIME" identifies the wanted resources
+// and the start. "Abandoned" means that a rollout took over, and pods may still have an infeasible
+// resize.
 inline constexpr const char* kResizeAnnotation = "scalableapp.dev/resize";
 
 struct Resize {
-    base::Json deployment;  // as it is to be now
+    base::Json deployment;  // the Deployment to apply now, before the patches are sent
     std::vector<Patch> patches = {};
     std::vector<EventIntent> events = {};
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };
 
-// `wanted`: the Deployment with the template that the spec asks for; `children`: of its tier.
+// Returns the next step of a resize. `wanted` is the Deployment with the spec's template, and
+// `children` has the objects of its tier.
 Resize resizeOf(const api::ScalableApp& app, base::Json wanted,
                 const std::vector<const base::Json*>& children, const Observed& observed);
 
 bool isResizing(const base::Json& deployment);
 
-// How many of its pods have what the template asks for.
+// How many of a Deployment's pods have the resources of the template.
 struct ResizeProgress {
     int64_t done = 0;
     int64_t pods = 0;

@@ -26,7 +26,7 @@ bool cpuNeedsMorePods(const Observed& observed) {
     });
 }
 
-// Without figures of the load, which would cause a write at every reconcile.
+// The messages have no figures of the load, which would cause a status write at every reconcile.
 void warnOfPodLimits(const api::ScalableApp& app, const Observed& observed, int64_t wanted,
                      TierState& out) {
     if (const auto limit = exceededPodLimit(app)) {
@@ -41,7 +41,8 @@ void warnOfPodLimits(const api::ScalableApp& app, const Observed& observed, int6
     }
 }
 
-// It was ready, and its container has not restarted since.
+// Returns whether a recently started pod was ready, and now fails its probe without having
+// restarted.
 bool isYoungAndFailsItsProbe(const base::Json& pod, base::WallTime now) {
     const auto container = api::mainContainerStatus(pod);
     const auto changedAt = api::readinessChangedAt(pod);

@@ -1,6 +1,4 @@
 // Warnings that the web tier cannot follow its load, now or at `maxReplicas`.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +7,7 @@
 
 namespace plan {
 
-// `wanted`: the pods that the Deployments ask for.
+// Adds the warnings. `wanted` is the sum of the web Deployments' desired replicas.
 void warnOfScaling(const api::ScalableApp& app, const Observed& observed, int64_t wanted,
                    TierState& out);
 

@@ -9,7 +9,8 @@
 namespace plan {
 namespace {
 
-// Returns what is wrong with the schedule, beginning with its field; empty: nothing.
+// Applies a schedule to `out`. Returns an error that begins with the invalid field's name, or an
+// empty string.
 std::string addSchedule(const api::ScalingSchedule& schedule,
                         const std::optional<base::TimeZone>& zone, base::WallTime now,
                         ScheduledMinimum& out) {
@@ -49,7 +50,7 @@ ScheduledMinimum scheduledMinimum(const api::ScalableApp& app, const Observed& o
     ScheduledMinimum out;
     for (size_t i = 0; i < schedules.size(); ++i) {
         const auto zone = observed.timeZones.find(schedules[i].timeZone);
-        // The plugin looks up no zones, and relies on what the operator found.
+        // The kubectl plugin loads no time zones, and uses the operator's result from the status.
         if (zone == observed.timeZones.end()) {
             return {.replicas =
                         base::intAt(app.remembered.scaling, "/scheduleMinReplicas").value_or(0)};

@@ -1,8 +1,4 @@
-// The minimum that `web.autoscaling.schedules` asks for now.
-//
-//   auto scheduled = plan::scheduledMinimum(app, observed);
-//
-// Thread safety: pure function.
+// The minimum number of web pods that `web.autoscaling.schedules` requires now.
 #pragma once
 
 #include <chrono>
@@ -18,12 +14,12 @@ namespace plan {
 inline constexpr const char* kInvalidSchedule = "InvalidSchedule";
 
 struct ScheduledMinimum {
-    int64_t replicas = 0;  // 0: no schedule is active
+    int64_t replicas = 0;  // 0 if no schedule is active
     std::optional<std::chrono::milliseconds> requeueAfter = {};
-    std::optional<Cause> problem = {};  // of the first schedule that had to be left out
+    std::optional<Cause> problem = {};  // the error of the first invalid schedule, which is ignored
 };
 
-// The application must have `web.autoscaling`.
+// Returns the current minimum. The application must have `web.autoscaling`.
 ScheduledMinimum scheduledMinimum(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

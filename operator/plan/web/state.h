@@ -1,18 +1,14 @@
-// How the web tier does, over all its Deployments.
-//
-//   TierState state = plan::webState(app, observed);
-//
-// Thread safety: pure function.
+// The status of the web tier, over all its Deployments.
 #pragma once
 
 #include "plan/tier.h"
 
 namespace plan {
 
-// False: the autoscaler does not know the use of cpu, and changes nothing.
+// A condition that is False while the autoscaler has no CPU metrics and therefore does not scale.
 inline constexpr const char* kScalingCondition = "AutoscalingActive";
 
-// The autoscaler has reported for a minute that it has no CPU metrics.
+// Returns whether the autoscaler has reported for a minute that it has no CPU metrics.
 bool lacksMetrics(const base::Json& autoscaler, base::WallTime now);
 
 TierState webState(const api::ScalableApp& app, const Observed& observed);

@@ -15,10 +15,12 @@ namespace {
 
 constexpr double kSurgeFactor = 1.5;
 constexpr double kSurgeUtilization = 0.7;
-// From the timestamp, which is rounded down, until the balancers' totals have a pod's responses.
+// The delay from a pod's readiness timestamp, which is rounded down, until the balancers' totals
+// include its responses.
 constexpr std::chrono::seconds kUntilPodCounts{2};
 
-// A pod that served for a part of the measured time counts in part.
+// Returns how many pods served during the measurement. A pod that served part of the time counts in
+// part.
 double podsThatServed(const Observed& observed) {
     double out = 0;
     for (const char* tier : {kWebTier, kCanaryTier}) {
@@ -31,7 +33,8 @@ double podsThatServed(const Observed& observed) {
     return out;
 }
 
-// Only then do the requests in flight understate the need, and the responses show the pods' capacity.
+// Returns whether full bulkheads reject requests. Only then do the requests in flight understate
+// the demand, and the responses show the pods' capacity.
 bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& rates, double pods) {
     constexpr double kNearlyFull = 0.9;
     constexpr double kLongestTurnoverSeconds = 3;
@@ -40,12 +43,14 @@ bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& r
         return false;
     }
     const double atPods = pods * static_cast<double>(bulkhead->maxConcurrentRequests);
-    // Requests that get a quick error from the pods are not served either, but never wait.
+    // A real excess must show up as waiting requests. Quick errors from the pods are not served
+    // either, but never wait.
     const double waitSeconds =
         std::min(1.0, static_cast<double>(bulkhead->maxWaitMilliseconds.value_or(1000)) / 1000);
     const double waiting = std::min(static_cast<double>(bulkhead->maxPendingRequests),
                                     (rates.arriving - rates.served) * waitSeconds);
-    // With a slower turnover, the responses are still those of the requests before the surge.
+    // The pods must turn their requests over quickly, or the responses still belong to requests
+    // from before the surge.
     return rates.pending >= kNearlyFull * atPods + waiting / 2 &&
            atPods <= kLongestTurnoverSeconds * rates.served;
 }
@@ -53,10 +58,12 @@ bool bulkheadsRejectTheExcess(const api::ScalableApp& app, const RequestRates& r
 }  // namespace
 
 bool looksLikeSurge(const RequestRates& rates) {
-    // Three standard deviations of random arrivals, and a little more for very few visitors.
+    // The margin for chance: three standard deviations of random arrivals, and a little more for
+    // very few visitors.
     const double chance = 3 * std::sqrt(rates.arrivingBefore) + 3;
     const bool hasRisen = rates.leastArriving > kSurgeFactor * rates.arrivingBefore + chance;
-    // Behind a slow server the pods serve less, and the rise is their visitors' retries.
+    // If the pods serve less than before, a server behind them is slow, and the rise is only
+    // visitors' retries.
     const bool serveAsBefore = rates.served > 0 && rates.served >= 0.8 * rates.servedBefore;
     return hasRisen && serveAsBefore && rates.arriving > kSurgeFactor * rates.served;
 }
@@ -68,11 +75,13 @@ std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observ
     }
     const double pods = podsThatServed(observed);
     const auto target = app.web.autoscaling.value().targetConcurrentRequests.value();
-    // Long requests are served late even by idle pods.
+    // There is no surge while the pods are below their target, as even idle pods finish long
+    // requests late.
     if (pods < 1 || rates.pending < pods * static_cast<double>(target)) {
         return std::nullopt;
     }
-    // The pods that this surge has added are still cold, and must not be the reason for more.
+    // The best rate of this surge is used, because newly added pods are still cold and must not
+    // cause a further rise.
     const int64_t best =
         std::max({static_cast<int64_t>(std::lround(60 * rates.served / pods)), int64_t{1},
                   base::intAt(app.remembered.scaling, "/surge/podRequestsPerMinute").value_or(0)});

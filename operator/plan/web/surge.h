@@ -1,9 +1,5 @@
-// A surge: visitors arrive much faster than before, and the web pods do not keep up. The requests in
-// flight then understate the need, because a bulkhead caps them and their mean lags.
-//
-//   if (const auto surge = plan::surgeOf(app, observed, rates)) { floor = surge->pods; }
-//
-// Thread safety: pure functions.
+// Detects a surge: visitors arrive much faster than before, and the web pods do not keep up. The
+// requests in flight then understate the demand, because a bulkhead caps them and their mean lags.
 #pragma once
 
 #include <cstdint>
@@ -15,14 +11,15 @@
 namespace plan {
 
 struct Surge {
-    int64_t pods = 0;                  // at most enough to serve it at 70 % of their best rate
-    int64_t podRequestsPerMinute = 0;  // that rate
+    // the pods to run; at most enough to serve the surge at 70 % of their best rate
+    int64_t pods = 0;
+    int64_t podRequestsPerMinute = 0;  // the best measured rate of one pod
 };
 
-// The conditions that need no knowledge of the pods.
+// Returns whether the request rates alone suggest a surge, without a look at the pods.
 bool looksLikeSurge(const RequestRates& rates);
 
-// The application must scale by requests.
+// Returns the current surge, if any. The application must scale by requests.
 std::optional<Surge> surgeOf(const api::ScalableApp& app, const Observed& observed,
                              const RequestRates& rates);
 

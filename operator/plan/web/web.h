@@ -1,13 +1,12 @@
 // The web tier: stateless pods behind one address.
 //
-//   Deployment <app>-web, Service <app>, HorizontalPodAutoscaler and PodDisruptionBudget <app>-web;
-//   where zones are named, one of each but the Service for every zone: <app>-web-<zone>.
+// It has the Service <app>, and the Deployment, HorizontalPodAutoscaler and PodDisruptionBudget
+// <app>-web. With named zones, those three exist for each zone, as <app>-web-<zone>.
 //
-// Decisions: a rollout never goes below the pods that are asked for (maxUnavailable 0); the budget
-// lets a quarter of the pods go at once and never more than one of four; health is asked on one
-// path, but liveness waits for a minute of silence, because a restart helps a hung process and
-// harms a busy one; pods leave by a sleep in preStop, so that traffic is led away before SIGTERM.
-// Thread safety: pure functions.
+// A rollout never goes below the desired pods (maxUnavailable 0), and the budget lets a quarter of
+// the pods be evicted at once. All probes use one path, but liveness fails only after a minute,
+// because a restart helps a hung process and harms a busy one. Pods sleep in preStop to drain
+// before SIGTERM.
 #pragma once
 
 #include "plan/tier.h"
