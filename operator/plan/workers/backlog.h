@@ -1,9 +1,4 @@
-// Where a worker's backlog comes from: a RabbitMQ queue, or lists in Redis.
-//
-//   auto polls = plan::workerBacklogPolls(app, worker, observed);
-//   std::optional<int64_t> backlog = plan::workerBacklog(app, worker, observed);
-//
-// Thread safety: pure functions.
+// Reads a worker's backlog from a RabbitMQ queue or from lists in Redis.
 #pragma once
 
 #include <chrono>
@@ -16,24 +11,26 @@
 
 namespace plan {
 
-// Their digest is the number of workers needed, so a backlog that changes nothing causes no plan.
-// While the backlog is reported, it is the backlog itself.
+// Returns the backlog polls. A response causes a reconcile only if it changes the number of workers
+// needed, or, while reportsBacklog() is true, the backlog itself.
 std::vector<PodRequest> workerBacklogPolls(const api::ScalableApp& app, const api::Worker& worker,
                                            const Observed& observed);
 
-// A chaos run needs to see whether a worker takes jobs. Each change is a write of the status, so
-// the backlog is reported only while one runs.
+// Returns whether the status includes the backlog. Each change is a status write, so this is true
+// only during a chaos run, which needs to see whether a worker takes jobs.
 bool reportsBacklog(const api::Worker& worker, const Observed& observed);
 
-// Empty: not known.
+// Returns the worker's backlog, or nothing if it is unknown.
 std::optional<int64_t> workerBacklog(const api::ScalableApp& app, const api::Worker& worker,
                                      const Observed& observed);
 
-// The servers are ready, but have not answered for that long. An election is no such silence.
+// Returns whether the servers are ready, but have not responded for `time`. A leader election does
+// not count as silence.
 bool backlogIsSilent(const api::Worker& worker, const Observed& observed,
                      std::chrono::seconds time);
 
-// Why the lists cannot be read although Redis is ready. Jobs may then wait with no worker running.
+// Returns why the lists cannot be read although Redis is ready. Jobs may then wait without a
+// worker.
 std::optional<Cause> listProblem(const api::Worker& worker, const Observed& observed);
 
 }  // namespace plan

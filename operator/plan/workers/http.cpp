@@ -21,7 +21,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Frameworks such as Django refuse the pod's address, which the kubelet would send.
+// Returns the Host header of a worker's probes. Frameworks such as Django refuse the pod's address,
+// which the kubelet would send.
 std::string hostOfWorkerCheck(const ScalableApp& app, const api::WorkerHttp& http) {
     const auto& headers = app.web.health.headers;
     const auto ofWeb = std::ranges::find_if(
@@ -29,7 +30,8 @@ std::string hostOfWorkerCheck(const ScalableApp& app, const api::WorkerHttp& htt
     return !http.host.empty() || ofWeb == headers.end() ? http.host : ofWeb->value;
 }
 
-// The target port has a name, so that during a change of `http.port` each pod has its own.
+// Returns the worker's Service. Its target port is a name, so that both old and new pods are
+// reached during a change of `http.port`.
 Json workerService(const ScalableApp& app, const api::Worker& worker) {
     Json out = workerChild(app, worker, "v1", "Service");
     out["spec"] = {{"type", "ClusterIP"},
@@ -49,7 +51,8 @@ Json workerBudget(const ScalableApp& app, const api::Worker& worker) {
     return out;
 }
 
-// An internal service often has no login of its own.
+// Returns the NetworkPolicy that restricts access to HTTP workers, which often have no
+// authentication.
 Json httpWorkersPolicy(const ScalableApp& app, const std::vector<int64_t>& ports,
                        const Environment& environment) {
     Json out = closedTo(app, app.name + "-http-workers", kWorkersTier,

@@ -1,5 +1,5 @@
-// What a worker with `http` has beyond the others: a Service, a PodDisruptionBudget, a NetworkPolicy,
-// and pods that drain like web pods. Thread safety: pure functions.
+// The additions for a worker with `http`: a Service, a PodDisruptionBudget, a NetworkPolicy, and
+// pods that drain like web pods.
 #pragma once
 
 #include <string>
@@ -8,19 +8,21 @@
 
 namespace plan {
 
-// The action of its probes, unless `health` has one.
+// Returns the default action of the worker's probes, which `health` can override.
 base::Json httpWorkerCheck(const api::ScalableApp& app, const api::WorkerHttp& http);
 
-// Adds the port and the drain to the container, and the time for it to the pod's spec.
+// Adds the port and the preStop sleep to the container, and extends the pod's grace period to
+// match.
 void serveHttp(const api::ScalableApp& app, const api::WorkerHttp& http, base::Json& container,
                base::Json& podSpec);
 
 void addHttpWorkerObjects(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
-// Their addresses and single points of failure.
+// Adds the HTTP workers' addresses and single points of failure to the status.
 void reportHttpWorkers(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
-// For the live page: "chat at /socket, search (internal)". `app` is the whole resource.
+// Returns a text for the live page, such as "chat at /socket, search (internal)". `app` is the
+// whole resource.
 std::string describeHttpWorkers(const base::Json& app);
 
 }  // namespace plan

@@ -10,7 +10,8 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::seconds kConsumerPollEvery{15};
-// A worker without a probe is ready while it boots, and one that reconnects has no consumer either.
+// How long a queue may lack a consumer. A worker without a probe is ready while it still boots, and
+// a reconnecting worker has no consumer either.
 constexpr std::chrono::seconds kLongestWithoutConsumer{90};
 
 }  // namespace
@@ -31,7 +32,8 @@ std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Wor
     }
     base::WallTime since = std::chrono::floor<std::chrono::seconds>(observed.now);
     int64_t messages = backlogOf(observed, queue).value_or(0);
-    // A worker that fetches single messages is no consumer, but its backlog shrinks.
+    // The timer restarts if the backlog shrinks, because a worker that fetches single messages is
+    // not listed as a consumer.
     if (const auto before = app.remembered.unattended.find(worker.name);
         before != app.remembered.unattended.end() && messages >= before->second.messages) {
         since = before->second.since;

@@ -1,9 +1,4 @@
-// Workers that run, but take no message: a program that has lost its connection and lives on.
-//
-//   auto polls = plan::consumerPolls(app, worker, observed);
-//   if (auto cause = plan::unattendedQueue(app, worker, observed, state)) { ... }
-//
-// Thread safety: pure functions.
+// Detects workers that run but take no messages, such as a program that has lost its connection.
 #pragma once
 
 #include <optional>
@@ -15,11 +10,12 @@ namespace plan {
 
 inline constexpr const char* kNoConsumer = "NoConsumer";
 
-// For a worker with a `queue`.
+// Returns the polls for the consumers of a worker's queue. The worker must have a `queue`.
 std::vector<PodRequest> consumerPolls(const api::ScalableApp& app, const api::Worker& worker,
                                       const Observed& observed);
 
-// For a worker with a `queue` and a ready pod. Notes in the summary since when messages have waited.
+// Returns a cause if messages have waited too long without a consumer, and records in the status
+// since when. The worker must have a `queue` and a ready pod.
 std::optional<Cause> unattendedQueue(const api::ScalableApp& app, const api::Worker& worker,
                                      const Observed& observed, TierState& out);
 

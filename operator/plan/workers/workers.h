@@ -1,13 +1,12 @@
-// The workers: long-running programs of the application beside the web tier.
+// The workers: long-running programs of the application beside the web tier. Each has the
+// Deployment <app>-worker-<name>, and a worker with `http` has further objects (http.h).
 //
-//   Deployment <app>-worker-<name> for each, and more for one with `http` (http.h)
-//
-// Decisions: for a worker that follows a queue the operator sets the count itself, from what the
-// brokers say every two seconds (scaling.h): an autoscaler of Kubernetes begins late, climbs in steps
-// and starts none from zero. A worker that is to go has `maxProcessingSeconds` to finish, and those
-// with the least in hand go first. A new pod replaces an old one only after `health.minReadySeconds`.
-// A singleton is a Deployment too, so that it can take over from an ordinary worker of the same name
-// without an overlap. Thread safety: pure functions.
+// The operator itself scales a worker with a queue, from a poll every two seconds (scaling.h),
+// because a Kubernetes autoscaler reacts late, rises in steps and cannot start from zero. A
+// terminating worker has `maxProcessingSeconds` to finish, and the pods with the least work stop
+// first. A new pod replaces an old one only after `health.minReadySeconds`. A singleton is a
+// Deployment too, so that it can take over from an ordinary worker of the same name without an
+// overlap.
 #pragma once
 
 #include <string>
@@ -24,7 +23,7 @@ std::string workerName(const api::ScalableApp& app, const api::Worker& worker);
 
 base::Json workerSelector(const api::ScalableApp& app, const api::Worker& worker);
 
-// An object with the worker's name and labels.
+// Returns a new object with the worker's name and labels.
 base::Json workerChild(const api::ScalableApp& app, const api::Worker& worker,
                        const char* apiVersion, const char* kind);
 
