@@ -21,8 +21,8 @@ std::string shareTime(base::WallTime time) {
     return std::to_string(std::chrono::system_clock::to_time_t(time));
 }
 
-// After the first of a draw, visitors who are served well change no decision, so they cause no
-// reconcile.
+// Returns the part of a report whose change causes a reconcile. Of the successful visitors, only
+// the first in a draw counts, because further ones change no decision.
 std::string shareDigest(const PodAnswer& answer) {
     const auto report = shareReportIn(answer).value_or(ShareReport{.test = -1});
     std::string out;
@@ -63,7 +63,7 @@ VisitorCounts& VisitorCounts::operator+=(const VisitorCounts& more) {
 
 VisitorCounts visitorCountsAt(const base::Json& object, const std::string& pointer) {
     const auto count = [&](const char* name) {
-        constexpr int64_t kMost = 1'000'000'000'000;  // sums of these cannot overflow
+        constexpr int64_t kMost = 1'000'000'000'000;  // a cap, so that sums cannot overflow
         return std::clamp<int64_t>(base::intAt(object, pointer + name).value_or(0), 0, kMost);
     };
     return {.visitors = count("/visitors"),

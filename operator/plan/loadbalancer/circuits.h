@@ -1,9 +1,4 @@
-// What the load balancers say of their circuit breakers when they are asked.
-//
-//   Circuits circuits = plan::circuitsOf(observed);
-//   if (circuits.open > 0) { ... }
-//
-// Thread safety: pure functions.
+// The states of the circuit breakers, as the operator polls them from the load balancers.
 #pragma once
 
 #include <cstddef>
@@ -18,13 +13,14 @@ struct Circuits {
     size_t closed = 0;
     size_t halfOpen = 0;
     size_t open = 0;
-    // Ready and without an answer for so long that it is no accident: they cannot be reached.
+    // The number of ready balancers that have not responded for so long that they count as
+    // unreachable.
     size_t silent = 0;
 
     size_t known() const { return closed + halfOpen + open; }
 };
 
-// To the ready balancers of an app that has a breaker.
+// Returns the polls for the ready balancers, if the application has a circuit breaker.
 std::vector<PodRequest> circuitPolls(const api::ScalableApp& app, const Observed& observed);
 
 Circuits circuitsOf(const Observed& observed);

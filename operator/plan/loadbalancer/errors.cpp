@@ -21,9 +21,11 @@ using namespace std::chrono_literals;
 
 constexpr int64_t kHighPercent = 5;
 constexpr int64_t kFewestErrors = 3;
-// The errors of a database failover stay in the counting window for up to 35 s.
+// How long errors must last to set the condition. The errors of a database failover stay in the
+// counting window for up to 35 s.
 constexpr auto kSustained = 40s;
-// Bridges a pause between visitors, and an operator restart, after which nothing is counted yet.
+// How long errors are remembered without new responses. This bridges a pause between visitors, and
+// an operator restart, after which nothing is counted yet.
 constexpr auto kKeptWithoutResponses = 60s;
 constexpr auto kWhileErrorsLast = 10s;
 constexpr auto kWhileRequestsHang = 5s;
@@ -43,7 +45,7 @@ int64_t webResponsesIn(const Counts& counts) {
            counterIn(counts, "bucketAnswered");
 }
 
-// By the kinds of failure that were counted.
+// Returns the words for the condition's message that name the kinds of failure in `counts`.
 std::string failuresInWords(const Counts& counts) {
     const bool abandoned = counterIn(counts, "abandoned") > 0;
     const bool replaced = counterIn(counts, "static") > 0;
@@ -59,7 +61,8 @@ int64_t errorPercentOf(const Counts& counts) {
     return responses <= 0 ? 0 : std::min<int64_t>(100, 100 * webErrorsIn(counts) / responses);
 }
 
-// The recent counts of the balancers that answer, except those that send the maintenance page.
+// Returns the sum of the balancers' recent counts, without balancers that do not respond or that
+// send the maintenance page.
 Counts countedByBalancers(const Observed& observed) {
     const auto reports = proxyUsageByPod(observed, kBalancerTier);
     Counts out;
@@ -89,7 +92,7 @@ std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
     if (before ? percent < kHighPercent : !hasHighErrorRate(lately)) {
         return std::nullopt;
     }
-    // Every poll would otherwise cause a status write.
+    // The record is refreshed only at intervals, or every poll would cause a status write.
     if (before && observed.now < before->seenAt + kWhileErrorsLast) {
         return before;
     }
@@ -97,7 +100,8 @@ std::optional<api::RememberedErrors> errorsNow(const api::ScalableApp& app,
         .since = before ? before->since : observed.now, .seenAt = observed.now, .percent = percent};
 }
 
-// A quiet site that hangs has too few errors for a rate.
+// Returns the error record for a hang, with a rate of 100 %. A quiet site that hangs has too few
+// errors to measure a rate.
 api::RememberedErrors errorsOfHang(const api::ScalableApp& app, const Hang& hang,
                                    base::WallTime now) {
     const auto& before = app.remembered.errors;
@@ -106,7 +110,8 @@ api::RememberedErrors errorsOfHang(const api::ScalableApp& app, const Hang& hang
             .percent = 100};
 }
 
-// The running release, if it was rolling out when the errors began, or had just done so.
+// Returns the running release if its rollout was in progress or had just ended when the errors
+// began, and otherwise null.
 const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime since) {
     const auto& history = app.remembered.release.history;
     if (history.size() < 2) {
@@ -126,7 +131,8 @@ const base::Json* releaseBefore(const api::ScalableApp& app, base::WallTime sinc
     return longAgo ? nullptr : &last;
 }
 
-// A fault that is much older than the errors explains them less well than a new release.
+// Returns whether the fault began at most a minute before the errors. An older fault is a less
+// likely cause than a new release.
 bool beganWithErrors(const api::Condition& fault, base::WallTime since) {
     base::WallTime began;
     return base::parseTime(fault.lastTransitionTime, began) && began + 1min >= since;
@@ -234,7 +240,8 @@ void reportErrors(const api::ScalableApp& app, const Observed& observed, TierSta
                         : hangs  ? errorsOfHang(app, *hang, observed.now)
                                  : errorsNow(app, observed);
     if (hang) {
-        // Time alone can make it an outage, and an answer at another balancer changes no digest.
+        // A hang is checked on a timer: time alone can make it an outage, and a response at another
+        // balancer causes no reconcile.
         sooner(out.requeueAfter, kWhileRequestsHang);
     }
     if (errors) {

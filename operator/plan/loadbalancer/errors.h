@@ -1,9 +1,5 @@
-// The share of failed requests at the load balancers, and the condition `HighErrorRate`.
-//
-//   plan::reportErrors(app, observed, state);
-//
-// The balancers decide what has failed (haproxy/outcomes.cfg).
-// Thread safety: pure functions.
+// The share of failed requests at the load balancers, and the condition `HighErrorRate`. The
+// balancers decide which requests have failed (haproxy/outcomes.cfg).
 #pragma once
 
 #include <map>
@@ -16,7 +12,7 @@ namespace plan {
 
 inline constexpr const char* kErrorRateCondition = "HighErrorRate";
 
-// The counts of the usage reports, by pod. `bucketAnswered` and `bucketFailed` are the
+// Returns the counts of the usage reports, by pod. `bucketAnswered` and `bucketFailed` are the
 // bucket's part of `answered` and `failed`, which does not count for the condition.
 std::map<std::string, Counts> responseCounts(const Observed& observed);
 

@@ -14,13 +14,16 @@ namespace {
 using namespace std::chrono_literals;
 using Age = std::chrono::milliseconds;
 
-// Leaves a minute for the scrape and half of one for the rule, within three minutes.
+// How long a hang must last to be an outage. For an alert within three minutes, this leaves 60 s
+// for the Prometheus scrape and 30 s for the alert rule.
 constexpr Age kHangIsOutageAfter = 75s;
 constexpr Age kLongestFailover = 40s;
-// The files of one page, or long polls that follow the last answer, arrive together.
+// The least time between requests that count as separate visits. The files of one page, or long
+// polls that follow the last response, arrive closer together.
 constexpr Age kSeparateVisits = 15s;
 
-// They are 20 s apart, so three in a row outlast a failover.
+// The number of hung home page checks for an outage. They are 20 s apart, so three outlast a
+// failover.
 constexpr int64_t kFewestHomeChecks = 3;
 constexpr Age kHomeCheckHungAfter = 10s;
 constexpr Age kHomeCheckKept = 60s;
@@ -71,7 +74,7 @@ std::optional<Hang> hangOfEndedRequests(const Usages& usages) {
             arrivals.push_back(hung->sinceFirstArrival);
             weight += hung->weight;
         } else {
-            // Only the last one is known to have arrived after the other balancer's answer.
+            // Only the last request is known to have arrived after another balancer's response.
             weight += std::min(hung->weight, kWeightOfHungFailure);
         }
         lastEnd = std::min(lastEnd, hung->sinceLastEnd);
@@ -83,7 +86,8 @@ std::optional<Hang> hangOfEndedRequests(const Usages& usages) {
     const bool outlastsFailover =
         first - last > kLongestFailover ||
         (first - last >= kSeparateVisits && first - lastEnd >= kHangIsOutageAfter);
-    // On a site whose home page works, somebody may just have cancelled an export and tried again.
+    // One more failure is required if the home page works, because a visitor may just have
+    // cancelled an export and tried again.
     const int64_t failures = youngest(usages, &RequestOutcomes::sinceHomeServed) < first ? 3 : 2;
     return Hang{.lasted = first,
                 .isOutage = weight >= failures * kWeightOfHungFailure && outlastsFailover &&

@@ -1,9 +1,6 @@
-// Whether the application hangs: visitors wait in vain, and no load balancer has had an answer from
-// a web pod since. It needs no rate, so it also works for a site with a single visitor.
-//
-//   if (const auto hang = plan::hangOf(observed); hang && hang->isOutage) { ... }
-//
-// Thread safety: pure functions.
+// Detects that the application hangs: visitors get no response, and no web pod has responded to any
+// load balancer since. The detection needs no error rate, so it also works with a single visitor.
+// README.md lists the HAProxy variables behind it.
 #pragma once
 
 #include <chrono>
@@ -14,11 +11,11 @@
 namespace plan {
 
 struct Hang {
-    std::chrono::milliseconds lasted{};  // since the first of those requests arrived
-    bool isOutage = false;               // false: a failover or one slow export could explain it
+    std::chrono::milliseconds lasted{};  // the time since the first hung request arrived
+    bool isOutage = false;  // false while a failover or one slow export could explain the hang
 };
 
-// Empty: no request has hung since the last answer, or the balancers are older than 0.8.
+// Returns nothing if no request has hung since the last response, or the balancers predate 0.8.
 std::optional<Hang> hangOf(const Observed& observed);
 
 }  // namespace plan

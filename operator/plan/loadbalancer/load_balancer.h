@@ -1,18 +1,17 @@
 // The load balancer tier: HAProxy pods in front of the web pods.
 //
-//   Deployment and PodDisruptionBudget <app>-lb, and a headless Service for each Deployment of the
-//   web tier, by which HAProxy finds its pods. The public Service <app> leads to them once they are
-//   ready (plan/routing.h), and back to the web pods before they go.
+// It has the Deployment and PodDisruptionBudget <app>-lb, and a headless Service for each web
+// Deployment, through which HAProxy finds the pods. The public Service <app> switches to the
+// balancers once they are ready (plan/routing.h), and back to the web pods before they are removed.
 //
-// Decisions: the configuration is part of the pod template (an annotation that the pod sees as a
-// file) and not a ConfigMap: a change is a rollout, whose progress the Deployment's status tells,
-// in which a configuration that HAProxy refuses stops at the first pod while the old ones serve,
-// and no pod that restarts gets one that others do not have yet. A reload in place would save the
-// new pods, but nobody could tell when a ConfigMap has arrived where (up to a minute), and it would
-// need a second container with a right to signal the first. No request is lost: pods leave by a
-// sleep in preStop, then HAProxy stops softly (SIGUSR1, the image's stop signal). A pod on its way
-// out still serves, and its files do not change any more: nobody can tell it which web pods go. So
-// none that the operator takes away goes before it. Thread safety: pure functions.
+// - The configuration is an annotation of the pod template, mounted as a file. A change is thus a
+//   rollout with visible progress, an invalid configuration stops at the first pod, and a restarted
+//   pod never gets ahead of the others. A reload from a ConfigMap would save the new pods, but its
+//   arrival (up to a minute) cannot be observed, and it would need a second container that may
+//   signal HAProxy.
+// - No request is lost: a pod sleeps in preStop, and then HAProxy stops gracefully (SIGUSR1, the
+//   image's stop signal). A terminating balancer still serves but gets no file updates, so the
+//   operator removes no web pod before that balancer has stopped.
 #pragma once
 
 #include <optional>
@@ -28,13 +27,14 @@ Tier loadBalancerTier();
 
 std::string balancerName(const api::ScalableApp& app);
 
-// Rolled out as the spec (and what is there) asks for, with all pods ready.
+// Returns whether the balancers are rolled out with the planned configuration, and all are ready.
 bool balancerCurrent(const api::ScalableApp& app, const Observed& observed);
 
 // Whether existing balancers have an outdated template. An unready or missing pod does not count.
 bool balancersRollOut(const api::ScalableApp& app, const Observed& observed);
 
-// Until when balancers that are on their way out may ask web pods; empty: there are none.
+// Returns until when terminating balancers may send requests to web pods, or nothing if none
+// terminates.
 std::optional<base::WallTime> balancersAskUntil(const api::ScalableApp& app,
                                                 const Observed& observed);
 

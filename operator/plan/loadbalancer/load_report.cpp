@@ -32,7 +32,7 @@ std::optional<LoadReport> loadReportIn(const PodAnswer& answer) {
     if (!inFlight || !queued) {
         return std::nullopt;
     }
-    constexpr int64_t kMost = 1'000'000'000;  // sums of these cannot overflow
+    constexpr int64_t kMost = 1'000'000'000;  // a cap, so that sums cannot overflow
     return LoadReport{.inFlight = std::clamp<int64_t>(*inFlight, 0, kMost),
                       .queued = std::clamp<int64_t>(*queued, 0, kMost),
                       .breakerOpen = base::intAt(*body, "/breakerOpen").value_or(0) != 0};

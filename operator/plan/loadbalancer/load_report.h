@@ -1,12 +1,5 @@
-// How many requests each load balancer has under way, for scaling by requests.
-//
-//   auto polls = plan::loadPolls(observed);
-//   for (const auto& [pod, answer] : plan::answersTo(observed, plan::kLoadPoll)) {
-//       if (const auto report = plan::loadReportIn(*answer)) { ... }
-//   }
-//
-// Only the balancers of an application that scales by requests have the report.
-// Thread safety: pure functions.
+// The number of requests in progress at each load balancer, for scaling by requests. Only the
+// balancers of an application that scales by requests have this report.
 #pragma once
 
 #include <cstdint>
@@ -19,23 +12,24 @@ namespace plan {
 
 inline constexpr const char* kLoadPoll = "loadBalancer/load";
 
-// Requests for web pods and canary pods. WebSockets, health checks, and requests for the bucket or
-// for another region do not count.
+// A balancer's current requests for web pods and canary pods. WebSockets, health checks, and
+// requests for the bucket or for another region do not count.
 struct LoadReport {
-    int64_t inFlight = 0;      // at a pod
-    int64_t queued = 0;        // waiting for a pod; not part of `inFlight`
-    bool breakerOpen = false;  // or half-open
+    int64_t inFlight = 0;      // requests that a pod is processing
+    int64_t queued = 0;        // requests that wait for a pod; not part of `inFlight`
+    bool breakerOpen = false;  // whether the circuit breaker is open or half-open
     bool operator==(const LoadReport&) const = default;
 };
 
-// To the ready balancers, every second. Their digest ignores the body; the caller may replace it.
+// Returns polls of the ready balancers for every second. A changed response causes no reconcile,
+// unless the caller replaces the polls' digest.
 std::vector<PodRequest> loadPolls(const Observed& observed);
 
-// Empty: it is not the answer of a balancer with the report.
+// Parses a report. Returns nothing if the response is not one.
 std::optional<LoadReport> loadReportIn(const PodAnswer& answer);
 
-// Rejected requests have arrived too. Served are those that a pod answered with a status below 500.
-// Empty: the answer has no such totals.
+// Returns the request totals, or nothing if the response has none. `arrived` includes rejected
+// requests, and `served` counts the pods' responses with a status below 500.
 std::optional<RequestTotals> requestTotalsIn(const PodAnswer& answer);
 
 }  // namespace plan

@@ -18,7 +18,7 @@ namespace {
 
 using api::ScalableApp;
 
-// The least that fit; slots.h decides how many a pool gets.
+// Returns the fewest server slots for `most` pods and a rollout. slots.h decides the final number.
 int64_t slotsFor(int64_t most) {
     int64_t slots = 8;
     while (slots < most + most / 4 + 1) {

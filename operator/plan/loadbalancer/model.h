@@ -1,5 +1,4 @@
-// The values of the spec from which HAProxy's configuration is written.
-// Thread safety: a pure function.
+// Collects the values of the spec from which HAProxy's configuration is generated.
 #pragma once
 
 #include <string>
@@ -12,7 +11,7 @@
 
 namespace plan {
 
-// The highest number of web pods in each zone.
+// The name of each zone, with its maximum number of web pods.
 using ZonesServed = std::vector<std::pair<std::string, int64_t>>;
 
 HaproxyModel balancerModel(const api::ScalableApp& app, const ZonesServed& served,

@@ -26,7 +26,7 @@ using base::Json;
 constexpr const char* kOutliersPoll = "loadBalancer/outliers";
 constexpr const char* kReplacedPodsAnnotation = "scalableapp.dev/replaced-pods";
 constexpr auto kReplacementCountsFor = 10min;
-// The status has room for 32 warnings of all tiers.
+// The limit on outlier warnings, because the status holds only 32 warnings for all tiers.
 constexpr size_t kMostOutliersNamed = 4;
 
 struct OutlierFinding {
@@ -36,15 +36,15 @@ struct OutlierFinding {
 
 struct OutlierReport {
     const Json* balancer = nullptr;
-    std::string reaches = {};  // empty: the balancer gave no report
+    std::string reaches = {};  // "some", "none" or "unknown" web pods; empty without a report
     bool idle = false;
-    std::map<std::string, OutlierFinding> findings = {};  // by the web pod's IP address
+    std::map<std::string, OutlierFinding> findings = {};  // keyed by the web pod's IP address
 };
 
 struct Outlier {
     const Json* pod = nullptr;
-    std::string fault;       // a sentence with the pod's name
-    bool confirmed = false;  // it may be replaced
+    std::string fault;       // a sentence that names the pod and its fault
+    bool confirmed = false;  // whether the pod may be replaced
 };
 
 OutlierReport parseOutlierReport(const PodAnswer& answer) {
@@ -65,7 +65,8 @@ OutlierReport parseOutlierReport(const PodAnswer& answer) {
     return out;
 }
 
-// Traffic that comes and goes must cause no reconcile.
+// Returns the part of a report whose change causes a reconcile. It leaves out whether the balancer
+// is idle, which changes with the traffic.
 std::string outlierDigest(const PodAnswer& answer) {
     const auto report = parseOutlierReport(answer);
     std::string out = report.reaches == "none" ? "none" : "";
@@ -101,7 +102,8 @@ bool anyBalancerReaches(const std::vector<OutlierReport>& reports, const char* w
     return std::ranges::any_of(reports, [&](const auto& report) { return report.reaches == word; });
 }
 
-// Every balancer with traffic has to agree, because the fault may lie in one balancer's network.
+// Returns the finding about a web pod, if any. It is confirmed only if every balancer with traffic
+// agrees, because the fault may lie in one balancer's network.
 std::optional<Outlier> webOutlier(const Json& pod, const std::vector<OutlierReport>& reports) {
     const auto address = base::textAt(pod, "/status/podIP");
     const OutlierFinding* finding = nullptr;
@@ -253,7 +255,7 @@ void replaceOutliers(const api::ScalableApp& app, const Observed& observed, Json
 
 std::string outlierCausingErrors(const Observed& observed) {
     for (const auto& outlier : outliersOf(observed)) {
-        // A confirmed web pod gets no requests.
+        // A confirmed web pod causes no errors, because it gets no requests.
         if (!outlier.confirmed || tierOf(*outlier.pod) != kWebTier) {
             return outlier.fault;
         }
@@ -270,7 +272,8 @@ void reportOutliers(const api::ScalableApp& app, const Observed& observed, TierS
                                        "; see why: kubectl -n " + app.namespace_ + " logs " +
                                        base::textAt(*outlier.pod, "/metadata/name")});
     }
-    // The digest leaves out when a balancer becomes idle, or has reached pods for long enough.
+    // The plan is repeated on a timer, because no reconcile follows when a balancer becomes idle or
+    // has reached pods for long enough.
     const auto reports = outlierReports(observed);
     if (!warnings.empty() ||
         (anyBalancerReaches(reports, "none") && anyBalancerReaches(reports, "unknown"))) {

@@ -15,11 +15,11 @@
 namespace plan {
 namespace {
 
-// Room for the backends of 16 zones.
+// The size limit of a metrics response, which is enough for the backends of 16 zones.
 constexpr size_t kMostMetricsBytes = size_t{512} * 1024;
 constexpr const char* kServersPoll = "loadBalancer/servers";
 
-// Of the backend `web`, or of each zone's.
+// Returns the values of an HAProxy metric for the backend `web`, or for each zone's backend.
 std::vector<int64_t> webBackendValues(std::string_view text, const std::string& metric) {
     const auto series = "haproxy_backend_" + metric + "{proxy=\"";
     std::vector<int64_t> out;
@@ -44,7 +44,8 @@ bool hasLongHadNoServer(const PodAnswer& answer) {
 
 }  // namespace
 
-// Also of pods that are not ready: a new balancer that finds no server never becomes ready.
+// Unready balancers are polled too, because a new balancer that finds no web pod never becomes
+// ready.
 std::vector<PodRequest> balancerServerPolls(const Observed& observed) {
     auto pods = childrenOf(observed, kBalancerTier);
     std::erase_if(pods, [](const base::Json* pod) { return api::isDeleting(*pod); });

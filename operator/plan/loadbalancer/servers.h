@@ -1,5 +1,5 @@
-// Whether the load balancers have any web pod to send requests to. It is read from HAProxy's own
-// metrics, which the configurations of all releases have. Thread safety: pure functions.
+// Checks whether the load balancers have any web pod to send requests to. The check reads HAProxy's
+// built-in metrics, which the balancers of every operator release have.
 #pragma once
 
 #include <vector>

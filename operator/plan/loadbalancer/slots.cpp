@@ -7,7 +7,8 @@
 namespace plan {
 namespace {
 
-// For 100 pods and the extra ones of a rollout. More would cost CPU: Lua walks all slots.
+// The minimum slots of a new pool, enough for 100 pods and a rollout's extra pods. More would cost
+// CPU time, because the Lua scripts iterate over all slots.
 constexpr int64_t kLeastNewSlots = 128;
 
 void settleSlotsOf(const std::string& runningConfig, int64_t least, HaproxyPool& pool) {

@@ -1,7 +1,5 @@
-// How many web pods a load balancer has server slots for. Another number is another configuration,
-// which replaces the balancers and ends their WebSockets, so it changes as rarely as possible.
-//
-// Thread safety: a pure function.
+// Decides how many web pods a load balancer has server slots for. The number changes as rarely as
+// possible, because a new configuration replaces the balancers and ends their WebSockets.
 #pragma once
 
 #include <string>
@@ -10,8 +8,8 @@
 
 namespace plan {
 
-// Turns the slots that the model's pools need into those that they get. `runningConfig`: that of the
-// present balancers; empty if there are none.
+// Raises each pool's slots from the number that it needs to the number that it gets.
+// `runningConfig` is the configuration of the existing balancers, and is empty if there are none.
 void settleSlots(const std::string& runningConfig, HaproxyModel& model);
 
 }  // namespace plan

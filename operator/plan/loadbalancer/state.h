@@ -1,8 +1,4 @@
-// How the load balancer tier does: its pods, and what their circuit breakers say.
-//
-//   TierState state = plan::balancerState(app, observed);
-//
-// Thread safety: pure function.
+// The status of the load balancer tier: its pods and the states of their circuit breakers.
 #pragma once
 
 #include "plan/tier.h"

@@ -1,6 +1,4 @@
 // The version of HAProxy that the load balancers run.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <vector>
@@ -11,7 +9,7 @@ namespace plan {
 
 std::vector<PodRequest> balancerVersionPolls(const Observed& observed);
 
-// Warns of a series that was not tested.
+// Adds a warning if a balancer runs an untested release series of HAProxy.
 void reportBalancerVersions(const Observed& observed, TierState& out);
 
 }  // namespace plan

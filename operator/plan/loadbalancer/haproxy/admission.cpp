@@ -11,7 +11,7 @@
 namespace plan {
 namespace {
 
-// HAProxy has three sticky counters, and before 2.8 it cannot be given more.
+// The index of the first extra sticky counter. HAProxy has three, and allows more only from 2.8 on.
 constexpr int kExtraStickyCounter = 3;
 
 ProxyLimits admissionLimits(const HaproxyModel& model) {
@@ -32,7 +32,8 @@ std::vector<int> freeStickyCounters(const HaproxyModel& model) {
     return out;
 }
 
-// Rate limits come first, because the user has asked for them.
+// Returns the sticky counter for the request limit. Rate limits get the first free counter, because
+// the user has configured them.
 int admissionCounter(const HaproxyModel& model) {
     return freeStickyCounters(model).at(model.resilience.rateLimits.empty() ? 0 : 1);
 }
@@ -41,7 +42,8 @@ std::string withExtraStickyCounter(const std::string& lines) {
     return ".if version_atleast(2.8)\n" + lines + ".endif\n";
 }
 
-// HAProxy sets one file aside for the check of each slot and of each server for newcomers.
+// Returns the file descriptors that clients cannot use. HAProxy reserves one for the health check
+// of each server slot and of each spare server for new pods.
 int64_t reservedBalancerFiles(const HaproxyModel& model) {
     constexpr int64_t kForAdminAndProcess = 200;
     int64_t slots = model.canary ? model.canary->pool.slots : 0;
@@ -57,7 +59,8 @@ std::string admissionGlobals(const HaproxyModel& model) {
     const int64_t connections = admissionLimits(model).connections;
     const int64_t perClient = waitsToRetry(model.resilience) ? 4 : 2;
     const int64_t reserved = reservedBalancerFiles(model);
-    // Up to half of the clients take the hop for a canary's files.
+    // A canary adds one descriptor per client, because up to half of the clients pass the internal
+    // hop for static files.
     const int64_t files = connections * (perClient + (model.canary ? 1 : 0)) + reserved;
     return filled(withoutComments(kLoadbalancerHaproxyAdmissionGlobalCfg),
                   {{"files", std::to_string(files)},
@@ -72,7 +75,7 @@ std::string admissionGlobals(const HaproxyModel& model) {
 
 std::string admissionRules(const HaproxyModel& model) {
     const int counter = admissionCounter(model);
-    // Not the static response: its status may be 200, and the request may be an upload.
+    // A refusal is not the static response, whose status may be 200 although an upload was dropped.
     const auto rules = filled(withoutComments(kLoadbalancerHaproxyAdmissionCfg),
                               {{"counter", std::to_string(counter)},
                                {"requests", std::to_string(admissionLimits(model).requests)},

@@ -18,7 +18,8 @@ std::string bucketRequestRules(const HaproxyBucket& bucket) {
 std::string bucketBackend(const HaproxyBucket& bucket, int64_t balancers) {
     // The last quarter of the server's capacity is left for the application's own calls.
     const int64_t connections = kBucketMostRequests * 3 / 4 / balancers;
-    // A paused download holds about 1 MiB of socket buffers, and the pod has 1 GiB by default.
+    // The limit on downloads for all balancers together. A paused download holds about 1 MiB of
+    // socket buffers, and the bucket's pod has 1 GiB by default.
     constexpr int64_t kMostDownloads = 640;
     return filled(withoutComments(kLoadbalancerHaproxyBucketCfg),
                   {{"address", bucket.address},

@@ -1,7 +1,7 @@
 // The HAProxy rules that serve the application's own bucket under `bucket.path`.
 //
-// Path, query and Host are signed, so they pass unchanged. The requests leave the frontend before
-// the breaker, the canary, the retry hop and the bulkhead see them. Thread safety: pure functions.
+// Path, query and Host are signed, so they pass unchanged. The requests bypass the circuit breaker,
+// the canary, the retries and the bulkhead.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,11 @@
 
 namespace plan {
 
-// For the public frontend, before the rules that concern web pods.
+// Returns rules for the public frontend. Place them before the rules that concern web pods.
 std::string bucketRequestRules(const HaproxyBucket& bucket);
 
-// After the rules of the retry budget, which is for the web tier alone.
+// The rule that refunds a bucket request's retry tokens, because the retry budget is only for the
+// web tier. Place it after the budget's rules.
 inline constexpr const char* kBucketBudgetRule =
     "    http-after-response set-var(proc.tokens) var(proc.tokens),add(txn.spent) if "
     "{ var(txn.bucket) -m found } { var(txn.spent) -m found }\n";

@@ -12,12 +12,13 @@
 namespace plan {
 namespace {
 
-// A condition: shared caches may store the response.
+// An HAProxy condition that is true if shared caches may store the response.
 constexpr const char* kPubliclyCacheable =
     "{ res.hdr(cache-control) -m reg -i '^(public|(max-age|s-maxage)=0*[1-9])' } "
     "!{ res.hdr(cache-control) -i private no-store no-cache }";
 
-// Each count exists for both sides, once for the whole test and once for the current draw.
+// Each count exists for both releases ("sides"), once for the whole test and once for the current
+// draw.
 constexpr std::array kCanaryScopes{"test", "draw"};
 constexpr std::array kCanarySides{"new", "old"};
 constexpr std::array kCanaryCounts{"visitors", "failed", "slow", "rejected", "waiting"};
@@ -39,7 +40,7 @@ std::string forEachCanaryCounter(std::string_view line) {
     return out;
 }
 
-// Applies `change` to the count of the visitor's side.
+// Returns the rules that apply `change` to a count of the release that the visitor gets.
 std::string canaryCountRules(const char* phase, const std::string& scope, const char* count,
                              const char* change, const std::string& condition) {
     std::string out;
@@ -75,7 +76,7 @@ std::string canaryOutcomeRules() {
     return out;
 }
 
-// Further members of a JSON object, as a log format.
+// Returns a log format that appends the counts of both releases to a JSON object.
 std::string canaryCountsFormat(const char* scope) {
     std::string out;
     for (const std::string side : kCanarySides) {
@@ -99,7 +100,8 @@ std::string canaryShareRules() {
 }  // namespace
 
 std::string canaryVariables(const api::Resilience& resilience) {
-    // Lets a request for a file finish its second attempt. The retry hop sets the same.
+    // `grace` lets a request for a static file finish its second attempt while HAProxy stops.
+    // retryVariables() already sets it if retries have a backoff.
     const std::string grace = waitsToRetry(resilience) ? "" : "    grace 2s\n";
     return grace + "    set-var proc.test int(0)\n    set-var proc.draw int(0)\n" +
            forEachCanaryCounter("    set-var {{counter}} int(0)\n");
@@ -117,9 +119,11 @@ std::string canaryVisitorRules(const api::Resilience& resilience, const std::str
                 {"cacheable", kPubliclyCacheable},
                 {"arrivals", canaryArrivalRules()},
                 {"outcomes", canaryOutcomeRules()},
-                // Last, so that nothing in the user's path is taken for a placeholder.
+                // This value comes last, so that nothing in the user's path is taken for a
+                // placeholder.
                 {"healthPath", path.empty() ? "" : "    acl automated path " + asArgument(path)}}) +
-           // Later rules would switch its second attempt off when the retry budget is spent.
+           // A request for a static file skips the later rules, which would disable its second
+           // attempt when the retry budget is spent.
            "    http-request allow if { var(txn.file) -m found }\n" +
            (waitsToRetry(resilience) ? forRetryHop : "");
 }
@@ -130,13 +134,15 @@ std::string canaryBudgetRules() {
 }
 
 std::string canaryFileRoute(const api::Resilience& resilience) {
-    // Elsewhere, each hop would add the address again. The retry hop's rules have the same line.
+    // `option forwardfor` belongs in the public frontend, or each internal hop would add the
+    // address again. hopRules() already has the line if retries have a backoff.
     const std::string address = waitsToRetry(resilience) ? "" : "    option forwardfor\n";
     return address + "    use_backend release.files if { var(txn.file) -m found }\n";
 }
 
 std::string canaryFileHop(int64_t requestSeconds, const std::string& routes) {
-    // Longer than the queue and the pod together, so that the hop is never the one to give up.
+    // The hop's timeout exceeds those of the queue and the pod together, so that it never expires
+    // first.
     return filled(withoutComments(kLoadbalancerHaproxyCanaryFilesCfg),
                   {{"streamPause", std::string(kLoadbalancerHaproxyStreamPauseCfg)},
                    {"patience", std::to_string(2 * requestSeconds + 10)}}) +
@@ -153,7 +159,8 @@ std::string canaryRoute() {
     return "    use_backend canary if { var(txn.new) -m found } { nbsrv(canary) gt 0 }\n";
 }
 
-// No cache may give the new release to other visitors, or keep it after it is withdrawn.
+// Returns the rules that make the canary's responses private. No cache may give the new release to
+// other visitors, or keep it after a withdrawal.
 std::string canaryResponseRules() {
     return std::string("    http-response set-header x-scalableapp-canary cacheable if ") +
            kPubliclyCacheable +

@@ -16,14 +16,16 @@
 namespace plan {
 namespace {
 
-// Whatever stands before the entries of the trusted proxies is the client's claim.
+// Returns the rules that take the client's address from X-Forwarded-For. Entries before those of
+// the trusted proxies are ignored, because the client can forge them.
 std::string trustedAddressRules(int64_t proxies) {
     if (proxies == 0) {
         return "";
     }
     const auto count = std::to_string(proxies);
     const auto rule = "    http-request set-src req.hdr_ip(x-forwarded-for,-" + count + ")\n";
-    // A controller may replace the list with the one address that it has found.
+    // The first entry is used if the list is too short, because an Ingress controller may replace
+    // the list with a single address.
     const auto first =
         "    http-request set-src req.hdr_ip(x-forwarded-for,1) if "
         "{ req.hdr_cnt(x-forwarded-for) lt " +
@@ -31,14 +33,15 @@ std::string trustedAddressRules(int64_t proxies) {
     return proxies == 1 ? rule : rule + first;
 }
 
-// Requests without the key come from what is in front, while the edges do not serve.
+// Returns the rules that take the client's address from an edge's header. Requests without the
+// edges' key come from the proxy in front while the edges do not serve.
 std::string edgeAddressRules() {
     return std::string("    http-request set-src req.hdr(x-real-ip) if ") +
            "{ req.hdr(x-edge-key) -m str \"${" + kEdgeKeyVariable + "}\" }\n" +
            "    http-request del-header x-edge-key\n";
 }
 
-// Returns the rules that set `txn.scheme`. A trusted proxy either replaces the header or appends to it.
+// Returns the rules that set `txn.scheme`. A trusted proxy replaces or appends to the header.
 std::string trustedSchemeRules(int64_t proxies, bool tlsEndsInFront) {
     const std::string set = "    http-request set-var(txn.scheme) ";
     if (proxies == 0) {
@@ -66,7 +69,8 @@ std::string methodCondition(const api::RateLimit& limit) {
     return methods.empty() ? "" : " { method -i -m str" + methods + " }";
 }
 
-// A path with a dot segment could lead anywhere, so it counts against the lowest rate.
+// Returns the rules that count a path with a `.` or `..` segment against the lowest rate limit,
+// because such a path could lead anywhere.
 std::string dotSegmentLimitRules(const std::vector<api::RateLimit>& limits) {
     std::multimap<double, size_t> byRate;
     for (size_t i = 0; i < limits.size(); ++i) {
@@ -89,7 +93,8 @@ std::string clientAddressRules(const HaproxyModel& model) {
     const auto address = trustedAddressRules(model.trustedProxies.value_or(0)) +
                          (model.behindEdges ? edgeAddressRules() : "");
     if (!model.trustedProxies) {
-        // Replacing the headers would make all visitors behind the user's own Ingress one client.
+        // The forwarding headers are kept. Replacing them would make all visitors behind the user's
+        // own Ingress look like one client.
         return address + withoutComments(kLoadbalancerHaproxyClientCfg);
     }
     return address + trustedSchemeRules(*model.trustedProxies, model.tlsEndsInFront) +
@@ -104,7 +109,8 @@ std::string rateLimitRules(const HaproxyModel& model) {
     }
     auto out = filled(withoutComments(kLoadbalancerHaproxyRateLimitsCfg),
                       {{"dotSegment", dotSegmentPattern("|;")}});
-    // An edge or an outer load balancer would take a 429 for a failed health check.
+    // The health path is exempt, because an edge or an outer load balancer would take a 429 for a
+    // failed check.
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl limit_chosen path " + asArgument(path) + "\n";
     }
@@ -121,7 +127,7 @@ std::string rateLimitRules(const HaproxyModel& model) {
     return out;
 }
 
-// A full table forgets the clients that it has not seen for longest.
+// Returns a stick table for each rate limit. A full table drops the least recently seen clients.
 std::string rateLimitTables(const api::Resilience& resilience) {
     std::string out;
     for (size_t i = 0; i < resilience.rateLimits.size(); ++i) {

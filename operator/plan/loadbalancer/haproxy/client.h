@@ -1,6 +1,5 @@
-// The client's address, which every later rule reads as `src`, the headers that describe the client
-// to the application, and the rate limits for each client.
-// Thread safety: pure functions.
+// The HAProxy rules for the client's address, which every later rule reads as `src`, for the
+// headers that describe the client to the application, and for the rate limits of each client.
 #pragma once
 
 #include <string>

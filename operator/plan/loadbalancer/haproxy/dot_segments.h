@@ -5,8 +5,9 @@
 
 namespace plan {
 
-// A regular expression for `path -i -m reg`. Servers may decode a path first, or take a backslash
-// for a slash. `moreEnds` has further alternatives that end a segment, such as "|;".
+// Returns a regular expression for `path -i -m reg` that matches a dot segment. It covers encoded
+// forms and backslashes, which servers may accept. `moreEnds` adds alternatives that end a segment,
+// such as "|;".
 inline std::string dotSegmentPattern(const std::string& moreEnds = "") {
     return R"('(/|%2f|\\|%5c)([.]|%2e){1,2}(/|%2f|\\|%5c|#|$)" + moreEnds + ")'";
 }

@@ -9,7 +9,7 @@
 namespace plan {
 namespace {
 
-// The requests in flight that a light client may have; a browser opens six connections.
+// The most requests in flight with which a client counts as light. A browser opens six connections.
 constexpr int64_t kLightRank = 8;
 
 }  // namespace
@@ -27,7 +27,8 @@ std::string fairEdgeRules() {
 
 std::string fairRankRules(const HaproxyModel& model) {
     std::string out;
-    // An outer load balancer would take a 429 for a failed health check.
+    // The health path ranks like a request with credentials, because an outer load balancer would
+    // take a 429 for a failed check.
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out += "    acl known path " + asArgument(path) + "\n";
     }

@@ -1,9 +1,9 @@
 // The HAProxy rules of `bulkhead.order: Fair`: when the pods are full, light clients go first.
 //
-// The public frontend ranks each request by its client's requests in flight, plus 8 if it has no
-// credentials. The backends with pods serve low ranks first, and answer high ranks with 429: those
-// without credentials before the queue is full. A 429 is no error for the breaker, for a canary or
-// for `HighErrorRate`. Thread safety: pure functions.
+// The public frontend ranks each request by its client's requests in flight, plus 8 if the request
+// has no credentials. The backends serve low ranks first and reject high ranks with 429, those
+// without credentials even before the queue is full. A 429 is no error for the circuit breaker, a
+// canary or `HighErrorRate`.
 #pragma once
 
 #include <cstdint>
@@ -15,13 +15,13 @@ namespace plan {
 
 bool ordersFairly(const api::Resilience& resilience);
 
-// For the public frontend behind edges, while their key is still in the request.
+// Returns rules for a public frontend behind edges. Place them before the edges' key is removed.
 std::string fairEdgeRules();
-// For the public frontend, before the rules of the breaker and of the canary.
+// Returns rules for the public frontend, before those of the circuit breaker and the canary.
 std::string fairRankRules(const HaproxyModel& model);
-// For a backend with pods, whose queue takes `pending` requests.
+// Returns rules for a backend with pods, whose queue holds up to `pending` requests.
 std::string fairQueueRules(const std::string& backend, int64_t pending);
-// A section of its own.
+// Returns a separate section with the stick table of each client's requests in flight.
 std::string fairClientTable();
 
 }  // namespace plan

@@ -1,7 +1,5 @@
-// The HAProxy rules behind GET /load (load_report.h).
-//
-// Requests are counted in the public frontend, so that one that passes a hop counts once.
-// Thread safety: pure functions.
+// The HAProxy rules for GET /load (load_report.h). Requests are counted in the public frontend, so
+// that a request that passes an internal hop counts only once.
 #pragma once
 
 #include <string>
@@ -11,11 +9,12 @@
 
 namespace plan {
 
-// For the public frontend, after the rules that send a request elsewhere than to web pods.
+// Returns rules for the public frontend. Place them after the rules that divert requests from the
+// web pods.
 std::string loadCountRule(const HaproxyModel& model);
-// A section of its own.
+// Returns a separate section with the stick table of the counts.
 std::string loadTable();
-// For the admin frontend. `backends`: those with pods.
+// Returns rules for the admin frontend. `backends` names the backends with pods.
 std::string loadReportRules(const HaproxyModel& model, const std::vector<std::string>& backends);
 
 }  // namespace plan

@@ -24,7 +24,8 @@ std::string maintenanceRules(const HaproxyModel& model) {
     }
     const std::string when = model.maintenanceRetryAfter ? "" : kWhileInterrupted;
     std::string out;
-    // A cloud load balancer or an edge whose check failed would send its own error instead of the page.
+    // The health path still gets 200. A cloud load balancer or an edge whose check failed would
+    // send its own error instead of the page.
     if (const auto path = distinctHealthPath(model.healthPath); !path.empty()) {
         out =
             "    http-request return status 200 if" + when + " { path " + asArgument(path) + " }\n";

@@ -1,6 +1,4 @@
 // The load balancer's part of `spec.maintenance`: it responds to every visitor itself.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -10,15 +8,17 @@
 
 namespace plan {
 
-// In the folder of the configuration.
+// The page's file name in the directory of the configuration.
 inline constexpr const char* kMaintenancePageFile = "maintenance.html";
 
 std::string maintenancePage(const api::Maintenance& maintenance);
 
-// Of the public frontend, for maintenance or for the interruptions of `web.rollout: Recreate`.
+// Returns the public frontend's rules that send the page, during maintenance or an interruption by
+// `web.rollout: Recreate`.
 std::string maintenanceRules(const HaproxyModel& model);
 
-// Each is empty without `Recreate`. The rule makes a balancer ready that starts in an interruption.
+// These four return an empty string without `Recreate`. The readiness rule lets a balancer become
+// ready during an interruption.
 std::string interruptionReadinessRule(const HaproxyModel& model, const std::string& path);
 std::string interruptionUsageField(const HaproxyModel& model);
 std::string interruptionBackend(const HaproxyModel& model);

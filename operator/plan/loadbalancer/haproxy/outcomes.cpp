@@ -13,7 +13,8 @@ namespace plan {
 namespace {
 
 constexpr std::chrono::milliseconds kLongWait = std::chrono::seconds(10);
-// By how many requests the clients that leave must be ahead, so that chance does not make it so.
+// By how many requests the clients that leave late must outnumber the answered ones to count as
+// failed. The margin rules out chance.
 constexpr int kLeadOfLeavers = 5;
 
 constexpr const char* kBucketOutcomeRules =

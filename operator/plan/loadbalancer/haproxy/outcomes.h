@@ -1,7 +1,5 @@
-// The rules by which a load balancer counts each request as answered, failed, or a probe of ours.
-// README.md of the folder above has the definition, and `GET /usage` reports the counts.
-//
-// Thread safety: pure functions.
+// The rules by which a load balancer counts each request as answered, failed or a probe.
+// ../README.md has the definitions and the variables, and `GET /usage` reports the counts.
 #pragma once
 
 #include <string>
@@ -12,13 +10,14 @@ namespace plan {
 
 std::string outcomeGlobals();
 
-// Before any rule that responds.
+// Returns the rules that mark probes. Place them before any rule that responds.
 std::string probeRules(const HaproxyModel& model);
 
-// After slowResponseRules(), and before a rule that changes the status.
+// Returns the counting rules. Place them after slowResponseRules(), and before any rule that
+// changes the status.
 std::string outcomeRules(const HaproxyModel& model);
 
-// Continues pods.lua.
+// Returns the Lua code of the home page check, which is appended to pods.lua.
 std::string homeCheckScript();
 
 }  // namespace plan

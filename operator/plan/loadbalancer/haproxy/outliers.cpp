@@ -5,8 +5,9 @@
 namespace plan {
 namespace {
 
-// A trial would move clients off their pod, and without one a hot client looks like a bad pod. So
-// does a pod that gets no connection to an external database, whose slots nothing reports.
+// Returns whether suspect pods are tested and taken out, and not only reported. With SourceIPHash,
+// a trial would move clients off their pod. With an external database, full connection slots are
+// not reported, so a pod without a connection would look like a bad pod.
 bool runsOutlierTrials(const HaproxyModel& model) {
     return model.outlierDetection && model.algorithm != api::Algorithm::SourceIPHash &&
            !model.hasExternalDatabase;
@@ -20,8 +21,9 @@ std::string luaRulesIf(bool wanted, const std::string& rules) {
 
 std::string outlierMode(const HaproxyModel& model) {
     if (runsOutlierTrials(model)) {
-        // Full connection slots can fail a single pod too. The operator needs up to 21 s to learn of
-        // them and hold the trial, which begins after 4 s.
+        // With a database, a trial lasts longer, because full connection slots can also fail a
+        // single pod. The operator needs up to 21 s to notice them and stop the trial, which begins
+        // after 4 s.
         return std::string("    setenv OUTLIERS remove\n    set-var proc.sample_at int(0)\n") +
                (model.hasDatabase ? "    setenv SHORTEST_TRIAL_MS 18000\n" : "") +
                (model.algorithm == api::Algorithm::LeastConnections

@@ -1,5 +1,4 @@
-// The HAProxy rules that outliers.lua needs. Each is empty if outlier detection is off.
-// Thread safety: pure functions.
+// The HAProxy rules that outliers.lua needs. They are all empty if outlier detection is off.
 #pragma once
 
 #include <string>
@@ -8,16 +7,16 @@
 
 namespace plan {
 
-// For the global section, before the script is loaded.
+// Returns lines for the section `global`. Place them before the script is loaded.
 std::string outlierMode(const HaproxyModel& model);
 
-// For a frontend, just before it chooses a backend of the web tier.
+// Returns a rule for a frontend. Place it just before the routes to the web tier's backends.
 std::string outlierTrialRoute(const HaproxyModel& model);
 
-// For each backend of the web tier, after its `http-request` rules.
+// Returns rules for each backend of the web tier. Place them after its `http-request` rules.
 std::string outlierTrialRules(const HaproxyModel& model);
 
-// `GET /outliers` on the admin port.
+// Returns the admin frontend's rule for `GET /outliers`.
 std::string outlierReportRule(const HaproxyModel& model);
 
 }  // namespace plan

@@ -27,8 +27,8 @@ std::optional<Forwarding> forwardingOf(const api::ScalableApp& app) {
 }
 
 base::Json regionKeyVariables(const api::ScalableApp& app) {
-    // This password is the same in both regions and is not rotated. As for the database's members,
-    // the one from `region secret` takes precedence.
+    // The key is derived from the `rewind` password, which is the same in both regions and is not
+    // rotated. As for the database's members, the Secret from `region secret` takes precedence.
     const auto variable = [](const char* name, const std::string& secret) {
         const base::Json key{{"name", secret}, {"key", "rewind"}, {"optional", true}};
         return base::Json{{"name", name}, {"valueFrom", {{"secretKeyRef", key}}}};

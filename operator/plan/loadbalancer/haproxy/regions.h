@@ -1,9 +1,7 @@
 // The part of HAProxy's configuration that forwards requests to the primary region.
 //
-//   frontend += plan::forwardingRules(*model.forwarding, true);   // kForwardingRoute comes last
-//
-// It is the same in both regions. HAProxy asks the database's members whether this region writes,
-// so a handover needs neither a new configuration nor the operator. Thread safety: pure functions.
+// It is the same in both regions. HAProxy polls the database's members to learn whether this region
+// accepts writes, so a handover needs neither a new configuration nor the operator.
 #pragma once
 
 #include <optional>
@@ -16,19 +14,24 @@ namespace plan {
 
 struct Forwarding {
     std::string region;
-    std::string peer;     // the other region's URL
-    std::string members;  // their address: "shop-pg.ns.svc.cluster.local:8008"
-    bool all = false;     // also requests that only read
+    std::string peer;  // the other region's URL
+    // the database members' address, such as "shop-pg.ns.svc.cluster.local:8008"
+    std::string members;
+    bool all = false;  // whether read-only requests are forwarded too
     bool canary = false;
-    bool readsCanWrite = false;  // to Redis or the queue: forwarded while the other region writes
-    bool awaitsFlush = false;    // of Redis, when this region takes over
+    // Whether read-only requests may write to Redis or the queue. They are then forwarded while the
+    // other region accepts writes.
+    bool readsCanWrite = false;
+    bool awaitsFlush = false;  // whether a takeover by this region waits for Redis to be flushed
 };
 
-// Empty without a second region, and while running members do not know of it yet.
+// Returns the forwarding settings. Returns nothing without a second region, or while the running
+// database members do not know that region yet.
 std::optional<Forwarding> forwardingOf(const api::ScalableApp& app);
 
-// They come before the circuit breaker's, which must not judge the other region's answers.
-// `knowsVisitor`: the client's address and scheme were decided, and go with the request.
+// Returns rules for the public frontend, which ends with kForwardingRoute. Place them before the
+// circuit breaker, which must not count the other region's responses. With `knowsVisitor`, the
+// client's verified address and scheme are forwarded too.
 std::string forwardingRules(const Forwarding& forwarding, bool knowsVisitor);
 
 // Returns the variables from which start.sh derives the key that both regions have.

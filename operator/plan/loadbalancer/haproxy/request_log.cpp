@@ -7,7 +7,7 @@
 namespace plan {
 namespace {
 
-// Members of a JSON object, as log formats.
+// HAProxy log formats for the members of a log line's JSON object.
 constexpr const char* kLoggedIdentity =
     R"x("time":"%[date,utime(%Y-%m-%dT%H:%M:%SZ)]","requestId":"%[var(txn.id)]")x";
 constexpr const char* kLoggedRequest =
@@ -15,7 +15,8 @@ constexpr const char* kLoggedRequest =
     R"("status":%ST,"bytes":%B,"milliseconds":%Ta)";
 constexpr const char* kLoggedPod =
     R"("pod":"%si","queueMilliseconds":%Tw,"podMilliseconds":%Tr,"end":"%ts")";
-// A malformed request passes no rule and has no trace, but its line needs numbers too.
+// The members from `txn.trace`. The numbers default to -1, because a malformed request passes no
+// rule and has no trace.
 constexpr const char* kLoggedTrace =
     R"x("pod":"%[var(txn.trace),field(1,|),json(utf8s)]",)x"
     R"x("queueMilliseconds":%[str(),concat(,txn.trace,|-1),field(2,|),add(0)],)x"

@@ -1,8 +1,8 @@
-// The request log of `monitoring.requestLogs`. Each function is empty without that field.
+// The request log of `monitoring.requestLogs`. Each function returns an empty string without it.
 //
-// A request that takes a hop (retry.h, canary.h) meets its pod in another stream than the one that
-// is logged. That stream reports the pod, its timers and its end in a response header.
-// Thread safety: pure functions.
+// A request that passes an internal hop (retry.h, canary.h) reaches its pod in another HAProxy
+// stream than the logged one. That stream reports the pod, the timers and the end state in a
+// response header.
 #pragma once
 
 #include <string>
@@ -11,11 +11,11 @@
 
 namespace plan {
 
-// For the public frontend.
+// Returns rules for the public frontend.
 std::string requestLogRules(const HaproxyModel& model);
-// For a backend with pods.
+// Returns rules for a backend with pods.
 std::string podTraceRules(const HaproxyModel& model);
-// For the inner frontend of the retry hop.
+// Returns rules for the inner frontend of the retry hop.
 std::string attemptLogRules(const HaproxyModel& model);
 
 }  // namespace plan

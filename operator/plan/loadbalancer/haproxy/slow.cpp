@@ -14,7 +14,8 @@ std::string slowResponseGlobals(const HaproxyModel& model) {
 }
 
 std::string slowResponseRules(const HaproxyModel& model) {
-    // Searching the headers for a stream once more would cost each request 2 % of its CPU time.
+    // The result of the admission rules is reused, because searching the headers for a stream again
+    // would cost each request 2 % more CPU time.
     const auto noStream = admittedAsNoStream(model);
     return filled(withoutComments(kLoadbalancerHaproxySlowCfg),
                   {{"milliseconds", std::to_string(model.slowMilliseconds)},

@@ -1,5 +1,4 @@
-// The HAProxy rules that count the responses which start late. `GET /usage` has the counts.
-// Thread safety: pure functions.
+// The HAProxy rules that count the responses which start late. `GET /usage` reports the counts.
 #pragma once
 
 #include <string>
@@ -10,7 +9,8 @@ namespace plan {
 
 std::string slowResponseGlobals(const HaproxyModel& model);
 
-// For the public frontend, after the requests that are not for web pods have left its rules.
+// Returns rules for the public frontend. Place them after the rules that divert requests from the
+// web pods.
 std::string slowResponseRules(const HaproxyModel& model);
 
 }  // namespace plan

@@ -5,7 +5,8 @@
 namespace plan {
 namespace {
 
-// Each change of a weight would move clients between the pods of a hash.
+// Returns whether cold pods get a lower weight. With SourceIPHash they do not, because each change
+// of a weight would move clients between pods.
 bool weighsColdPods(const HaproxyModel& model) {
     return model.warmUp && model.algorithm != api::Algorithm::SourceIPHash;
 }

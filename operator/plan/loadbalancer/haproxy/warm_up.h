@@ -1,6 +1,4 @@
-// The settings of warm_up.lua, which keeps visitors at warm pods while those have room.
-//
-// Thread safety: pure functions.
+// The settings of warm_up.lua, which keeps visitors on warm pods while those pods have capacity.
 #pragma once
 
 #include <optional>
@@ -12,10 +10,10 @@ namespace plan {
 
 std::optional<HaproxyWarmUp> warmUpOf(const api::ScalableApp& app);
 
-// Lines for the section `global`, before the scripts are loaded.
+// Returns lines for the section `global`. Place them before the scripts are loaded.
 std::string warmUpGlobals(const HaproxyModel& model);
 
-// For `default-server`.
+// Returns options for the `default-server` line.
 std::string warmUpServerOptions(const HaproxyModel& model);
 
 }  // namespace plan

@@ -13,7 +13,7 @@ std::string conditionOfRoute(const HaproxyRoute& route) {
     if (!route.host.empty()) {
         out += " { req.hdr(host),field(1,:) -i -m str " + asArgument(route.host) + " }";
     }
-    // With a final slash on both, /chat matches /chat and /chat/1, and not /chatter.
+    // A slash is appended to both paths, so that /chat matches /chat and /chat/1, but not /chatter.
     if (!route.path.empty()) {
         out += " { path,concat(/) -m beg " + asArgument(route.path + "/") + " }";
     }
@@ -40,7 +40,8 @@ std::string workerBackends(const std::vector<HaproxyRoute>& routes) {
                        {"worker", route.worker},
                        {"address", route.address}});
         if (!route.path.empty()) {
-            // Servlet containers drop a segment's parameters, so "..;a" leads up too.
+            // Servlet containers drop a segment's parameters, so "..;a" also means the parent
+            // directory.
             out += filled(withoutComments(kLoadbalancerHaproxyWorkerPathCfg),
                           {{"dotSegment", dotSegmentPattern("|;|%3b")}});
         }

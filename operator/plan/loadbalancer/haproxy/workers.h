@@ -1,7 +1,5 @@
-// The HAProxy rules that send a host or a path to a worker's Service.
-//
-// Like those of the bucket, these requests leave the frontend before the breaker, the canary, the
-// retry hop and the bulkhead see them, which all judge web pods. Thread safety: pure functions.
+// The HAProxy rules that send a host or a path to a worker's Service. These requests bypass the
+// circuit breaker, the canary, the retries and the bulkhead, which are all meant for web pods.
 #pragma once
 
 #include <string>
@@ -11,10 +9,11 @@
 
 namespace plan {
 
-// For the public frontend, before the rules that concern web pods. The first matching route wins.
+// Returns rules for the public frontend, before those for web pods. The first matching route wins.
 std::string workerRequestRules(const std::vector<HaproxyRoute>& routes);
 
-// After the rules of the retry budget, which is for the web tier alone.
+// The rule that refunds a worker request's retry tokens, because the retry budget is only for the
+// web tier. Place it after the budget's rules.
 inline constexpr const char* kWorkerBudgetRule =
     "    http-after-response set-var(proc.tokens) var(proc.tokens),add(txn.spent) if "
     "{ var(txn.worker) -m found } { var(txn.spent) -m found }\n";
