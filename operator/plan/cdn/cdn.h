@@ -1,16 +1,15 @@
-// The edge tier: nginx pods that keep answers, in front of everything else.
+// The edge tier: caching nginx pods ("edges") in front of all other tiers.
 //
-//   Deployment <app>-edge (one for each named zone: <app>-edge-<zone>), PodDisruptionBudget
-//   <app>-edge, and the Service <app>-origin, which leads to what is behind the edges: the load
-//   balancer where there is one, else the web pods. The public Service <app> leads to the edges
-//   once they are ready (plan/routing.h).
+// It has the Deployment <app>-edge (<app>-edge-<zone> for each named zone), the PodDisruptionBudget
+// <app>-edge, and the Service <app>-origin, which leads to the load balancer or, without one, to
+// the web pods. The public Service <app> leads to the edges once they are ready (plan/routing.h).
 //
-// Decisions: the configuration is part of the pod template, as the load balancer's is, and for the
-// same reasons; the epoch is not (epoch.h), so that a purge is no rollout. A pod is ready
-// once it had an answer from an origin, and then for good: an edge whose origin is gone is the one
-// that still has something to give. No request is lost when a pod leaves: answers carry
-// "Connection: close" while traffic is led away, then nginx stops softly (SIGQUIT, the image's stop
-// signal). Thread safety: pure functions.
+// - The configuration is part of the pod template, for the same reasons as the load balancer's. The
+//   cache epoch (epoch.h) is not, so a purge needs no rollout.
+// - A pod becomes ready after its first response from an origin and then stays ready, because it
+//   can still serve from its cache while the origin is down.
+// - A terminating pod loses no request: responses carry "Connection: close" while traffic drains,
+//   and then nginx stops gracefully (SIGQUIT, the image's stop signal).
 #pragma once
 
 #include "plan/cdn/groups.h"
@@ -20,11 +19,11 @@ namespace plan {
 
 Tier cdnTier();
 
-// Rolled out as the spec asks for, with all pods ready.
+// Returns whether the edges are rolled out according to the spec, with all pods ready.
 bool edgesCurrent(const api::ScalableApp& app, const Observed& observed);
-// Any pod at all that is ready.
+// Returns whether any edge pod is ready.
 bool edgesServe(const api::ScalableApp& app, const Observed& observed);
-// Whether a pod was made with the configuration that the spec asks for.
+// Returns whether a pod was created with the configuration of the current spec.
 bool hasAskedConfig(const api::ScalableApp& app, const base::Json& pod);
 
 }  // namespace plan

@@ -17,7 +17,8 @@ namespace {
 
 constexpr const char* kConnectionPoll = "cdn/connection";
 
-// An edge finishes its start only after an origin has responded.
+// Returns since when the edges have had no response from an origin. An edge becomes ready only
+// after such a response, so a starting edge has had none.
 std::optional<base::WallTime> edgesLackOriginSince(const api::ScalableApp& app,
                                                    const Observed& observed) {
     if (std::ranges::none_of(app.cdn.value().origins, &api::CdnOrigin::isWeb)) {
@@ -58,7 +59,8 @@ void reportEdgesWithoutServers(const api::ScalableApp& app, const Observed& obse
         out.conditions, [](const ExtraCondition& one) { return one.reason == "OriginDown"; });
     if (answers.empty()) {
         if (isStale || edgesLackOriginSince(app, observed)) {
-            sooner(out.requeueAfter, kNoServersAfter);  // the poll is due by then
+            // the connection poll starts after this time
+            sooner(out.requeueAfter, kNoServersAfter);
         }
     } else if (std::ranges::all_of(
                    answers, [](const auto& one) { return one.second->body == "unreachable"; })) {

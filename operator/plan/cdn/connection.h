@@ -1,5 +1,5 @@
-// Whether the edges can connect to the web tier at all. The poll of its health path cannot tell that
-// from web pods that are slow or failing. Thread safety: pure functions.
+// Checks whether the edges can connect to the web tier at all. The poll of the health path cannot
+// distinguish a connection failure from slow or failing web pods.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace plan {
 
-// Only for edges that have had no response from any origin for a while.
+// Returns polls only if the edges have had no response from any origin for a while.
 std::vector<PodRequest> edgeConnectionPolls(const api::ScalableApp& app, const Observed& observed);
 
 void reportEdgesWithoutServers(const api::ScalableApp& app, const Observed& observed,

@@ -1,22 +1,16 @@
-// Which epoch the edges are to be on: what they keep belongs to one, and with a new one it is let
-// go of everywhere.
+// The cache epoch of the edges. Every cached response belongs to an epoch, so a new epoch purges
+// the cache of every edge.
 //
-//   Epoch epoch = plan::epochOf(app, observed);
-//   if (epoch.settled) { ... "a93f01bc-5e8d2c10" ... }
-//
-// Decisions:
-// - It has two parts: one of the web tier's content, which changes when a rollout is complete, and
-//   one of the purge token, which changes at once. The order matters for the first: until the last
-//   old web pod is gone an edge could keep what that one answers under the new epoch. So the old
-//   epoch stays while there is any such pod, pods on their way out included (load balancers and
-//   clients may still know them), and a Deployment's own word "rolled out" is not enough.
-// - With HTTP workers it has a third part, which likewise changes at the end of their rollouts.
-// - The content's part holds the Deployments' revision, too: a rollout that was taken back midway
-//   ends with the content it began with, but what was kept of the other must go.
-// - The epoch reaches an edge as an annotation of its pod, which the pod sees as a file within a
-//   second, because the kubelet looks at a pod anew when it changes; a ConfigMap may take a minute,
-//   and a rollout of the edges would take longer and throw the visitors' connections away.
-// Thread safety: pure function.
+// - The epoch, such as "a93f01bc-5e8d2c10", has one part for the web tier's content and one for the
+//   purge token. With HTTP workers, a third part changes at the end of their rollouts.
+// - The token's part changes at once. The content's part changes only when the last old web pod is
+//   gone, even a terminating one, because an edge could cache that pod's responses under the new
+//   epoch. A Deployment that reports a complete rollout is therefore not enough.
+// - The content's part includes the Deployments' revision. A rollout that is reverted midway ends
+//   with the original content, but the responses cached from the other release must be dropped.
+// - The epoch reaches an edge as a pod annotation, which the kubelet writes to a file within a
+//   second. A ConfigMap may take a minute, and a rollout would take longer and close visitors'
+//   connections.
 #pragma once
 
 #include <string>
@@ -28,7 +22,7 @@ namespace plan {
 
 struct Epoch {
     std::string value;
-    // False: web pods of another content are still there, and the epoch will change once more.
+    // False while web pods with other content still exist, so the epoch will change again.
     bool settled = false;
 };
 

@@ -1,8 +1,5 @@
-// The Deployments that the edge tier is made of: one, or one for each named zone that has pods.
-//
-//   for (const auto& group : plan::edgeGroups(app)) { ... group.name ... }    // "shop-edge-z1"
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// The Deployments of the edge tier: a single one, or one for each named zone that has pods. The
+// returned pointers refer to the arguments.
 #pragma once
 
 #include <string>
@@ -18,28 +15,29 @@ inline constexpr const char* kEdgeTier = "cdn";
 inline constexpr const char* kEpochAnnotation = "scalableapp.dev/epoch";
 
 struct EdgeGroup {
-    std::string zone;  // empty: no zones are named
-    std::string name;  // of its Deployment
+    std::string zone;  // empty if the spec names no zones
+    std::string name;  // the Deployment's name, such as "shop-edge-z1"
 };
 
-// With a `cdn` only; what is there without one counts as leaving.
+// Returns the Deployments that the spec needs, which are none without `cdn`.
 std::vector<EdgeGroup> edgeGroups(const api::ScalableApp& app);
 
 std::string edgeName(const api::ScalableApp& app, const std::string& zone);
-// The Service by which the edges find what is behind them.
+// Returns the name of the Service through which the edges reach the load balancer or the web pods.
 std::string originName(const api::ScalableApp& app);
 
-// Deployments of edges that nothing asks for any more.
+// Returns the edge Deployments that the spec no longer needs.
 std::vector<const base::Json*> leavingEdges(const api::ScalableApp& app, const Observed& observed);
 
-// Pods that may give something out: those that are ready, and those on their way out whose time is
-// not over.
+// Returns the edge pods that may serve requests: ready pods, and terminating pods within their
+// grace period.
 std::vector<const base::Json*> servingEdges(const Observed& observed);
 
-// Pods that run and are not ready: they wait for an origin.
+// Returns the edge pods that run but are not ready, because they wait for an origin.
 std::vector<const base::Json*> startingEdges(const Observed& observed);
 
-// Whether a pod on its way out has had its time: its node is lost if it is still there.
+// Returns whether a pod has ended or exceeded its grace period. A pod that outlasts that period is
+// on a lost node.
 bool isPastItsTime(const base::Json& pod, base::WallTime now);
 
 }  // namespace plan

@@ -1,26 +1,22 @@
-// The configuration of an edge's nginx, as text, and the command that starts it.
+// Generates the configuration of an edge's nginx (1.22 or later), and the command that starts it.
+// README.md describes the steps of a request under a cache rule.
 //
-//   plan::NginxModel model{.app = "shop", .webHost = "shop-origin.ns.svc.cluster.local"};
-//   std::string text = plan::nginxConfig(model);     // what `nginx -c` takes, 1.22 or later
-//
-// Decisions:
-// - Standard modules only, so that any stock nginx does.
-// - Several servers of the same nginx are joined by unix sockets. The public one has the cache. Those
-//   of inner.conf fetch for it, and write the lifetime into the response, which is the only way to
-//   give stale-while-revalidate and stale-if-error an end. There is one for each step of the order
-//   of origins, and one for each origin, with a host name, TLS and DNS look-ups of its own. A hit
-//   sees only the first, and so does an uncached request that needs no other origin than the web tier.
-// - The epoch is a file of a downward API volume, and the key of the cache holds the folder that the
-//   volume's `..data` link leads to ($realpath_root): the kubelet swaps link and file at once, so
-//   that what an edge reports and what it gives out cannot differ, and no epoch that comes back
-//   finds what was kept under it before.
-// - Connections are kept only to a load balancer, briefly, and only for GET and HEAD (balancers.conf).
-//   Every other request is balanced anew, and a web pod that leaves cuts nobody off.
-// - README.md has the steps of a request under a cache rule.
-// - A copy that its origin has withdrawn is overwritten, because stock nginx cannot delete one.
-// - Counters are files that grow by a byte for each request; their sizes are the listing of a
-//   folder. No parser of logs, no module.
-// Thread safety: pure functions.
+// - Only standard modules are used, so any stock nginx works.
+// - Several servers in one nginx are joined by Unix sockets. The public server has the cache. The
+//   servers of inner.conf fetch for it and write the lifetime into the response, which is the only
+//   way to limit stale-while-revalidate and stale-if-error. There is a server for each position in
+//   the order of origins, and one for each origin, with its own host name, TLS and DNS lookups. A
+//   cache hit passes only the public server, as does an uncached request whose only origin is the
+//   web tier.
+// - The epoch (epoch.h) is a file in a downward API volume, and the cache key includes the target
+//   of that volume's `..data` link ($realpath_root). The kubelet swaps link and file at once, so an
+//   edge serves the epoch that it reports, and a reused epoch never finds its earlier entries.
+// - Only connections to a load balancer are reused, briefly and for GET and HEAD (balancers.conf).
+//   Every other request gets a new connection, so a terminating web pod interrupts no request.
+// - A cached response that its origin has withdrawn is overwritten, as stock nginx cannot delete
+//   one.
+// - Counters are files that grow by one byte for each request. A directory listing reports their
+//   sizes, so no log parser or module is needed.
 #pragma once
 
 #include <cstdint>
@@ -39,36 +35,38 @@ inline constexpr const char* kEdgeConfigFolder = "/etc/scalableapp/config";
 inline constexpr const char* kEdgeEpochFolder = "/etc/scalableapp/epoch";
 inline constexpr const char* kEdgeCacheFolder = "/var/cache/edge";
 
-// Of the cache's disk, beyond what is kept: for answers on their way, and for nginx, which takes a
-// little more than it was told before it lets go of something.
+// Returns the disk space that is needed beyond the cache size: for responses in transit, and
+// because nginx exceeds its limit a little before it evicts.
 int64_t spareMiB(const api::Cdn& cdn);
 
 struct NginxModel {
     std::string app;
-    std::string webHost;                  // where the origin `web` answers, on port 80
-    std::string healthPath = "/healthz";  // of the web tier; empty: any answer will do
+    std::string webHost;  // the host of the origin `web`, which listens on port 80
+    // the web tier's health path; if empty, any response passes
+    std::string healthPath = "/healthz";
     std::vector<api::NameValue> healthHeaders = {};
-    int64_t originSeconds = 60;          // an origin's time for its answer
-    int64_t idleSeconds = kIdleSeconds;  // a kept connection waits so long for its next request
+    int64_t originSeconds = 60;          // the timeout for an origin's response
+    int64_t idleSeconds = kIdleSeconds;  // the idle timeout of client connections
     bool requestLogs = false;
-    std::string ownHealthPath = {};    // that it answers itself on the serving port; empty: none
-    bool marksSharedRequests = false;  // for a load balancer with a canary
-    bool marksPriority = false;        // for a load balancer with `bulkhead.order: Fair`
-    std::string bucketPath = {};       // where the load balancer serves the bucket; empty: nowhere
-    std::vector<std::string> publicPrefixes = {};  // below `bucketPath`
+    std::string ownHealthPath = {};  // the edge's own health path on the serving port; may be empty
+    bool marksSharedRequests = false;  // whether the load balancer has a canary
+    bool marksPriority = false;        // whether the load balancer has `bulkhead.order: Fair`
+    std::string bucketPath = {};       // the load balancer's path for the bucket; may be empty
+    std::vector<std::string> publicPrefixes = {};  // the public prefixes below `bucketPath`
     api::Cdn cdn = {};
     ProxyLimits limits = edgeLimits(kDefaultProxyMiB, false);
-    std::optional<int64_t> trustedProxies = {};  // unset: what is in front is not known
-    bool keepsConnections = false;               // the web origin is a load balancer
+    std::optional<int64_t> trustedProxies = {};  // the number of proxies in front; unset if unknown
+    bool keepsConnections = false;               // true if the web origin is a load balancer
     bool tlsEndsInFront = false;
 };
 
 std::string nginxConfig(const NginxModel& model);
 
-// For `sh -c`: what only the running container knows (its resolvers, its CA bundle), then nginx.
+// Returns the script for `sh -c` that finds the container's DNS resolvers and CA bundle, and then
+// starts nginx.
 std::string nginxStart(const std::string& webHost);
 
-// Before a pod ends: answers carry "Connection: close" from now on.
+// Returns the preStop script, which makes all further responses carry "Connection: close".
 std::string nginxLeave(int64_t drainSeconds);
 
 }  // namespace plan

@@ -10,13 +10,14 @@
 namespace plan::nginx {
 namespace {
 
-// The rest is left for cache hits while the origin stalls.
+// Returns the limit on uncached requests. The remaining tenth is left for cache hits while the
+// origin stalls.
 int64_t mostPassed(const ProxyLimits& limits) {
     return limits.requests * 9 / 10;
 }
 
-// Requests in the inner servers, of which a cache miss passes two. For a slow client, each of them
-// fills its buffers and a Unix socket.
+// Returns the limit on requests in the inner servers, where a cache miss counts twice. For a slow
+// client, each such request fills its buffers and a Unix socket.
 int64_t mostRelayed(const ProxyLimits& limits) {
     constexpr int64_t kBaseMiB = 32;
     constexpr int64_t kRelayKiB = 360;
@@ -35,7 +36,8 @@ std::string visitorLimits(const ProxyLimits& limits, int64_t requests) {
 }  // namespace
 
 int64_t workerConnections(const ProxyLimits& limits, bool twoPasses) {
-    // Beside the client's, a request has one to its origin, and two for each server on the way.
+    // Besides the client's connection, a request has one to its origin and two for each inner
+    // server.
     return (limits.connections + limits.streams * (twoPasses ? 3 : 1) + limits.requests +
             2 * mostRelayed(limits)) /
            2;

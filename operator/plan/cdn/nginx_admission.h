@@ -1,7 +1,7 @@
 // Keeps an edge within its limits (common/proxy_limits.h), and reports their use.
 //
 // A request beyond a limit gets 503 on a connection that stays open. A connection beyond the limit
-// gets one response, and is then closed. Thread safety: pure functions.
+// gets one response, and is then closed.
 #pragma once
 
 #include <cstdint>
@@ -11,17 +11,18 @@
 
 namespace plan::nginx {
 
-// Of each of the two workers.
+// Returns the value of `worker_connections` for each of nginx's two worker processes.
 int64_t workerConnections(const ProxyLimits& limits, bool twoPasses);
 
 std::string admissionMaps(const ProxyLimits& limits);
 std::string usageLocations(const ProxyLimits& limits);
 
-// Each goes beside the other `access_log` lines of its block.
+// These return the limit directives for cached, uncached and relayed requests. Place each beside
+// the other `access_log` lines of its block.
 std::string admitCached(const ProxyLimits& limits);
 std::string admitPassed(const ProxyLimits& limits);
-std::string admitRelayed(const ProxyLimits& limits);  // in the server for an origin
-// The limits of `admitPassed`, for a location that inherits its counters.
+std::string admitRelayed(const ProxyLimits& limits);  // goes into the inner server of an origin
+// Returns only the limits of admitPassed(), for a location that inherits its counters.
 std::string passedLimits(const ProxyLimits& limits);
 
 // A regular expression for the decimal numbers above `limit`.

@@ -16,17 +16,17 @@ namespace {
 
 // How long a client may keep a stale response.
 constexpr int64_t kStaleClientSeconds = 5;
-// How long visitors wait for each other's miss where that may be in vain.
+// How long concurrent requests wait for one cache miss when its response may not be cacheable.
 constexpr int64_t kBriefWaitSeconds = 5;
 
-// nginx removes these headers from a request under a cache rule, unless it is told their values.
+// nginx removes these headers from a request under a cache rule, unless they are set explicitly.
 constexpr std::array kConditionHeaders{
     "range", "if-range", "if-match", "if-unmodified-since", "if-none-match", "if-modified-since"};
 // The edge sets these headers itself.
 constexpr std::array kHopHeaders{"host", "connection", "content-length", "transfer-encoding"};
 
 using Names = std::set<std::string>;
-// Headers with their values. A header with an empty value is removed.
+// Returns the directives that set these request headers. A header with an empty value is removed.
 using HeaderValues = std::map<std::string, std::string>;
 
 std::string headerRules(const HeaderValues& headers) {
@@ -70,7 +70,7 @@ Names keyedHeaders(const api::CdnPath& path) {
     return out;
 }
 
-// Returns the headers of all keys, each with the number that its variables have.
+// Returns the headers of all cache keys, each with the number N of its variables (`$edge_sent_N`).
 std::map<std::string, std::string> numberedHeaders(const api::Cdn& cdn) {
     Names names(std::begin(kWayInHeaders), std::end(kWayInHeaders));
     for (const auto& path : cdn.paths) {
@@ -88,8 +88,8 @@ bool isAlwaysSent(const std::string& header) {
            std::ranges::contains(kWayInHeaders, header);
 }
 
-// `$edge_sent_N` is a header's value in a fetch for all visitors. `$edge_unsent_N` is its value
-// under a rule that leaves it out of such a fetch.
+// Returns the maps for each header of a cache key. `$edge_sent_N` is the header's value in a fetch
+// for the shared cache. `$edge_unsent_N` is its value under a rule that omits it from such a fetch.
 std::string keyedHeaderMaps(const api::Cdn& cdn) {
     std::string out;
     for (const auto& [name, index] : numberedHeaders(cdn)) {
@@ -109,7 +109,8 @@ std::string keyedHeaderMaps(const api::Cdn& cdn) {
     return out;
 }
 
-// Returns the directives of a fetch for all visitors.
+// Returns the directives of a fetch for the shared cache, which sends only the plain headers
+// (common/plain_headers.h) and those of the cache key.
 std::string plainHeadersOnly(const api::Cdn& cdn) {
     HeaderValues out{{"host", "$edge_host"}, {"connection", "close"}};
     for (const char* header : kPlainHeaders) {
@@ -124,8 +125,8 @@ std::string plainHeadersOnly(const api::Cdn& cdn) {
     return "            proxy_pass_request_headers off;\n" + headerRules(out);
 }
 
-// Returns the directives that leave only the other headers, for the probe. Cookies and conditions
-// have variables, so they need no probe.
+// Returns the directives that remove all known headers, so that the inner server `probe` sees
+// whether any other is left. Cookies and conditional headers have variables, and need no probe.
 std::string otherHeadersOnly(const api::Cdn& cdn) {
     HeaderValues out;
     for (const auto& [name, index] : numberedHeaders(cdn)) {
@@ -143,7 +144,7 @@ std::string otherHeadersOnly(const api::Cdn& cdn) {
     return headerRules(out);
 }
 
-// `$edge_uri_N` is the URL with only the parameters of the rule's key.
+// Returns the maps for `$edge_uri_N`, the URL with only the query parameters in the key of rule N.
 std::string queryMaps(const api::Cdn& cdn) {
     std::string out;
     std::map<std::string, std::string> numbers;
@@ -154,7 +155,8 @@ std::string queryMaps(const api::Cdn& cdn) {
         }
         std::string arguments;
         for (const auto& name : *query) {
-            // A variable's name cannot be as long as a parameter's.
+            // The variables are numbered, because a parameter's name can be too long for a
+            // variable.
             const auto [found, isNew] = numbers.emplace(name, number(std::ssize(numbers)));
             arguments += "$edge_arg_" + found->second;
             if (isNew) {
@@ -216,8 +218,9 @@ std::string clientLines(const api::CdnPath& path, const std::string& index) {
            line("gone", path.negativeTTLSeconds) + mapLine(index + "/own", "private, no-cache");
 }
 
-// nginx allows ten internal redirects. On a leaving edge, a request that goes through all attempts
-// to the next origin has none to spare for @whole.
+// Returns the location that repeats a request uncached. nginx allows ten internal redirects, and on
+// a terminating edge, a request that uses all attempts and the next origin has none left for
+// @whole.
 std::string repetitionLocation(const api::Cdn& cdn) {
     return cdn.origins.front().isWeb() && !hasOnlyWebOrigin(cdn) ? "@attempt-1" : "@whole";
 }
@@ -254,8 +257,9 @@ std::string requestMaps(const api::Cdn& cdn) {
 }
 
 std::string responseMaps(const api::Cdn& cdn) {
-    // Several responses must fit into the spare room at once, because the disk is full before nginx
-    // evicts anything. Only the first digit of that size counts.
+    // A cached response may take an eighth of the spare disk space, rounded down to its first
+    // digit. Several responses must fit there at once, because the disk fills before nginx evicts
+    // anything.
     const std::string digits = number((spareMiB(cdn) << 20) / 8);
     const std::string tooLarge = std::string("([") + digits[0] + "-9][0-9]{" +
                                  number(std::ssize(digits) - 1) + "}|[0-9]{" +
@@ -291,13 +295,15 @@ std::string innerServers(const NginxModel& model) {
                    {"brokenTallies", tally("failed", "") + tally("fetched", "")}});
 }
 
-// Returns what sets a visitor's own request apart. nginx would take its 304 for an expired copy.
+// Returns the directives for a request that is forwarded with the visitor's own headers.
+// Revalidation is off, because nginx would apply a 304 for the visitor to its expired copy.
 std::string ownRules(const NginxModel& model) {
     HeaderValues headers{{"xedgestep", "own"}};
     for (const char* header : kConditionHeaders) {
         headers[header] = headerVariable(header);
     }
-    // A refill takes these headers from variables, which also have their other spellings.
+    // Spellings with underscores are removed, because a later fetch for the cache (a refill) reads
+    // these headers from variables, which also match those spellings.
     for (const char* spelling : {"x_real_ip", "x-real_ip", "x_real-ip", "x_forwarded_for",
                                  "x-forwarded_for", "x_forwarded-for"}) {
         headers[spelling] = "";
@@ -324,7 +330,8 @@ std::string sharedRules() {
            "            proxy_pass http://shared$edge_lane$edge_url;\n";
 }
 
-// nginx takes no variable for the time of a wait, so each way has a location for each time.
+// Returns a location for each kind of fetch and each timeout of the cache lock, because nginx
+// accepts no variable for that timeout.
 std::string fetchLocations(const NginxModel& model) {
     const std::map<std::string, int64_t> waits{
         {"long", model.originSeconds}, {"brief", kBriefWaitSeconds}, {"none", 0}};
@@ -378,7 +385,7 @@ std::string ruleLocation(const api::CdnPath& path, const std::string& index) {
     if (!path.bypassCookies.empty()) {
         passes += passIf("$http_cookie ~ \"" + path.bypassPattern() + "\"");
     }
-    // The epoch, the host and the URL are the other parts.
+    // Besides the headers, the cache key has three parts: the epoch, the host and the URL.
     const int64_t parts = 3 + std::ssize(kWayInHeaders) + std::ssize(keyedHeaders(path));
     return begin +
            filled(withoutComments(kCdnCacheRuleConf),

@@ -22,7 +22,8 @@ std::vector<std::string> spellingsOf(std::string_view name) {
     return out;
 }
 
-// Returns one line that removes the spellings from the `first` on. Many locations repeat it.
+// Returns one line that removes a header's spellings from index `first` on. It is compact, because
+// many locations repeat it.
 std::string removalOf(std::string_view name, size_t first) {
     const auto spellings = spellingsOf(name);
     std::string out = "           ";

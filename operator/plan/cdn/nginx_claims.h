@@ -1,5 +1,4 @@
-// Keeps what a visitor claims about their address, host and scheme from reaching an origin.
-// Thread safety: a pure function.
+// Keeps the headers in which a visitor claims an address, host or scheme from reaching an origin.
 #pragma once
 
 #include <string>
@@ -8,7 +7,7 @@
 
 namespace plan::nginx {
 
-// Returns the directives for the hop that connects to an origin.
+// Returns the directives that remove those headers, for the server that connects to an origin.
 std::string withoutClaims(const NginxModel& model);
 
 }  // namespace plan::nginx

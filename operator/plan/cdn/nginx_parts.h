@@ -1,8 +1,4 @@
-// The words that the parts of an edge's configuration share.
-//
-//   std::string text = nginx::upstream("a", nginx::member("a")) + nginx::inner("a", rules);
-//
-// Thread safety: pure functions.
+// The building blocks that the parts of an edge's nginx configuration share.
 #pragma once
 
 #include <cstdint>
@@ -16,52 +12,58 @@ namespace plan::nginx {
 std::string number(int64_t value);
 std::string lower(std::string text);
 
-// The unix socket of one of this nginx's own servers.
+// Returns the Unix socket of an inner server, which is a server in the same nginx.
 std::string socketOf(const std::string& name);
-// Two upstreams, one for each `$edge_lane` (maps.conf).
+// Returns two upstream blocks, one for each value of `$edge_lane` (maps.conf).
 std::string upstream(const std::string& name, const std::string& servers);
 std::string member(const std::string& name, const char* more = "");
-// A server on the socket of that name: its beginning, and a whole one with one location.
+// serverOn() returns the opening of a server block on the named socket. inner() returns a whole
+// server block with one location.
 std::string serverOn(const std::string& name);
 std::string inner(const std::string& name, const std::string& body);
 
-// Goes on in a named location if the condition holds. The status serves only to get there.
+// Returns directives that jump to a named location if `condition` holds. `status` only triggers the
+// jump.
 std::string divert(const std::string& condition, int status, const std::string& location);
 
-// Counts the request where `condition` names a variable that is set; empty: always.
+// Returns a directive that counts the request if the variable `condition` is set, or always if
+// `condition` is empty.
 std::string tally(const char* name, const char* condition);
-// How long the response to a visitor's own request may take to begin, or pause.
+// Returns how long the response to an uncached request may take to begin, or may pause.
 int64_t passedSeconds(const NginxModel& model);
-// Who asked, for whom is asked.
+// Returns the directives that forward the visitor's details and the request id to the next hop.
 std::string forwarded(const NginxModel& model);
-// Hands a request and its answer on as they are, and keeps nothing.
+// Returns the directives that proxy a request and its response without caching.
 std::string passed(const NginxModel& model, const std::string& upstream = "origins-0");
-// The part of those rules that does not depend on the next hop.
+// Returns the part of passed() that does not depend on the next hop.
 std::string passRules(const NginxModel& model, bool interceptsErrors = false);
-// The public server's location @whole passes a request on uncached, and this rule leads there.
+// The directive that jumps to the public server's location @whole, which proxies without caching.
 inline constexpr const char* kPassWhole = "            return 461;\n";
 std::string wholeLocations(const NginxModel& model);
 
-// With `requestLogs`, else empty. nginx inherits no directive into a block that has one of the same
-// name, so each goes where the others of its name are.
+// The directives of the request log, which are empty without `requestLogs`. nginx inherits no
+// directive into a block that has one of the same name, so place each beside the others of its
+// name.
 std::string requestLogFormat(const NginxModel& model);
-std::string requestLog(const NginxModel& model);       // beside access_log and proxy_hide_header
-std::string requestIdHeader(const NginxModel& model);  // beside add_header
+std::string requestLog(const NginxModel& model);  // goes beside access_log and proxy_hide_header
+std::string requestIdHeader(const NginxModel& model);  // goes beside add_header
 
-// The cache's maps and inner servers.
+// Returns the cache's maps and inner servers.
 std::string cacheServers(const NginxModel& model);
-// What all rules share in the public server.
+// Returns the directives and locations in the public server that all cache rules share.
 std::string cacheLocations(const NginxModel& model);
 std::string ruleLocation(const api::CdnPath& path, const std::string& index);
 
-// The way to the origins, from the one of this index on, and to one of them.
+// stepOf() returns the upstream for the origin at `index`, with the later origins as its backup.
+// originServer() returns the inner server that connects to one origin.
 std::string stepOf(const std::vector<api::CdnOrigin>& origins, size_t index);
 std::string originServer(const NginxModel& model, const api::CdnOrigin& origin);
 
-// For requests on behalf of no single visitor, which the load balancer keeps from a canary.
+// Returns the header that marks a request for the shared cache, which the load balancer never sends
+// to a canary.
 std::string sharedRequestMark(const NginxModel& model);
 
-// With `marksPriority`, else empty (common/edge_priority.h).
+// Returns the priority header (common/edge_priority.h), or an empty string without `marksPriority`.
 std::string priorityMark(const NginxModel& model, const std::string& value);
 
 }  // namespace plan::nginx

@@ -1,10 +1,6 @@
-// What the edges say of themselves when they are asked: the epoch they are on, the origins they
-// reach, and what they count.
-//
-//   for (const Edge& edge : plan::edgesOf(app, observed)) { ... edge.epoch ... }
-//
-// An edge keeps its counters as files, each as large as its count; the answer is the listing of
-// their folder. Thread safety: pure functions.
+// The reports that the operator polls from the edges: their cache epoch, the origins that they
+// reach, and their counters. Each counter is a file as large as its count, reported by a directory
+// listing.
 #pragma once
 
 #include <map>
@@ -18,25 +14,25 @@ namespace plan {
 
 struct Edge {
     std::string pod;
-    std::string epoch;                     // that what it gives out belongs to
-    std::vector<bool> originAnswers = {};  // in the order of the spec
-    // Lately it gave out something beyond its time because an origin answered with errors.
+    std::string epoch;                     // the cache epoch that the edge serves
+    std::vector<bool> originAnswers = {};  // whether each origin responds, in the order of the spec
+    // Whether the edge recently served stale responses because an origin returned errors.
     bool staleForErrors = false;
     bool failedLately = false;
 };
 
-// To the edges that run: those that may give something out, and those that wait for an origin.
+// Returns the polls for all running edges, including those that still wait for an origin.
 std::vector<PodRequest> edgePolls(const api::ScalableApp& app, const Observed& observed);
 
-// Those that answered, ready or not.
+// Returns the edges that responded to the polls, whether or not they are ready.
 std::vector<Edge> edgesOf(const api::ScalableApp& app, const Observed& observed);
 
 std::optional<base::WallTime> edgeSilentSince(const Observed& observed, const std::string& pod);
 
-// In an answer to GET /tally/. Empty if it is not one.
+// Returns the counters in a response to GET /tally/, or nothing for any other response.
 std::optional<Counts> edgeCountsIn(const PodAnswer& tally);
 
-// By pod: "hit", "failed", ...
+// Returns the counters of each edge pod, such as "hit" and "failed".
 std::map<std::string, Counts> edgeCounts(const Observed& observed);
 
 }  // namespace plan

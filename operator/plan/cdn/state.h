@@ -1,8 +1,4 @@
-// How the edge tier does: its pods, the epoch they are on, and whether they still reach an origin.
-//
-//   TierState state = plan::cdnState(app, observed);
-//
-// Thread safety: pure function.
+// The status of the edge tier: its pods, their cache epoch, and whether they reach an origin.
 #pragma once
 
 #include "plan/tier.h"
