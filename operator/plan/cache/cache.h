@@ -1,14 +1,13 @@
-// The cache tier: Redis, watched over by Sentinel.
+// The cache tier: Redis, with Sentinel for failover.
 //
-//   StatefulSet <app>-redis of three members, or of one, with a Service for each member, which gives
-//   it an address that stays, and the Services -rw, -ro and -sentinel. Visitors' sessions have a set
-//   of their own, <app>-sessions.
+// It has the StatefulSet <app>-redis with one or three members, a Service that gives each member a
+// fixed address, and the Services -rw, -ro and -sentinel. Sessions have a separate set,
+// <app>-sessions.
 //
-// Decisions: Sentinel elects and the operator only watches, so that a primary is replaced while the
-// operator, or the API server, is away. A Redis that was just started is seen by nobody until it has
-// the data of its set (join.sh): no order of restarts can put an empty data set in the place of a
-// full one. Pods are replaced one by one, the primary last and after it has handed over (stop.sh).
-// Thread safety: pure functions.
+// Sentinel elects the primary and the operator only observes, so failover also works while the
+// operator or the API server is down. A new Redis stays hidden until it has the data of its set
+// (join.sh), so no order of restarts can replace full data with empty data. Pods are replaced one
+// by one, the primary last and after a switchover (stop.sh).
 #pragma once
 
 #include "plan/tier.h"

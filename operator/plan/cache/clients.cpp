@@ -13,7 +13,7 @@ namespace {
 constexpr int64_t kRedisProxies = 3;
 // Client buffers may take 15 % of the memory (redis.sh), and an active client has 22 KiB of them.
 constexpr int64_t kRedisClientsPerMiB = 6;
-// A proxy has two buffers for each client.
+// The default client limit of a proxy, and the memory for it. Each client needs two buffers.
 constexpr int64_t kUsualProxyClients = 4000;
 constexpr int64_t kUsualRedisProxyMiB = 256;
 
@@ -63,7 +63,8 @@ int64_t redisProxyMiB(int64_t memoryMiB) {
 
 void setRedisClientLimits(const CacheSet& set, base::Json& pod) {
     constexpr int64_t kForProbes = 100;
-    // For checks, replicas, the operator, and clients that find the primary through Sentinel.
+    // The connections that bypass the proxies: health checks, replicas, the operator, and clients
+    // that find the primary through Sentinel.
     constexpr int64_t kDirectClients = 3000;
     const int64_t defaultMiB = redisProxyMiB(set.memoryMiB);
     const int64_t clients =

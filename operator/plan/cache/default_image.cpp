@@ -9,7 +9,8 @@
 namespace plan {
 namespace {
 
-// Also a set without volumes has data: a new member loads a snapshot of the primary.
+// Returns what the user must do if `image` cannot load the data of `dataImage`, or an empty string.
+// This also concerns a set without volumes, where a new member loads a snapshot of the primary.
 std::string stepToRedis(const std::string& dataImage, const std::string& image) {
     const auto data = imageTagOf(dataImage);
     auto wanted = imageTagOf(image);
@@ -18,7 +19,7 @@ std::string stepToRedis(const std::string& dataImage, const std::string& image) 
                "image of " +
                data.program;
     }
-    // The tag 8 means the newest 8.x.
+    // Only the numbers that both tags have are compared, because the tag 8 means the newest 8.x.
     const auto numbers = std::min<size_t>({2, data.version.size(), wanted.version.size()});
     auto written = data.version;
     written.resize(numbers);

@@ -1,6 +1,4 @@
-// Whether the default image of Redis can use the members' data (stateful/data_image.h).
-//
-// Thread safety: pure functions.
+// Keeps the running Redis image if the default image cannot load its data (stateful/data_image.h).
 #pragma once
 
 #include <optional>

@@ -1,8 +1,4 @@
-// The warning that a Redis which never evicts is almost full, before it refuses writes.
-//
-//   plan::warnOfRedisMemory(app, set, observed, state.warnings);
-//
-// Thread safety: pure functions.
+// The warning that a Redis without eviction is almost full, which comes before it refuses writes.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +9,8 @@
 
 namespace plan {
 
-// The share of `maxmemory` in use, by the answer to kWriteCheck. It is 0 for a Redis that evicts,
-// whose healthy state is to be full. Empty: the answer has no figures.
+// Returns the used share of `maxmemory` from the reply to kWriteCheck, or nothing if the reply has
+// no figures. The share is 0 for a Redis that evicts keys, where being full is normal.
 std::optional<int64_t> unevictablePercent(const PodAnswer& answer);
 
 void warnOfRedisMemory(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,

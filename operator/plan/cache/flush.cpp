@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kFlushedKey = "scalableapp:flushed-for-term";
 constexpr const char* kFlushedAnnotation = "scalableapp.dev/flushed-for-term";
-// Requests wait for the flush.
+// The poll interval is short, because requests wait for the flush.
 constexpr std::chrono::milliseconds kFlushPollEvery{250};
 
 std::string flushPollOf(const CacheSet& set) {
@@ -27,7 +27,8 @@ bool setMayHoldJobs(const api::ScalableApp& app, const CacheSet& set) {
     return set.type == kSessions ? app.cache->sessionsMayHoldJobs : app.cache->mayHoldJobs;
 }
 
-// Only a cache that may evict any key is known to hold nothing that the application needs.
+// Returns whether the whole set may be emptied. Only a cache that may evict any key is known to
+// hold nothing that the application needs.
 bool isDisposable(const api::ScalableApp& app, const CacheSet& set) {
     return set.eviction.starts_with("AllKeys") && !setMayHoldJobs(app, set);
 }
@@ -36,14 +37,16 @@ int64_t flushedTermOf(const base::Json& statefulSet) {
     return std::strtoll(annotationOf(statefulSet, kFlushedAnnotation).c_str(), nullptr, 10);
 }
 
-// Returns the term for which the set has yet to be flushed, or 0.
+// Returns the term (the number of a change of the primary region) for which the set has yet to be
+// flushed, or 0.
 int64_t unflushedTerm(const api::ScalableApp& app, const CacheSet& set, const Observed& observed) {
     const auto& region = app.remembered.region;
     const int64_t due =
         std::max({region.takeoverTerm > region.flushedTerm ? region.takeoverTerm : 0,
                   // A standby region serves from its own Redis while the primary region is down.
                   otherRegionLeads(app) ? region.term.value_or(0) : 0,
-                  // The database may have lost rows that the cache has.
+                  // After a forced takeover, the database may have lost rows that the cache still
+                  // has.
                   isDisposable(app, set) ? region.forcedTerm : 0});
     const auto* there = statefulSetOf(set, observed);
     return there != nullptr && due > flushedTermOf(*there) ? due : 0;

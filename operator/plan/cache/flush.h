@@ -1,12 +1,9 @@
-// Removes what Redis has from before a change of the primary region. Each region has its own Redis,
-// which misses the other region's invalidations and logouts.
+// Removes stale keys from Redis after the primary region has changed. Each region has its own
+// Redis, which misses the other region's invalidations and logouts.
 //
-//   auto polls = plan::flushPolls(app, set, observed);
-//   plan::flushForRegion(app, set, observed, intents);
-//
-// A cache that may evict any key is emptied. Another set loses its keys with an expiry, except for
-// jobs (sweep.lua). The command leaves a short-lived key with the term. Once a poll has seen that
-// key, an annotation of the StatefulSet records the term. Thread safety: pure functions.
+// A cache that may evict any key is emptied. Any other set loses its keys with an expiry, except
+// for jobs (sweep.lua). The command leaves a short-lived key with the term, which numbers the
+// change. Once a poll has seen that key, an annotation of the StatefulSet records the term.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +15,7 @@ namespace plan {
 
 struct CacheSet;
 
-// Returns no poll unless a flush is due.
+// Returns the poll that checks whether the flush has happened. Returns none unless a flush is due.
 std::vector<PodRequest> flushPolls(const api::ScalableApp& app, const CacheSet& set,
                                    const Observed& observed);
 

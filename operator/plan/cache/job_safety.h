@@ -1,5 +1,5 @@
-// Finds the caches that 0.8 has started, and that can evict or forget a worker's jobs. They get a
-// restart for a safety fix (safety_fixes.cpp). Thread safety: pure functions.
+// Finds caches that were started by release 0.8 and can evict or lose a worker's jobs. Such caches
+// are restarted as a safety fix (safety_fixes.cpp).
 #pragma once
 
 #include "api/scalable_app.h"
@@ -7,7 +7,7 @@
 
 namespace plan {
 
-// Whether the pod template of a StatefulSet is of a release that treated job lists as cached data.
+// Whether a StatefulSet's template is from an operator release that treated jobs as cached data.
 bool predatesJobSafety(const base::Json& statefulSet);
 
 // Whether a StatefulSet of the cache tier holds jobs, and a restart would make them safer.

@@ -20,7 +20,7 @@ std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& o
     poll.method = "REDIS";
     poll.login = operatorLogin(set, observed);
     for (const auto& key : keys) {
-        // With its length in front, no key can end the command and begin another.
+        // Each key is sent with a length prefix, so that no key can inject another command.
         poll.body.append("*2\r\n$4\r\nLLEN\r\n$").append(std::to_string(key.size()));
         poll.body.append("\r\n").append(key).append("\r\n");
     }
@@ -32,7 +32,7 @@ Lists listsIn(const PodAnswer& answer) {
     std::istringstream replies(answer.body);
     size_t index = 0;
     for (std::string reply; std::getline(replies, reply); ++index) {
-        uint32_t length = 0;  // the most that a Redis list holds
+        uint32_t length = 0;  // a Redis list's length always fits in 32 bits
         if (!reply.starts_with(':') ||
             std::from_chars(reply.data() + 1, reply.data() + reply.size(), length).ec !=
                 std::errc()) {

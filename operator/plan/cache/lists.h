@@ -1,10 +1,7 @@
 // The lengths of Redis lists, for workers that scale by them. This is the tier's exported header.
 //
-//   auto polls = plan::listPolls(app, observed, {.id = "workers/lists/mail", .every = 2s}, keys);
-//   std::optional<int64_t> backlog = plan::listsOf(observed, "workers/lists/mail").length;
-//
-// Every ready member is polled and the highest answer counts, so a lost member hides no backlog and
-// a lagging replica stops no worker. Thread safety: pure functions.
+// Every ready member is polled and the highest length counts, so a lost member hides no backlog and
+// a lagging replica stops no worker.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +14,12 @@
 namespace plan {
 
 struct Lists {
-    std::optional<int64_t> length;   // of all lists together; empty: not known
-    std::optional<size_t> notAList;  // the index of a key that has another type
+    std::optional<int64_t> length;   // the sum over all lists; empty if unknown
+    std::optional<size_t> notAList;  // the index of a key that is not a list
 };
 
-// `poll` gives the id, the interval and the digest. The session store is polled if there is one.
+// Returns the polls for the lengths of `keys`, with the id, interval and digest of `poll`. They go
+// to the session store if there is one, and otherwise to the cache.
 std::vector<PodRequest> listPolls(const api::ScalableApp& app, const Observed& observed,
                                   PodRequest poll, const std::vector<std::string>& keys);
 

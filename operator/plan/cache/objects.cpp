@@ -36,8 +36,9 @@ Json serviceForClients(const ScalableApp& app, const CacheSet& set, const char* 
     return out;
 }
 
-// Members look for one another before they are ready. One that was deleted gets the address again
-// that all others know.
+// Returns the Service of one member. It includes the unready pod, because members find each other
+// before they are ready. A deleted Service is recreated with the address that the other members
+// know.
 Json memberService(const ScalableApp& app, const CacheSet& set, int64_t place,
                    const Observed& observed) {
     auto name = memberName(set, place);
@@ -101,7 +102,7 @@ void addCacheServices(const ScalableApp& app, const CacheSet& set, const Observe
             hasSeparateLogins(set, observed) ? kSeparateLogins : kSharedLogin;
     }
     out.objects.push_back(std::move(headless));
-    // A single member has no proxy, so it keeps the clients until an added member is ready.
+    // A single member has no proxy, so clients connect directly until an added member is ready.
     const auto ready = readyPodsOf(podsOf(set, observed));
     const bool proxied =
         several && (ready.empty() || std::ranges::any_of(ready, [](const Json* pod) {

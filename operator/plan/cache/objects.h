@@ -1,8 +1,4 @@
 // The Services and Secrets of a Redis set.
-//
-//   plan::addCacheServices(app, set, observed, intents);
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include "plan/cache/sets.h"
@@ -12,10 +8,10 @@ namespace plan {
 void addCacheServices(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
                       TierIntents& out);
 
-// HOST:PORT of its primary.
+// Returns HOST:PORT of the set's primary.
 std::string cacheAddress(const api::ScalableApp& app, const CacheSet& set);
 
-// Only those that may be missing.
+// Adds the set's Secrets that may not exist yet.
 void addCacheSecrets(const api::ScalableApp& app, const CacheSet& set, const Observed& observed,
                      TierIntents& out);
 

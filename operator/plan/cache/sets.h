@@ -1,13 +1,5 @@
-// What the cache tier is made of: one set of Redis for what can be looked up again, another one for
-// visitors' sessions. They never share one: what a full cache lets go of would log visitors out.
-//
-//   for (const CacheSet& set : plan::cacheSets(app)) {
-//       set.name;                                  // "shop-redis"
-//       plan::addressesOf(set, observed);          // of its members, once their Services have one
-//       plan::viewOf(set, observed).primary;       // "shop-redis-0"
-//   }
-//
-// Thread safety: pure functions.
+// The Redis sets of the cache tier: one for cached data, and one for visitors' sessions. They are
+// always separate, because evictions from a full cache would log visitors out.
 #pragma once
 
 #include <algorithm>
@@ -27,81 +19,86 @@ inline constexpr const char* kCacheCondition = "CacheReady";
 using api::kSetLabel;
 inline constexpr const char* kSessions = "sessions";
 inline constexpr int64_t kRedisPort = 6379;
-inline constexpr int64_t kJoiningPort = 6378;  // of members that have yet to get the data
+inline constexpr int64_t kJoiningPort = 6378;  // the port of a member until it has the data
 inline constexpr int64_t kSentinelPort = 26379;
-inline constexpr int64_t kPrimaryPort = 6380;  // of the proxy in each pod
+inline constexpr int64_t kPrimaryPort = 6380;  // the proxy's port that leads to the primary
 inline constexpr int64_t kReplicaPort = 6381;
 inline constexpr int64_t kMembersPort = 6382;
 
-// On a set's headless Service while its StatefulSet is replaced with one that has PVCs. In between,
-// the operator sees neither a StatefulSet nor pods, so the value says which logins the members have.
+// An annotation of a set's headless Service while its StatefulSet is replaced with one that has
+// PVCs. The value records which logins the members use, because the operator sees neither a
+// StatefulSet nor pods during that time.
 inline constexpr const char* kSuccessionAnnotation = "scalableapp.dev/replacing-statefulset";
 inline constexpr const char* kSharedLogin = "shared-login";
 inline constexpr const char* kSeparateLogins = "separate-logins";
 
 struct CacheSet {
-    std::string name;      // of the StatefulSet; names of its Services begin with it
-    std::string type;      // "cache", "sessions": of its binding, its password and its pods' label
-    std::string secret;    // of the binding
-    int64_t members = 3;   // with a fixed address each
-    int64_t replicas = 3;  // of them, that are to run
+    std::string name;  // the StatefulSet's name, and the prefix of its Services' names
+    std::string type;  // "cache" or "sessions"; names the binding, the password and the pods' label
+    std::string secret;    // the name of the binding Secret
+    int64_t members = 3;   // the number of members, each with a fixed address
+    int64_t replicas = 3;  // how many of the members should run
     int64_t memoryMiB = 0;
     std::string eviction;  // as in the spec: "AllKeysLRU"
     bool persistent = false;
-    int64_t storageGiB = 0;  // as in the spec; 0: not given
+    int64_t storageGiB = 0;  // the volume size from the spec, or 0 if unset
     std::string storageClass = {};
-    bool holdsJobs = false;     // it is the cache, and a worker's lists are in it
-    bool lacksVolumes = false;  // it is persistent, but runs without PVCs so far (changes.h)
+    bool holdsJobs = false;     // whether this set is the cache and holds a worker's lists
+    bool lacksVolumes = false;  // whether the set is persistent, but has no PVCs yet (changes.h)
 };
 
-// What its pods say of it.
+// The replication state of a set, as its pods report it.
 struct CacheView {
-    bool known = false;    // one of them answered
-    std::string primary;   // the pod that takes writes; empty: none
-    int64_t replicas = 0;  // in step with it
+    bool known = false;    // whether any pod responded
+    std::string primary;   // the pod that accepts writes; empty if there is none
+    int64_t replicas = 0;  // the number of replicas in sync with the primary
 };
 
 std::vector<CacheSet> cacheSets(const api::ScalableApp& app);
 
-// Room for what is there, what is written anew and a copy from the primary.
+// Returns the volume size, which has room for the data, its rewrite and a copy from the primary.
 inline int64_t volumeGiB(const CacheSet& set) {
     return std::max(set.storageGiB, set.memoryMiB * 3 / 1024 + 1);
 }
 
-// Returns the eviction policy that the spec's `cache` has by itself, whatever the workers are.
+// Returns the eviction policy that follows from `cache` alone, without regard to the workers.
 std::string plainEvictionOf(const api::Cache& cache);
 
 MemberSet memberSetOf(const CacheSet& set);
 
-// "shop-redis-0", of a pod and of the Service that gives it a fixed address.
+// Returns the name of a member's pod and of its Service, such as "shop-redis-0".
 std::string memberName(const CacheSet& set, int64_t place);
 
-// By what name sentinels know it, unlike that of any other set in the cluster.
+// Returns the name by which Sentinel knows the set. The name is unique in the cluster.
 std::string setName(const api::ScalableApp& app, const CacheSet& set);
 
 const base::Json* statefulSetOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> childrenOf(const CacheSet& set, const Observed& observed);
 std::vector<const base::Json*> podsOf(const CacheSet& set, const Observed& observed);
 
-// Returns the value of kSuccessionAnnotation. Empty: the StatefulSet is not being replaced.
+// Returns the value of kSuccessionAnnotation, which is empty unless the StatefulSet is being
+// replaced.
 std::string successionOf(const CacheSet& set, const Observed& observed);
 
-// A variable of the Redis container of a pod or a pod template. Empty if it comes from a Secret.
+// Returns an environment variable of the Redis container in a pod or pod template. The value is
+// empty if it comes from a Secret.
 std::optional<std::string> podVariable(const base::Json& pod, const std::string& name);
 
 // Whether administration, replication and Sentinel have their own logins. A set keeps what it was
 // created with, because old and new members have to log in to each other during a rolling restart.
 bool hasSeparateLogins(const CacheSet& set, const Observed& observed);
 
-// For the operator's polls. It cannot derive the application's password after a rotation.
+// Returns the login for the operator's polls. The operator cannot derive the application's password
+// after a rotation.
 Login operatorLogin(const CacheSet& set, const Observed& observed);
 
-// The Secret with those logins. The application's pods do not get it.
+// Returns the name of the Secret with the separate logins, which the application's pods do not get.
 inline std::string loginsSecret(const CacheSet& set) {
     return set.secret + "-admin";
 }
 
-// In order; a deleted Service keeps its address. Empty: not all are known yet, or it is a set of one.
+// Returns the members' addresses in order, even for a deleted Service. The result is empty until
+// all are known, and for a single member.
 std::vector<std::string> addressesOf(const CacheSet& set, const Observed& observed);
 
 // Returns `request` as Redis commands for the primary of the last status, if that pod is ready.

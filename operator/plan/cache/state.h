@@ -1,8 +1,4 @@
-// How the cache tier does: its pods, and what they say of who leads.
-//
-//   TierState state = plan::cacheState(app, observed);
-//
-// Thread safety: pure function.
+// The status of the cache tier: its pods, and the primary that they report.
 #pragma once
 
 #include "plan/tier.h"

@@ -13,7 +13,8 @@ namespace {
 constexpr const char* kCacheFull = "CacheFull";
 constexpr int64_t kFullPercent = 95;
 
-// At the limit, freed buffers let a few small writes through while most still fail.
+// Returns whether Redis is full even if the test write succeeded. At the limit, freed buffers let a
+// few small writes through while most still fail.
 bool staysFull(const PodAnswer& answer) {
     return infoNumber(answer.body, "errorstat_OOM:count=") > 0 &&
            unevictablePercent(answer) >= kFullPercent;
