@@ -8,7 +8,7 @@ namespace {
 
 constexpr const char* kPoll = "queue/alarms";
 
-// A broker's node is called rabbit@POD.
+// Returns the pod's name from a RabbitMQ node name, which has the form rabbit@POD.
 std::string podOf(const std::string& node) {
     return node.substr(node.find('@') + 1);
 }

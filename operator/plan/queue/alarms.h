@@ -1,7 +1,5 @@
 // RabbitMQ's resource alarms. One broker that is short of memory or disk blocks every publisher of
 // the cluster, while all pods stay ready.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <optional>
@@ -13,7 +11,7 @@ namespace plan {
 
 std::vector<PodRequest> alarmPolls(const api::ScalableApp& app, const Observed& observed);
 
-// Empty when no broker has reported an alarm.
+// Returns the cause for a memory or disk alarm, or nothing if no broker has reported one.
 std::optional<Cause> alarmOf(const Observed& observed);
 
 }  // namespace plan

@@ -1,12 +1,7 @@
-// What the message brokers tell those who ask them: the queue's own tier, and the workers, whose
-// number follows what waits.
+// The polls of the message brokers, for the queue tier and for workers that scale by a backlog.
 //
-//   std::vector<PodRequest> polls = plan::backlogPolls(observed, 2s, digest);
-//   std::optional<int64_t> backlog = plan::backlogOf(observed, "commands");   // empty: not known
-//
-// The backlog comes from the figures for Prometheus: cheap, without a log-in, and the brokers that
-// live answer at once when one is gone, which the management interface does not. Thread safety: pure
-// functions.
+// The backlog comes from the Prometheus metrics. They are cheap and need no login, and unlike the
+// management API they respond at once while another broker is down.
 #pragma once
 
 #include <chrono>
@@ -30,71 +25,71 @@ inline constexpr int64_t kBrokerManagementPort = 15672;
 inline constexpr const char* kOperatorUser = "operator";
 inline constexpr const char* kOperatorPurpose = "rabbitmq";
 
-// The queue's name in RabbitMQ: `brokerName`, or else `name`. It may have any printable ASCII
-// character, so it needs escaping in a URL. The functions below take these names.
+// Returns the queue's name in RabbitMQ: `brokerName` if set, and otherwise `name`. It may have any
+// printable ASCII character, so it needs escaping in a URL. The functions below take these names.
 std::string nameInBroker(const api::MessageQueue& queue);
-// The same for the item of `queue.queues` that has this `name`.
+// Returns the name in RabbitMQ of the item of `queue.queues` that has this `name`.
 std::string nameInBroker(const api::ScalableApp& app, const std::string& name);
-// The name in RabbitMQ of the queue that gets its dead letters.
+// Returns the name in RabbitMQ of the queue's dead-letter queue.
 std::string deadLettersOf(const api::MessageQueue& queue);
 
-// Brokers that can be polled: they run, have an address and are not terminating.
+// Returns the brokers that can be polled: they run, have an address and are not terminating.
 std::vector<const base::Json*> runningBrokers(const Observed& observed);
 std::vector<const base::Json*> readyBrokers(const Observed& observed);
 
 inline constexpr std::chrono::seconds kBrokerTurn{30};
 
-// A ready broker, and another one after each turn, so that one on a lost node is not polled for long.
-// Null: none is ready.
+// Returns a ready broker, or null. The choice changes every kBrokerTurn, so that a broker on a lost
+// node is not polled for long.
 const base::Json* brokerToAsk(const Observed& observed);
 
-// To the management interface.
+// Returns a request to a broker's management API.
 PodRequest managementRequest(const base::Json& broker, const std::string& id,
                              const std::string& path);
 
 PodRequest managementCommand(const base::Json& broker, const char* method, const std::string& path,
                              const base::Json& body);
-// A name as part of such a path.
+// Returns a name escaped as one segment of a management API path.
 std::string pathSegment(const std::string& name);
 
-// The brokers' definitions rarely change and cost them CPU to report, so these are polled every 30 s.
-// Once the queues are `settled`, a reconcile uses the poller's last answers.
+// Returns `polls` with an interval of 30 s, because the brokers' definitions rarely change and cost
+// CPU time to report. If the queues are `settled`, a reconcile reuses the poller's last responses.
 std::vector<PodRequest> managementPolls(std::vector<PodRequest> polls, bool settled);
 
 std::vector<PodRequest> backlogPolls(const Observed& observed, std::chrono::milliseconds every,
                                      const Digest& digest);
 
-// The backlog in one broker's answer. Empty: that broker does not lead the queue.
+// Returns a queue's backlog from one broker's response, or nothing if the broker is not its leader.
 std::optional<int64_t> backlogIn(const PodAnswer& answer, const std::string& queue);
 
-// The same without the messages that consumers have, which `maxLength` does not count.
+// Like backlogIn(), but without messages delivered to consumers, which `maxLength` does not count.
 std::optional<int64_t> waitingIn(const PodAnswer& answer, const std::string& queue);
 
-// On the volume of the broker that answered. Empty: it has not measured that.
+// Returns the free space on the responding broker's volume, or nothing if it is not measured yet.
 std::optional<int64_t> freeDiskMiBIn(const PodAnswer& answer);
 
-// Messages wait in the queue, which has no consumer, and no client is working on one.
+// These return whether messages wait in a queue that has no consumer and no message in progress.
 bool isUnattendedIn(const PodAnswer& answer, const std::string& queue);
 bool isUnattended(const Observed& observed, const std::string& queue);
 
-// Some broker has more queues than its answer may hold.
+// Returns whether a broker has so many queues that its response exceeds the size limit.
 bool backlogIsCutOff(const Observed& observed);
 
-// Messages that wait in the queue or are being worked on. Only the broker that leads the queue
-// knows: without its answer nobody does.
+// Returns the number of waiting and unacknowledged messages in a queue. Only the queue's leader
+// reports that number, so the result is empty without its response.
 std::optional<int64_t> backlogOf(const Observed& observed, const std::string& queue);
 
-// The pod that leads the queue. Empty while none or several say so.
+// Returns the pod that leads the queue, or an empty string while none or several claim to lead it.
 std::string leaderOf(const Observed& observed, const std::string& queue);
 
-// Nobody leads the queue, or the answers do not come through.
+// Returns whether there are ready brokers, and none has responded to the backlog poll for `time`.
 bool brokersAreSilent(const Observed& observed,
                       std::chrono::seconds time = std::chrono::seconds(15));
 
 std::vector<PodRequest> clientPolls(const Observed& observed);
 
-// How many messages each client, by its address, has and has not confirmed; those that have none may
-// be missing. Empty: not known.
+// Returns the number of unacknowledged messages by client address, or nothing if unknown. Clients
+// without such messages may be missing.
 std::optional<std::map<std::string, int64_t>> unacknowledgedByClient(const Observed& observed);
 
 }  // namespace plan

@@ -17,8 +17,8 @@ using base::textAt;
 
 namespace {
 
-// No broker becomes ready alone. So the correction of a template that lets none start has to reach
-// all of them at once.
+// Returns all outdated brokers if none is ready and one has failed. No broker becomes ready alone,
+// so a corrected template has to reach all of them at once.
 std::vector<const Json*> stuckBrokers(const SetView& view, const Observed& observed) {
     if (!readyBrokers(observed).empty()) {
         return {};
@@ -37,12 +37,13 @@ bool areAllBrokersAvailable(const MemberSet& set, const SetView& view, const Obs
            base::intAt(*view.statefulSet, "/status/availableReplicas").value_or(0) >= set.size;
 }
 
-// There are at most three brokers.
+// Returns the last digit of the pod's name, which is enough for at most three brokers.
 int ordinalOfBroker(const Json& pod) {
     return textAt(pod, "/metadata/name").back() - '0';
 }
 
-// Keeps a new template that does not work from reaching every broker that is unready for a moment.
+// Returns whether the pod is the unready broker with the highest ordinal. Replacing only that one
+// keeps a broken template from reaching every broker that is unready for a moment.
 bool isHighestUnready(const Json& pod, const MemberSet& set, const SetView& view) {
     const int ordinal = ordinalOfBroker(pod);
     const auto readyAbove = std::ranges::count_if(view.pods, [&](const Json* other) {

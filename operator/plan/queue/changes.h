@@ -1,8 +1,4 @@
-// Which brokers restart with a new pod template, and which may form a cluster.
-//
-//   intents.replaced = plan::brokersToReplace(set, view, observed);
-//
-// Thread safety: pure functions.
+// Decides which brokers restart with a new pod template, and which broker may create the cluster.
 #pragma once
 
 #include <vector>
@@ -12,17 +8,17 @@
 
 namespace plan {
 
-// The outdated brokers to delete now: unready ones first, then the others from the highest ordinal
-// down, each only while all are available. A StatefulSet's own rolling update ignores the lower
-// ordinals, so it would take the majority away while the first broker is down.
+// Returns the outdated brokers to delete now: unready ones first, then the others from the highest
+// ordinal down, each only while all are available. A StatefulSet's own rolling update ignores the
+// lower ordinals, so it would break the quorum while the first broker is down.
 std::vector<const base::Json*> brokersToReplace(const MemberSet& set, const SetView& view,
                                                 const Observed& observed);
 
 // Whether this PVC has the data of a cluster member.
 bool hasMember(const base::Json& claim);
 
-// Marks the PVCs of members. While one is marked, a broker with an empty disk has to join the
-// cluster instead of founding a second one. That includes the first broker.
+// Annotates the PVCs of cluster members. While any PVC is annotated, a broker with an empty disk,
+// even the first one, has to join the existing cluster and cannot create a second one.
 void keepOneCluster(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 }  // namespace plan

@@ -16,13 +16,15 @@ namespace {
 constexpr const char* kConnectionsPoll = "queue/connections";
 constexpr int64_t kMostBrokerConnections = 65'000;  // start.sh allows 65,536 open files
 
-// With more, the connections alone raise the memory alarm, which blocks the publishers.
+// Returns how many connections a broker holds before they alone raise the memory alarm, which
+// blocks publishers.
 int64_t connectionsBelowAlarm(const api::Queue& queue) {
     constexpr int64_t kPerMiB = 4;
     return brokerMemoryMiB(queue.resources) * kPerMiB;
 }
 
-// Connections can be its cause, so their warning must not end when the alarm begins.
+// Returns whether the last status had a memory alarm. Connections can cause the alarm, so the
+// warning about them must continue during it.
 bool hadMemoryAlarm(const api::ScalableApp& app) {
     const auto* before = api::findCondition(app.conditions, kQueueCondition);
     return before != nullptr && before->reason == "MemoryAlarm";
@@ -48,8 +50,9 @@ int64_t roomOfAllBrokers(const api::Queue& queue) {
     return queue.replicas * std::min(brokerConnectionLimit(queue), connectionsBelowAlarm(queue));
 }
 
-// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The limit stays
-// below the number at which the broker is killed, and above that at which it blocks publishers.
+// An idle connection with one channel costs the pod about 85 KiB in RabbitMQ 4.3. The result is
+// below the number at which the broker is killed, and above the number at which it blocks
+// publishers.
 int64_t safeBrokerConnections(const api::Queue& queue) {
     constexpr int64_t kBaseMiB = 128;
     constexpr int64_t kPerMiB = 9;

@@ -1,6 +1,4 @@
-// How many clients a broker admits, and the warning when the brokers are nearly full.
-//
-// Thread safety: pure functions.
+// The connection limits of the brokers, and the warning when a limit is nearly reached.
 #pragma once
 
 #include <cstdint>
@@ -10,14 +8,15 @@
 
 namespace plan {
 
-// `connection_max` in `queue.parameters`, or else the broker's open files. It has no default, which
-// could refuse clients that an existing application depends on.
+// Returns `connection_max` from `queue.parameters`, or otherwise the limit that open files allow.
+// The parameter has no default, which could refuse clients that an existing application depends on.
 int64_t brokerConnectionLimit(const api::Queue& queue);
 
-// The connections that they take together before they refuse clients or block publishers.
+// Returns how many connections all brokers together take before they refuse clients or block
+// publishers.
 int64_t roomOfAllBrokers(const api::Queue& queue);
 
-// The highest `connection_max` at which idle connections do not get a broker killed.
+// Returns the highest `connection_max` at which idle connections do not exhaust a broker's memory.
 int64_t safeBrokerConnections(const api::Queue& queue);
 
 std::vector<PodRequest> brokerConnectionPolls(const api::ScalableApp& app,

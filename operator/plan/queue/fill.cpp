@@ -15,23 +15,25 @@
 namespace plan {
 namespace {
 
-// A limit on the waiting messages of some queues together.
+// A limit on the total number of waiting messages in a group of queues.
 struct QueueRoom {
-    std::vector<std::string> queues;  // by their names in the broker
+    std::vector<std::string> queues;  // the queues' names in RabbitMQ
     int64_t messages = 0;
     std::string message;
 };
 
-// The memory in use is no measure: a busy broker's rises and falls with its WAL. What stays is the
-// index of a quorum queue, about 1 MiB for 30,000 messages. Garbage collection can double that, and
-// an idle broker already needs over half of its watermark.
+// Returns how many waiting messages fit in a broker's memory. The memory in use is no measure,
+// because it rises and falls with the WAL. A quorum queue's index needs about 1 MiB for 30,000
+// messages. Garbage collection can double that, and an idle broker already needs over half of its
+// watermark.
 int64_t messagesInBrokerMemory(const api::Queue& queue) {
     constexpr int64_t kMessagesPerMiB = 30'000;
     constexpr int64_t kShareOfMemory = 16;
     return brokerMemoryMiB(queue.resources) / kShareOfMemory * kMessagesPerMiB;
 }
 
-// The room that all queues share comes last, because a warning about one queue says more.
+// Returns the limits to check. The limit for all queues together comes last, because a warning
+// about a single queue is more useful.
 std::vector<QueueRoom> roomsOfQueues(const api::ScalableApp& app) {
     const int64_t inMemory = messagesInBrokerMemory(*app.queue);
     const auto ofMemory = [&](std::vector<std::string> queues, const std::string& subject,
@@ -78,8 +80,8 @@ std::optional<int64_t> percentOfQueue(const PodAnswer& answer, const QueueRoom& 
     return total ? std::optional(percentUsed(*total, room.messages)) : std::nullopt;
 }
 
-// What a volume holds before the disk alarm. A broker reports only its free space, so the size is
-// that of the smallest PVC. 0: none is bound.
+// Returns how much a volume holds before the disk alarm, or 0 if no PVC is bound. A broker reports
+// only its free space, so the size of the smallest PVC is used.
 int64_t brokerDiskRoomMiB(const api::ScalableApp& app, const Observed& observed) {
     std::optional<int64_t> smallest;
     for (const auto* claim : observeSet(brokerSet(app), observed).claims) {

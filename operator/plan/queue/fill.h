@@ -1,9 +1,5 @@
-// The warnings that a queue or a broker's volume is almost full, before publishers are refused or
-// blocked. Both read the answers to the backlog's polls.
-//
-//   plan::warnOfBrokerFills(app, observed, state.warnings);
-//
-// Thread safety: pure functions.
+// The warnings that a queue or a broker's volume is almost full, which come before publishers are
+// refused or blocked. Both use the responses to the backlog polls.
 #pragma once
 
 #include <vector>

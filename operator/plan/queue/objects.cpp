@@ -16,7 +16,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// rabbitmqctl listens here, and the other brokers send it their part of a listing.
+// The port of rabbitmqctl, to which the other brokers send their parts of a listing.
 constexpr int64_t kCliPort = 35672;
 
 Json portOf(const char* name, int64_t number) {

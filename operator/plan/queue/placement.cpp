@@ -20,15 +20,17 @@ using base::textAt;
 constexpr const char* kUncountedLabel = "scalableapp.dev/spread-relaxed";
 constexpr const char* kUncountedPath = "/metadata/labels/scalableapp.dev~1spread-relaxed";
 
-// Apart, or not at all: brokers that share a node or a zone share its end, and their disks keep them
-// there. Nodes that take no pods do not count.
+// Returns the constraints that spread brokers over zones and nodes. Brokers in one place fail
+// together, and their volumes keep them there, so a broker rather stays pending. Tainted nodes do
+// not count.
 Json apart(const ScalableApp& app) {
     auto out = Json::array();
     const Json counted{{"matchLabels", selectorFor(app, kQueueTier)},
                        {"matchExpressions",
                         Json::array({{{"key", kUncountedLabel}, {"operator", "DoesNotExist"}}})}};
     for (const char* domain : {kZoneDomain, kNodeDomain}) {
-        // A hard constraint rules out nodes without its label, and many clusters have no zones.
+        // The zone constraint is hard only with `zones`, because it rules out nodes without a zone
+        // label, and many clusters have none.
         bool hard = domain == std::string(kNodeDomain) || !app.zones.empty();
         out.push_back({{"maxSkew", 1},
                        {"topologyKey", domain},
@@ -39,7 +41,8 @@ Json apart(const ScalableApp& app) {
     return out;
 }
 
-// Rather than elsewhere. Not only there: a disk stays where it is when a zone leaves the spec.
+// Returns an affinity that prefers the spec's zones. It is not a requirement, because a volume
+// stays in its zone when the zone is removed from the spec.
 Json inNamedZones(const ScalableApp& app) {
     auto names = Json::array();
     for (const auto& zone : app.zones) {

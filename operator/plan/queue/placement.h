@@ -1,6 +1,4 @@
-// Where brokers run: on different nodes and in different zones, as far as their volumes allow.
-//
-// Thread safety: pure functions.
+// Places the brokers on different nodes and in different zones, as far as their volumes allow.
 #pragma once
 
 #include <vector>
@@ -12,9 +10,9 @@ namespace plan {
 // Adds spread constraints and zone affinity to the spec of a broker's pod.
 void placeBroker(const api::ScalableApp& app, base::Json& podSpec);
 
-// The spread is required, because a volume keeps a broker where it first ran. Brokers that had to
-// share a node or zone violate it once the cluster grows, and one that restarts then fits nowhere.
-// These patches take the other brokers out of the scheduler's count, which needs no restart.
+// Returns patches that exclude the running brokers from the spread constraints, without a restart,
+// if those constraints keep a broker from its volume. Brokers that once had to share a node or zone
+// violate the constraints after the cluster has grown, so a restarted broker would fit nowhere.
 std::vector<Patch> relaxSpread(const Observed& observed);
 
 }  // namespace plan

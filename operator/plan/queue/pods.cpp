@@ -22,11 +22,11 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kContainer = "rabbitmq";
-constexpr int64_t kBrokerUser = 999;  // "rabbitmq" of the image
-// stop.sh has a minute to wait and forty seconds to hand over.
+constexpr int64_t kBrokerUser = 999;  // the user "rabbitmq" in the image
+// The grace period covers stop.sh, which waits up to 60 s and takes up to 40 s to hand over.
 constexpr int64_t kBrokerGraceSeconds = 120;
 
-// On the template: the scripts of this folder.
+// The annotations of the pod template that hold the scripts of this folder.
 constexpr const char* kStartAnnotation = "scalableapp.dev/start.sh";
 constexpr const char* kStopAnnotation = "scalableapp.dev/stop.sh";
 constexpr const char* kAskAnnotation = "scalableapp.dev/ask.sh";
@@ -59,7 +59,8 @@ Json script(const char* name) {
     return Json::array({"bash", std::string("/etc/rabbitmq/") + name});
 }
 
-// There is no liveness probe: it would restart a broker that is slow to start.
+// Returns the readiness probe. There is no liveness probe, which would restart a slow-starting
+// broker.
 Json readinessOf(const ScalableApp& app) {
     if (app.queue->replicas == 1) {
         return {{"tcpSocket", {{"port", "amqp"}}},
@@ -67,7 +68,7 @@ Json readinessOf(const ScalableApp& app) {
                 {"timeoutSeconds", 2},
                 {"failureThreshold", 3}};
     }
-    // Each exec probe costs the container runtime tens of milliseconds of CPU time.
+    // The period is longer here, because each exec probe costs tens of milliseconds of CPU time.
     return {{"exec", {{"command", script("ready.sh")}}},
             {"periodSeconds", 5},
             {"timeoutSeconds", 10},
@@ -100,7 +101,7 @@ Json containerOf(const ScalableApp& app) {
         {"securityContext", lockedContainer()}};
 }
 
-// Files of the template, of the pod itself and of the Secret, side by side.
+// Returns the volume that combines files from the pod's annotations and from the brokers' Secret.
 Json settingsVolume(const ScalableApp& app) {
     auto items = Json::array();
     for (const auto& file : filesOf(app)) {
@@ -120,14 +121,15 @@ Json settingsVolume(const ScalableApp& app) {
                             {{"secret", {{"name", brokerName(app)}, {"items", secrets}}}}})}}}};
 }
 
-// Brokers reach each other through their Services, and Erlang listens on one family only.
+// Returns whether the brokers' Services have IPv6 addresses. Brokers reach each other through those
+// Services, and Erlang listens on only one address family.
 bool brokersUseIpv6(const ScalableApp& app, const Observed& observed) {
     const auto* service = findChild(observed, "Service", brokerAt(app, 0));
     const auto family = service == nullptr ? "" : base::textAt(*service, "/spec/ipFamilies/0");
     return family.empty() ? app.platform.ipv6 : family == "IPv6";
 }
 
-// As variables of the container, because hooks and `kubectl exec` run Erlang too.
+// Enables IPv6 with variables of the container, because hooks and `kubectl exec` run Erlang too.
 void useIpv6InErlang(Json& container) {
     container["env"].push_back({{"name", "ERL_AFLAGS"}, {"value", "-proto_dist inet6_tcp"}});
     container["env"].push_back({{"name", "ERL_INETRC"}, {"value", "/etc/rabbitmq/ipv6.inetrc"}});

@@ -14,8 +14,8 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr Series kConsumerTimeoutByPolicy{3, 12};
-// From here on a quorum queue without a delivery limit drops a message after 20 redeliveries.
-// Earlier releases refuse the value for "unlimited".
+// The first RabbitMQ series in which a quorum queue drops a message after 20 redeliveries by
+// default. Earlier series refuse the value for "unlimited".
 constexpr Series kDefaultDeliveryLimit{4, 0};
 constexpr Series kDisconnectedTimeout{4, 3};
 
@@ -35,7 +35,8 @@ Json policyOf(const std::string& name, Json definition) {
             {"definition", std::move(definition)}};
 }
 
-// Only one policy applies to a queue, so each of ours repeats these.
+// Returns the keys that every policy of the operator repeats, as only one policy applies to a
+// queue.
 Json commonKeys(Series series) {
     Json out = Json::object();
     if (series >= kDefaultDeliveryLimit) {
@@ -59,7 +60,7 @@ int64_t longestJobSeconds(const ScalableApp& app, const api::MessageQueue& queue
 
 Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series series) {
     Json out = commonKeys(series);
-    out.update({{"dead-letter-exchange", ""},  // the default one leads to the queue of that name
+    out.update({{"dead-letter-exchange", ""},  // the default exchange routes by queue name
                 {"dead-letter-routing-key", deadLettersOf(queue)},
                 {"dead-letter-strategy", "at-least-once"},
                 {"overflow", "reject-publish"},
@@ -70,7 +71,8 @@ Json limitsOf(const ScalableApp& app, const api::MessageQueue& queue, Series ser
     if (queue.messageTTLSeconds > 0) {
         out["message-ttl"] = queue.messageTTLSeconds * 1000;
     }
-    // The clock starts at delivery, and a prefetched message first waits for the job before it.
+    // The timeout covers two jobs, because it starts at delivery, and a prefetched message first
+    // waits for the job before it.
     int64_t timeout = 2 * longestJobSeconds(app, queue) * 1000;
     if (series >= kConsumerTimeoutByPolicy && timeout > consumerTimeoutMilliseconds(*app.queue)) {
         out["consumer-timeout"] = timeout;
@@ -86,7 +88,8 @@ std::vector<QueuePair> wantedQueues(const ScalableApp& app, Series series) {
     std::map<std::string, const api::MessageQueue*> firstByName;
     for (const auto& entry : app.queue->queues) {
         auto name = nameInBroker(entry);
-        // While a release replaces another, a renamed entry shares its queue with the former one.
+        // During a rollout, a renamed entry and its former entry share one queue. The first entry
+        // sets the limits.
         const auto& queue = *firstByName.emplace(name, &entry).first->second;
         auto dead = deadLettersOf(queue);
         out.push_back({.queue = {name, policyOf(name, limitsOf(app, queue, series))},

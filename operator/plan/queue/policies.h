@@ -1,9 +1,5 @@
-// The RabbitMQ policies that carry the limits of the queues.
-//
-//   for (const auto& [queue, deadLetters] : plan::wantedQueues(app, series)) { ... }
-//
-// A broker refuses a policy with a key that it does not know, so the keys depend on its release.
-// Thread safety: pure functions.
+// The RabbitMQ policies that set the limits of the queues. A broker refuses a policy with an
+// unknown key, so the keys depend on the RabbitMQ version.
 #pragma once
 
 #include <optional>
@@ -15,8 +11,8 @@
 namespace plan {
 
 struct WantedQueue {
-    std::string name;   // in RabbitMQ, and of its policy
-    base::Json policy;  // null: it needs none
+    std::string name;   // the name of the queue in RabbitMQ, and of its policy
+    base::Json policy;  // null if the queue needs no policy
 };
 
 struct QueuePair {
@@ -26,16 +22,18 @@ struct QueuePair {
 
 std::vector<QueuePair> wantedQueues(const api::ScalableApp& app, Series series);
 
-// For the quorum queues that programs declare. The space keeps it apart from every queue's name.
+// The name of the policy for quorum queues that the application declares itself. The space keeps
+// the name distinct from every queue's name.
 inline constexpr const char* kFallbackPolicy = "scalableapp defaults";
-// Null: this release needs none.
+// Returns the policy named kFallbackPolicy, or null if this RabbitMQ series needs none.
 base::Json fallbackPolicy(Series series);
 
-// The same pattern in other words, and back. RabbitMQ hands a policy to its queues only when it
-// changes, so this is the way to reach a queue that has missed it.
+// Returns an equivalent pattern, by adding or removing parentheses. RabbitMQ applies a policy to
+// its queues only when the policy changes, so such a change reaches a queue that has missed it.
 std::string respelled(const std::string& pattern);
 
-// Names the first worker whose `maxProcessingSeconds` this release cannot follow. Empty: none.
+// Returns a warning about the first worker whose `maxProcessingSeconds` this RabbitMQ series cannot
+// honor, or an empty string.
 std::string consumerTimeoutWarning(const api::ScalableApp& app, Series series);
 
 }  // namespace plan

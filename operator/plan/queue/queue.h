@@ -1,14 +1,14 @@
-// The message queue: a RabbitMQ cluster whose queues are kept by a majority of its brokers.
+// The message queue tier: a RabbitMQ cluster with quorum queues.
 //
-//   StatefulSet, PodDisruptionBudget and NetworkPolicy <app>-rabbitmq, a Service for each broker
-//   (<app>-rabbitmq-0: a name that stays while its pod's address changes), and <app>-queue, where
-//   the application's programs find it; its Secret of the same name is their binding.
+// It has the StatefulSet, PodDisruptionBudget and NetworkPolicy <app>-rabbitmq, a Service with a
+// stable name for each broker (<app>-rabbitmq-0), and the clients' Service and binding Secret
+// <app>-queue.
 //
-// Decisions: a broker with an empty disk joins and never founds a second cluster (start.sh), and one
-// that is to go waits until no queue needs it (stop.sh). So the StatefulSet may replace them one
-// after the other without the operator, and an eviction is as safe as a rollout. Users, policies and
-// queues are declared by the management interface (topology.h) and not by a file: RabbitMQ would
-// read that at each start and put back what has been changed since. Thread safety: pure functions.
+// A broker with an empty disk joins and never creates a second cluster (start.sh), and a
+// terminating broker waits until no queue needs it (stop.sh). So brokers can be replaced one by one
+// without the operator, and an eviction is as safe as a rollout. Users, policies and queues are
+// declared through the management API (topology.h), because RabbitMQ would read a file at each
+// start and undo later changes.
 #pragma once
 
 #include "plan/queue/sets.h"

@@ -1,8 +1,4 @@
 // The brokers as a replicated set, and the names of their objects.
-//
-//   SetView view = plan::observeSet(plan::brokerSet(app), observed);
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -14,24 +10,24 @@ namespace plan {
 
 inline constexpr int64_t kAmqpPort = 5672;
 
-// On a claim: a member of a cluster has its data there.
+// An annotation of a PVC that has the data of a cluster member.
 inline constexpr const char* kMemberAnnotation = "scalableapp.dev/queue-member";
 
-// On the first broker's pod: it may found a cluster.
+// An annotation of the first broker's pod that allows it to create a new cluster.
 inline constexpr const char* kMayFoundAnnotation = "scalableapp.dev/may-found";
 
 MemberSet brokerSet(const api::ScalableApp& app);
 
-// Of a broker's pod and of its Service.
+// Returns the name of a broker's pod and of its Service.
 std::string brokerAt(const api::ScalableApp& app, int64_t number);
 
-// Of the StatefulSet; its pods have a number behind it.
+// Returns the name of the StatefulSet.
 std::string brokerName(const api::ScalableApp& app);
 
-// Of the Service for clients, and of the Secret with their binding.
+// Returns the name of the clients' Service and of their binding Secret.
 std::string queueServiceName(const api::ScalableApp& app);
 
-// Where clients find a broker that is ready.
+// Returns the host name at which clients reach a ready broker.
 std::string queueHost(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -1,8 +1,4 @@
-// How the message queue does: its brokers, and whether everything is declared in them.
-//
-//   TierState state = plan::queueState(app, observed);
-//
-// Thread safety: pure function.
+// The status of the message queue: its brokers, and whether all users, policies and queues exist.
 #pragma once
 
 #include "plan/tier.h"
@@ -11,8 +7,9 @@ namespace plan {
 
 TierState queueState(const api::ScalableApp& app, const Observed& observed);
 
-// Of a broker's backlog report: the queues that it leads, their counts as the status rounds them,
-// and whether they or its volume are almost full.
+// Returns the digest of a broker's backlog report, whose change causes a reconcile. It has the
+// queues that the broker leads, their rounded counts, and whether a queue or the volume is almost
+// full.
 Digest backlogDigest(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

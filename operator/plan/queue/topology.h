@@ -1,16 +1,13 @@
-// What is declared in the brokers: the application's user, and for each queue of the spec a quorum
-// queue, a queue for its dead letters and the policy that joins them.
+// The objects that the operator declares in RabbitMQ: the application's user, and for each queue of
+// the spec a quorum queue, a dead-letter queue and the policy that links them.
 //
-//   Topology topology = plan::topologyOf(app, observed);   // from the answer to topologyPolls
-//   if (!topology.complete()) { ... send what declares the rest ... }
+// A message that is rejected, delivered too often or expired moves from `orders` to `orders.dead`,
+// and is removed only once it has arrived there. Limits are policies, so they change without a new
+// queue. Other objects in the brokers belong to the application and are left alone.
 //
-// A message that was rejected, handed out too often or too old goes from `orders` to `orders.dead`,
-// and is removed only when it has arrived there. Limits are policies, which change without a new
-// queue. What else there is in the brokers is the application's own and stays.
-//
-// Each step waits until the brokers show the one before: policies, the dead-letter queue, the queue,
-// and last the application's permissions, so that no program declares a queue first. A queue counts
-// only when it reports its limits itself. Thread safety: pure functions.
+// Each step waits until the brokers show the one before: policies, the dead-letter queue, the
+// queue, and last the application's permissions, so that the application cannot declare a queue
+// first. A queue counts as declared only when it reports its limits.
 #pragma once
 
 #include <optional>
@@ -23,27 +20,28 @@ namespace plan {
 inline constexpr const char* kClientUser = "app";
 inline constexpr const char* kClientPurpose = "queue";
 
-// On the clients' Service: Topology::verified.
+// An annotation of the clients' Service that stores Topology::verified.
 inline constexpr const char* kVerifiedAnnotation = "scalableapp.dev/queues-verified";
 
 struct Topology {
-    bool known = false;  // a broker has answered
-    // What declares that which is missing. Queues want all brokers there: each is to have a copy.
+    bool known = false;  // whether a broker has responded
+    // The requests that declare missing settings and queues. Queues wait until all brokers are
+    // present, so that each broker gets a replica.
     std::vector<PodRequest> settings;
     std::vector<PodRequest> queues;
-    // Add brokers to queues that lack them. Such a queue works meanwhile.
+    // The requests that add missing replicas to queues. Such a queue works meanwhile.
     std::vector<PodRequest> copies;
-    // Every queue has reported that it has the limits of the spec, now or before.
+    // Whether every queue has reported the limits of the spec, now or earlier.
     bool inForce = false;
-    // A hash of the limits that all queues last reported. While a node is lost the brokers are too
-    // slow to report on queues, and this lets a release that changes no queue go on.
+    // A hash of the limits that all queues last reported. While a node is lost, the brokers report
+    // on queues too slowly, and the hash lets a release continue if it changes no queue.
     std::string verified;
-    std::optional<Cause> problem;  // that only a person can solve
+    std::optional<Cause> problem;  // a problem that only a user can solve
 
     bool complete() const { return inForce && settings.empty() && queues.empty() && !problem; }
 };
 
-// All was declared when the status of this spec was written.
+// Returns whether the last status, for this generation of the spec, found everything declared.
 bool wasDeclared(const api::ScalableApp& app);
 
 std::vector<PodRequest> topologyPolls(const api::ScalableApp& app, const Observed& observed);

@@ -25,20 +25,21 @@ constexpr const char* kFlagPoll = "queue/feature-flags";
 
 constexpr const char* kVersionPoll = "queue/version/";
 
-// Empty: the broker has not answered.
+// Returns a broker's RabbitMQ version, or an empty string if the broker has not responded.
 std::string versionOfBroker(const Observed& observed, const std::string& pod) {
     auto answer = observed.answers.find(kVersionPoll + pod);
     auto overview = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
     return overview ? textAt(*overview, "/rabbitmq_version") : "";
 }
 
-// "4.3.5", "4.3-alpine". Empty for "4" and "latest".
+// Returns the series of a version such as "4.3.5" or "4.3-alpine", or nothing for "4" and "latest".
 std::optional<Series> seriesOf(std::string_view version) {
     const auto numbers = versionIn(version);
     return numbers.size() < 2 ? std::nullopt : std::optional(Series{numbers[0], numbers[1]});
 }
 
-// The tags of other repositories need not be RabbitMQ's versions.
+// Returns the series in the tag of a `rabbitmq` image. Other images' tags need not be RabbitMQ
+// versions.
 std::optional<Series> seriesOfImage(std::string_view image) {
     const auto tag = imageTagOf(image);
     return tag.program == "rabbitmq" ? seriesOf(tag.text) : std::nullopt;
@@ -53,7 +54,8 @@ const Json* volumeOf(const Observed& observed, const std::string& broker) {
     return nullptr;
 }
 
-// The newest release that starts on this data. Empty: not known to this operator.
+// Returns the newest series that starts on data of the series `data`, or nothing if that is
+// unknown.
 std::optional<Series> furthestFrom(Series data) {
     if (data < Series{3, 13}) {
         return Series{data.major, data.minor + 1};
@@ -64,7 +66,7 @@ std::optional<Series> furthestFrom(Series data) {
     return data == Series{4, 2} ? std::optional(Series{4, 3}) : std::nullopt;
 }
 
-// Empty: no broker has answered.
+// Returns the stable feature flags that are disabled, or nothing if no broker has responded.
 std::optional<std::vector<std::string>> disabledStableFlags(const Observed& observed) {
     const auto answer = observed.answers.find(kFlagPoll);
     const auto flags = base::parseJson(answer == observed.answers.end() ? "" : answer->second.body);
@@ -90,7 +92,8 @@ std::set<Series> seriesOnVolumes(const Observed& observed) {
     return out;
 }
 
-// Empty: `wanted` is not known to fail on this data.
+// Returns what the user must do if the series `wanted` cannot start on the data, or an empty
+// string.
 std::string stepToSeries(const std::set<Series>& data, const Series& wanted) {
     const auto step = [](const Series& from, const Series& to) {
         return "it cannot start on the brokers' data, which is from RabbitMQ " + from.text() +
@@ -185,7 +188,8 @@ std::vector<PodRequest> versionPolls(const ScalableApp& app, const Observed& obs
     int64_t replicas = app.queue->replicas;
     bool rolledOut = set != nullptr && std::ssize(brokers) == replicas &&
                      base::intAt(*set, "/status/updatedReplicas") == replicas;
-    // The next upgrade may follow a rollout at once, so no older answer is used then.
+    // Right after a rollout, no earlier response is reused, because the next upgrade may follow at
+    // once.
     bool justRolledOut =
         rolledOut && base::intAt(*set, "/status/availableReplicas").value_or(replicas) < replicas;
     std::vector<PodRequest> out;
@@ -210,7 +214,8 @@ std::optional<Cause> upgradeAwaitsFlags(const ScalableApp& app, const Observed& 
     const auto image = textAt(*set, "/spec/template/spec/containers/0/image");
     const auto wanted = seriesOfImage(app.queue->image);
     const auto data = oldestSeries(app, observed);
-    // An image of the wanted release or a later one may be corrected, even if no broker starts.
+    // Only an upgrade waits. An image of the wanted series or a later one may be corrected even if
+    // no broker starts.
     if (!wanted || !data || *wanted <= std::max(*data, seriesOfImage(image).value_or(*data))) {
         return std::nullopt;
     }

@@ -1,10 +1,6 @@
-// The RabbitMQ release that the brokers run, and the steps from one release to the next.
-//
-//   auto series = plan::oldestSeries(app, observed);
-//   if (series && *series >= Series{4, 0}) { ... }
-//
-// The operator polls each broker for its version and copies it to the broker's PVC, so
-// it stays known while the broker is down or the tier is removed. Thread safety: pure functions.
+// The RabbitMQ version that the brokers run, and the upgrade path from one series to the next. The
+// operator copies each broker's version to its PVC, so that the version stays known while the
+// broker is down or the tier is removed.
 #pragma once
 
 #include <cstdint>
@@ -23,27 +19,31 @@ struct Series {
     std::string text() const { return std::to_string(major) + "." + std::to_string(minor); }
 };
 
-// For versions and feature flags.
+// Returns the polls for the brokers' versions and feature flags.
 std::vector<PodRequest> versionPolls(const api::ScalableApp& app, const Observed& observed);
 
-// During an upgrade only what the oldest broker understands may be declared. Empty: not known.
+// Returns the oldest series among the brokers, if known. During an upgrade, the operator may
+// declare only what that series supports.
 std::optional<Series> oldestSeries(const api::ScalableApp& app, const Observed& observed);
 
-// Annotations for the PVCs whose broker reports another version than they have.
+// Returns annotations for the PVCs whose broker reports another version than the recorded one.
 std::vector<AnnotationPatch> versionAnnotations(const Observed& observed);
 
-// Set when the tag of `queue.image` names a release that cannot start on the brokers' data.
+// Returns a cause if the tag of `queue.image` names a release that cannot start on the brokers'
+// data.
 std::optional<Cause> upgradeProblem(const api::ScalableApp& app, const Observed& observed);
 
-// Set when the default image is such a release, or one that is too new for this operator to know.
+// Returns the image to keep if the default image cannot start on the brokers' data, or is too new
+// for this operator to tell.
 std::optional<KeptImage> keptBrokerImage(const api::ScalableApp& app, const Observed& observed);
 
-// Set while the next release has to wait, because the brokers have not confirmed that every stable
-// feature flag is enabled. Its subject is the image that they keep meanwhile.
+// Returns a cause while an upgrade waits for the brokers to confirm that every stable feature flag
+// is enabled. The cause's subject is the image that the brokers keep meanwhile.
 std::optional<Cause> upgradeAwaitsFlags(const api::ScalableApp& app, const Observed& observed);
 
-// A release starts only on data whose stable feature flags are enabled, and RabbitMQ does not enable
-// new ones after an upgrade. The operator does, once all brokers run the same version.
+// Returns the requests that enable the stable feature flags, once all brokers run the same version.
+// The next release starts only with those flags, and RabbitMQ does not enable them after an
+// upgrade.
 std::vector<PodRequest> featureFlagCommands(const Observed& observed);
 
 }  // namespace plan
