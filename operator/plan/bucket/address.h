@@ -1,9 +1,5 @@
-// Where the bucket that the operator runs is, for the tiers that route requests to it or copy its
-// files.
-//
-//   if (plan::hasOwnBucket(app)) { route(app.bucket->path, plan::bucketHost(app), kBucketPort); }
-//
-// Thread safety: constants and pure functions.
+// The names, ports and paths of the bucket that the operator runs, for the tiers that route
+// requests to the bucket or copy its files.
 #pragma once
 
 #include <cstdint>
@@ -15,27 +11,27 @@
 
 namespace plan {
 
-// Its pod is selected by selectorFor(app, kBucketTier).
+// The tier name. selectorFor(app, kBucketTier) selects the bucket's pod.
 inline constexpr const char* kBucketTier = "bucket";
 inline constexpr const char* kBucketCondition = "BucketReady";
 inline constexpr const char* kBucketContainer = "bucket";
 inline constexpr int64_t kBucketPort = 7070;        // S3 over plain HTTP
 inline constexpr int64_t kBucketStatusPort = 8008;  // GET /status, for the operator
 inline constexpr const char* kBucketHealthPath = "/_health";
-// The gateway answers further requests with 503 SlowDown.
+// The S3 gateway's default limit on concurrent requests. Further requests get 503 SlowDown.
 inline constexpr int64_t kBucketMostRequests = 512;
 
-// The volume `data` of the pod is mounted here.
+// The mount path of the pod's volume `data`.
 inline constexpr const char* kBucketVolumePath = "/data";
-// A file for each object, whatever `bucket.path` is. Content type, ETag and other metadata are
-// extended attributes (user.*). `.sgwtmp` in it has unfinished uploads.
+// The directory with one file for each object, regardless of `bucket.path`. Content type, ETag and
+// other metadata are extended attributes (user.*). Unfinished uploads are in `.sgwtmp` below it.
 inline constexpr const char* kBucketFilesPath = "/data/files";
 
 inline bool hasOwnBucket(const api::ScalableApp& app) {
     return app.bucket && app.bucket->isOwn();
 }
 
-// Of the Service, the StatefulSet and the NetworkPolicy.
+// Returns the name of the bucket's Service, StatefulSet and NetworkPolicy.
 inline std::string bucketServiceName(const api::ScalableApp& app) {
     return app.name + "-bucket";
 }
@@ -52,7 +48,7 @@ inline std::string bucketClaimName(const api::ScalableApp& app) {
     return "data-" + bucketPodName(app);
 }
 
-// The Patroni image, with versitygw and the backup tool added in /bucket/bin.
+// Returns the bucket's image: the Patroni image, with versitygw and the backup tool in /bucket/bin.
 inline std::string bucketImage(const Observed& observed) {
     const auto& image = observed.environment.bucketImage;
     return image.empty() ? "scalableapp-bucket:" + base::version() : image;

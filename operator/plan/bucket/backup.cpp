@@ -23,17 +23,18 @@ using base::Json;
 struct FileProgram {
     std::string container;
     std::string module;
-    std::vector<std::string> arguments;  // before the volume's path
+    std::vector<std::string> arguments;  // the volume's path is appended to these
     std::vector<SecretMount> secrets;
     std::optional<Json> password = {};
-    bool needsIdentity = false;  // it logs in to a cloud as the pod
+    bool needsIdentity = false;  // whether the program logs in to a cloud with the pod's identity
 };
 
 SecretMount authorityMount(const std::string& secret) {
     return {.name = "authority", .secret = secret, .optional = true, .onlyKey = "ca.crt"};
 }
 
-// The mounts are optional: uploads have to work while a Secret of the backups is missing.
+// Returns the sidecar that backs up the files. Its Secret mounts are optional, because uploads have
+// to work while a backup Secret is missing.
 FileProgram copierOf(const api::ScalableApp& app) {
     const auto db = clusterOf(app);
     const auto& backup = *db.spec.backup;
@@ -68,7 +69,8 @@ FileProgram restorerOf(const api::ScalableApp& app) {
         settings.source.encryptionSecretName = passphrase;
         out.secrets = {{.name = "restore-encryption", .secret = passphrase, .optional = true},
                        authorityMount(*settings.source.caSecretName)};
-        // A source without that Secret has never copied files.
+        // The Secret is optional, because a source application without it has never backed up
+        // files.
         out.password.emplace(filesPassword(restore.application));
         (*out.password)["valueFrom"]["secretKeyRef"]["optional"] = true;
     }
@@ -76,7 +78,8 @@ FileProgram restorerOf(const api::ScalableApp& app) {
     return out;
 }
 
-// restic holds all entries of a folder in memory. This limit is enough for 200,000.
+// Returns the resources of a backup or restore container. restic holds all entries of a folder in
+// memory, and the default limit is enough for 200,000.
 Json fileProgramResources(const api::ScalableApp& app) {
     constexpr const char* kUsualLimit = "1536Mi";
     const auto given = app.database->backup ? app.database->backup->resources : api::Resources{};
@@ -89,7 +92,7 @@ Json fileProgramResources(const api::ScalableApp& app) {
     return out;
 }
 
-// The account that the cloud already trusts for the database's backups.
+// Returns the ServiceAccount that the cloud already trusts for the database's backups.
 std::string identityAccount(const api::ScalableApp& app) {
     const auto& backup = app.database->backup;
     return backup && !backup->overrides.serviceAccountName.empty()
@@ -97,7 +100,8 @@ std::string identityAccount(const api::ScalableApp& app) {
                : databaseName(app);
 }
 
-// Its volumes are its own, so that the gateway sees none of its keys.
+// Adds the program's container to the pod. The container gets separate volumes, so that the S3
+// gateway cannot read the backup keys.
 void addFileProgram(const api::ScalableApp& app, const Observed& observed, FileProgram program,
                     const char* list, Json& pod) {
     Json environment = Json::array({{{"name", "TMPDIR"}, {"value", "/cache"}}});
@@ -107,7 +111,7 @@ void addFileProgram(const api::ScalableApp& app, const Observed& observed, FileP
     program.arguments.emplace_back(kBucketVolumePath);
     const Json cache{{"name", "cache"}, {"emptyDir", Json::object()}};
     const Json cacheMount{{"name", "cache"}, {"mountPath", "/cache"}};
-    // It has no patch, so it cannot fail.
+    // bundlePod() cannot fail here, because there is no pod template patch.
     Json alone = bundlePod(app, {.labels = Json::object(),
                                  .image = bucketImage(observed),
                                  .container = program.container,

@@ -13,7 +13,8 @@ namespace {
 
 constexpr size_t kBindingDigits = 8;
 
-// Maintenance adds a load balancer for a while, and must not roll the application's pods.
+// Returns whether the application has a load balancer outside maintenance. The temporary load
+// balancer of a maintenance is ignored, so that the application's pods do not restart for it.
 bool alwaysHasBalancer(const api::ScalableApp& app) {
     if (!app.maintenance.enabled) {
         return app.hasLoadBalancerTier();
@@ -27,14 +28,15 @@ std::string bucketAddress(const api::ScalableApp& app) {
     return bucketHost(app) + ":" + std::to_string(kBucketPort);
 }
 
-// Without a public address, that of the Service.
+// Returns the application's public URL, or the Service's URL if the bucket is not served publicly.
 std::string endpointForBrowsers(const api::ScalableApp& app) {
     const auto url = app.loadBalancer.publicUrl();
     return url.empty() || bucketLacksBalancer(app) ? bucketEndpoint(app) : url;
 }
 
-// A worker's route can decide whether there is a load balancer, and so the bucket's URL. A held
-// release, or one that drops that worker, then has another binding than the one that is planned.
+// Returns the releases that may start pods, by the name of their binding Secret. The names can
+// differ: a worker's route can decide whether there is a load balancer, and thus the bucket's URL,
+// and a held or new release may lack that worker.
 std::map<std::string, const api::ScalableApp*> releasesByBinding(const api::ScalableApp& app) {
     std::map<std::string, const api::ScalableApp*> out;
     for (const auto* release : {&app, &app.bound(), &app.candidate()}) {
@@ -118,7 +120,7 @@ std::string bucketBindingNames(const api::ScalableApp& app) {
 std::vector<SecretIntent> bucketSecrets(const api::ScalableApp& app, const Observed& observed) {
     const auto server = bucketServiceName(app);
     std::vector<SecretIntent> out;
-    // The gateway has a Secret of its own, so that a new host name does not restart it.
+    // The S3 gateway has a separate Secret, so that a new host name does not restart the gateway.
     if (secretMayBeMissing(observed, "StatefulSet", server, server)) {
         out.push_back(secretOf(app, server, kBucketTier, bucketKeys()));
     }

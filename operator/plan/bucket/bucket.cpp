@@ -22,7 +22,8 @@ bool wantsBucket(const api::ScalableApp& app) {
     return app.bucket.has_value();
 }
 
-// There is no other pod to send requests to, and a failing sidecar must not take this one out.
+// Returns the bucket's Service. It includes the pod even while unready, because there is no other
+// pod, and a failing sidecar must not stop requests.
 Json gatewayService(const api::ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", bucketServiceName(app), kBucketTier);
     out["metadata"]["annotations"][kBucketBindingAnnotation] = bucketBindingNames(app);
@@ -60,7 +61,8 @@ TierIntents bucketIntents(const api::ScalableApp& app, const Observed& observed)
     return out;
 }
 
-// An external bucket has no pods to show.
+// Returns whether the status describes a bucket that the operator runs. An external bucket has no
+// pods to show.
 bool reportsOwnBucket(const Json& app) {
     return base::at(app, "/status/bucket/url") != nullptr;
 }

@@ -21,9 +21,9 @@ namespace {
 using base::Json;
 
 constexpr int64_t kBucketUser = 999;
-constexpr int64_t kBucketGraceSeconds = 20;  // versitygw gives running requests ten
+constexpr int64_t kBucketGraceSeconds = 20;  // versitygw gives running requests 10 s
 
-// Each request may hold a buffer of 1 MiB.
+// Returns the gateway's resources with memory defaults. Each request may hold a buffer of 1 MiB.
 Json gatewayResources(api::Resources given) {
     if (!given.limits.contains("memory") && !given.requests.contains("memory")) {
         given.requests["memory"] = "128Mi";
@@ -32,7 +32,8 @@ Json gatewayResources(api::Resources given) {
     return proxyResources(given);
 }
 
-// Never fewer than the load balancers may send.
+// Returns the gateway's limit on concurrent requests, which is never less than the load balancers
+// may send.
 int64_t gatewayRequests(const api::Resources& given) {
     return std::max(kBucketMostRequests,
                     resourcesMemoryMiB(gatewayResources(given)).value_or(0) / 2);
@@ -46,7 +47,8 @@ Json gatewayCommand(const api::ScalableApp& app) {
                         std::to_string(gatewayRequests(app.bucket->resources))});
 }
 
-// No liveness probe: a slow disk would restart it, and it exits when versitygw does.
+// Returns the S3 gateway's container. It has no liveness probe, because a slow disk would cause
+// restarts, and the container exits when versitygw does.
 Json gatewayContainer(const api::ScalableApp& app, const Observed& observed) {
     const auto port = [](const char* name, int64_t number) {
         return Json{{"name", name}, {"containerPort", number}, {"protocol", "TCP"}};
@@ -69,7 +71,7 @@ Json gatewayContainer(const api::ScalableApp& app, const Observed& observed) {
 base::Result<Json> gatewayPod(const api::ScalableApp& app, const SetView& view,
                               const Observed& observed) {
     const Json labels = labelsFor(app, kBucketTier);
-    // `tmp` is in memory, because the key is written there.
+    // The volume `tmp` is in memory, because the access key is written there.
     Json out{
         {"metadata", {{"labels", labels}}},
         {"spec",
@@ -114,7 +116,7 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
         return pod;
     }
     if (restoreOutlivesSpec(app, view)) {
-        // No spec has these inputs, so the template follows the spec again after the restore.
+        // These inputs match no spec, so the template is rebuilt from the spec after the restore.
         Json held = statefulSet(app, bucketSet(app), view,
                                 {.replicas = 1,
                                  .pod = std::move(*pod),
@@ -123,14 +125,15 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
         held["spec"]["template"] = view.statefulSet->at("spec").at("template");
         return held;
     }
-    // Without the image, which changes with every release of the operator.
+    // The inputs leave out the image, which changes with every release of the operator.
     Json inputs = templateInputs("", app.bucket->resources, app.bucket->overrides);
     inputs["path"] = app.bucket->path;
     inputs["publicPrefixes"] = app.bucket->publicPrefixes;
     if (Json backup = fileBackupInputs(app); !backup.is_null()) {
         inputs["backup"] = std::move(backup);
     }
-    // A pod that never ran may be waiting for a corrected image.
+    // The template is not kept for a pod that never ran, which may be waiting for a corrected
+    // image.
     const bool hasRun = countAt(view.statefulSet, "/status/readyReplicas") > 0 ||
                         app.remembered.bucket.contains("usedPercent") || restoreIsUnderWay(view);
     return statefulSet(app, bucketSet(app), view,

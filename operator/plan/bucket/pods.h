@@ -1,6 +1,4 @@
-// The bucket's StatefulSet of one pod.
-//
-// Thread safety: pure functions.
+// The bucket's StatefulSet, which has one pod.
 #pragma once
 
 #include "base/result.h"
@@ -10,7 +8,7 @@ namespace plan {
 
 MemberSet bucketSet(const api::ScalableApp& app);
 
-// Error: `bucket.overrides` cannot be applied.
+// Returns the StatefulSet. Fails if `bucket.overrides` cannot be applied.
 base::Result<base::Json> bucketStatefulSet(const api::ScalableApp& app, const SetView& view,
                                            const Observed& observed);
 

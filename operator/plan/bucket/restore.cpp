@@ -17,14 +17,15 @@ namespace {
 
 using base::Json;
 
-// The termination messages of operator/patroni/backup/files/restore.py.
+// The prefix of the termination message when operator/patroni/backup/files/restore.py fails.
 constexpr std::string_view kFilesFailed = "restore failed: ";
 constexpr size_t kLongestFilesMessage = 400;
 constexpr size_t kLongestFilesValue = 64;
-// Set on the StatefulSet by the user.
+// An annotation that the user sets on the StatefulSet to give up an unfinished restore.
 constexpr const char* kAbandonRestore = "scalableapp.dev/abandon-restore";
 
-// Null: the pod has not started, or is about to be replaced with a corrected one.
+// Returns the status of the restore container. Returns null if the pod has not started, or is about
+// to be replaced with a corrected one.
 const Json* restorerStatus(const SetView& view) {
     if (view.pods.empty() || !outdatedMembers(view).empty()) {
         return nullptr;
@@ -32,7 +33,7 @@ const Json* restorerStatus(const SetView& view) {
     return api::containerStatusEntry(*view.pods.front(), kRestoreContainer);
 }
 
-// Within the bounds of the schema.
+// Returns the restore's result for the status, with texts cut to the lengths that the CRD allows.
 Json restoreRecord(const Json& from) {
     Json out = Json::object();
     for (const std::string name : {"copy", "takenAt"}) {
@@ -53,7 +54,7 @@ std::string abandonRestoreCommand(const api::ScalableApp& app) {
            " " + kAbandonRestore + "=true";
 }
 
-// Empty: it has not failed.
+// Returns why the restore container failed, or an empty string if it has not failed.
 std::string restorerFailure(const Json& container) {
     for (const std::string state : {"/state/terminated", "/lastState/terminated"}) {
         if (const auto message = base::textAt(container, state + "/message");
@@ -88,7 +89,7 @@ void reportUnfinishedRestore(const api::ScalableApp& app, const Json& container,
         out.cause.reset();
         out.doing = "Restoring";
         out.progress = "restoring the files";
-        out.hasOwnTimeout = true;  // each request to the repository has one
+        out.hasOwnTimeout = true;  // each request to the backup repository has a timeout
     }
 }
 

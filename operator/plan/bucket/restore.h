@@ -1,9 +1,5 @@
-// The restore of the bucket's files, which an init container does. reportFileRestore is declared in
-// backup.h, with the other hooks.
-//
-//   if (plan::restoresFiles(app)) { ... }
-//
-// Thread safety: pure functions.
+// The restore of the bucket's files by an init container. reportFileRestore() is declared in
+// backup.h.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -14,13 +10,15 @@ namespace plan {
 inline constexpr const char* kRestoreContainer = "restore";
 inline constexpr const char* kRestoreModule = "scalableapp.backup.files.restore";
 
-// False for a copy that is masked or streamed: no mask covers the files.
+// Returns whether the spec restores the files. A masked or streamed copy of an application gets no
+// files, because `copy.mask` does not cover them.
 bool restoresFiles(const api::ScalableApp& app);
 
-// The init container is running or has succeeded.
+// Returns whether the init container is running or has succeeded.
 bool restoreIsUnderWay(const SetView& view);
 
-// `database.restore` was removed before the files were back. The pod then has to keep its template.
+// Returns whether `database.restore` was removed before the files were restored. The pod then has
+// to keep its template.
 bool restoreOutlivesSpec(const api::ScalableApp& app, const SetView& view);
 
 }  // namespace plan

@@ -36,7 +36,8 @@ Cause bucketCause(const char* reason, std::string subject, std::string detail, s
             .fix = std::move(fix)};
 }
 
-// A missing volume is named in an event, a missing key in the container's state.
+// Returns the messages that explain a pending pod. A missing Secret volume is reported in an event,
+// and a missing key in the container's state.
 std::string whyPending(const Json& pod) {
     std::string out;
     if (base::viewAt(pod, "/status/phase") != "Pending" ||
@@ -56,7 +57,8 @@ std::string whyPending(const Json& pod) {
     return out;
 }
 
-// The operator cannot read the Secret, so it learns this from the pods that wait for it.
+// Returns a cause if the external bucket's Secret or one of its keys is missing. The operator
+// cannot read the Secret, so it looks at the pods that wait for it.
 std::optional<Cause> externalSecretProblem(const api::ScalableApp& app, const Observed& observed) {
     std::string messages;
     for (const auto& child : observed.children) {
@@ -94,7 +96,8 @@ TierState externalBucketState(const api::ScalableApp& app, const Observed& obser
     out.cause = externalSecretProblem(app, observed);
     out.serving = !out.cause;
     out.settled = !out.cause;
-    // The migration's pod may be the one that shows the problem, so it has to start.
+    // `backpressure` lets the migration start, because its pod may be the one that shows the
+    // problem.
     out.backpressure = out.cause.has_value();
     out.progress = "bound to the Secret " + secret + ", whose keys are not checked";
     out.summary = {{"summary", "external"}, {"secretName", secret}};
@@ -111,18 +114,19 @@ Json volumeReport(const api::ScalableApp& app, const Observed& observed) {
     return report ? *report : Json::object();
 }
 
-// Not the pod's readiness: a failing backup sidecar does not stop uploads.
+// Returns whether the gateway container is ready. The pod's readiness is not used, because a
+// failing backup sidecar does not stop uploads.
 bool gatewayIsReady(const Json* pod) {
     const auto& containers = base::arrayAt(*pod, "/status/containerStatuses");
     const auto isReady = [](const Json& one) {
         return base::boolAt(one, "/ready").value_or(false);
     };
-    // All containers are ready in a pod that is not: its node is lost.
+    // If a pod is unready although all its containers are ready, its node is lost.
     const bool lost = !api::isReadyPod(*pod) && std::ranges::all_of(containers, isReady);
     return !lost && !api::isDeleting(*pod) && api::containerStatus(*pod, kBucketContainer).ready;
 }
 
-// While the pod does not answer, the last figure stands.
+// Reports how full the volume is. The last figure is kept while the pod does not respond.
 void reportUsage(const api::ScalableApp& app, const Json& report, TierState& out) {
     const auto before = base::intAt(app.remembered.bucket, "/usedPercent");
     const auto reported = base::intAt(report, "/usedPercent");
@@ -158,7 +162,7 @@ void reportFileSystem(const api::ScalableApp& app, const Json& report, TierState
             base::oneLine(base::cutUtf8(problem, kLongestProblem)),
             "the bucket needs a writable ext4 or XFS volume with free space, or `bucket.external`");
     }
-    // Only a pod of release 0.8 reports this. Later gateways call fsync.
+    // Only a pod of release 0.8 reports `synchronous`. Later gateways call fsync.
     if (!base::boolAt(report, "/synchronous").value_or(true)) {
         out.warnings.push_back(
             {.reason = "UploadsNotSynced",

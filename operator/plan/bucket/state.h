@@ -1,6 +1,4 @@
 // The status of the bucket.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <vector>
