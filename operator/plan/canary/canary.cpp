@@ -20,10 +20,12 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kWithdrawalAnnotation = "scalableapp.dev/withdrawn";
-// New pods are slow at first, while they fill their caches.
+// The time at the start of a test in which slow responses do not count, because new pods still fill
+// their caches.
 constexpr std::chrono::seconds kWarmUp{60};
 
-// With a tier label of its own, so that no Service, budget or autoscaler of the web tier selects it.
+// Returns the canary's pod template. It has its own tier label, so that no Service, disruption
+// budget or autoscaler of the web tier selects the pods.
 base::Result<Json> canaryTemplate(const ScalableApp& app) {
     auto pod = webTemplate(app, "");
     if (!pod) {
@@ -90,17 +92,18 @@ TierIntents canaryIntents(const ScalableApp& app, const Observed& observed) {
         !annotationOf(*seen.deployment, kCanaryRequestAnnotation).empty()) {
         out.annotations.push_back(annotationPatch(*seen.deployment, kCanaryRequestAnnotation, ""));
     }
-    // Pods go, or become those of a third release, only when no visitor is sent to them.
+    // The canary pods are removed or replaced only once no load balancer sends visitors to them.
     if (!share && seen.deployment != nullptr &&
         (seen.shareInForce() || terminatingBalancerHasShare(observed))) {
         out.staying.push_back(seen.deployment);
-        out.requeueAfter = kShareRenewal;  // a share may end by its expiry
+        out.requeueAfter = kShareRenewal;  // the share of visitors may expire meanwhile
         return out;
     }
     if (record.replicas == 0 && !record.isParked()) {
         return out;
     }
-    // Adding a data tier keeps the id, so a promotion goes on, and its pods still have visitors.
+    // The existing pods stay while a new data tier is refused. Adding the tier keeps the release
+    // id, so a promotion continues and its pods still have visitors.
     if (record.replicas > 0 && needsRefusedServer(app, observed)) {
         if (seen.deployment != nullptr) {
             out.staying.push_back(seen.deployment);

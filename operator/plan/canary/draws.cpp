@@ -13,7 +13,8 @@ double failedShareOfSide(const VisitorCounts& side) {
                : static_cast<double>(side.failed) / static_cast<double>(side.visitors);
 }
 
-// A release that fails often, but not always, also has draws without a failure.
+// Returns whether the new release has often failed over the whole test. A release that fails often,
+// but not always, also has draws without a failure.
 bool failsOftenInTest(const SideCounts& test, int64_t percent) {
     constexpr int64_t kFewestFailures = 3;
     return test.ofNew.failed >= kFewestFailures && failedShareOfSide(test.ofNew) > 1.0 / 3 &&
@@ -32,8 +33,9 @@ DrawOutcome judgeDraw(const SideCounts& draw, const SideCounts& test, int64_t pe
         if (failedShareOfSide(side) > failedShareOfSide(draw.ofOld)) {
             return DrawOutcome::Bad;
         }
-        // An outage can hide a broken release. But an error that both releases always have must
-        // not move visitors back and forth for the whole test.
+        // The old release fails at least as often. An outage can hide a broken release, so the draw
+        // is inconclusive unless the whole test clears the release. Otherwise an error that both
+        // releases always have would move visitors back and forth for the whole test.
         const bool cleared =
             evidenceOfHarm(test.ofNew.failed, test.ofOld.failed, percent) < 1 / kEnoughEvidence;
         return cleared ? DrawOutcome::Good : DrawOutcome::Inconclusive;

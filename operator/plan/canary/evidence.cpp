@@ -33,7 +33,8 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
     const auto release = canaryReleaseId(app);
     const auto children = childrenOf(observed, kCanaryTier);
     const auto workload = workloadOf(canaryName(app), children);
-    // The id leaves out ports, health checks, resources and volumes. The ReplicaSet does not.
+    // The ReplicaSet is compared too, because the release id leaves out ports, health checks,
+    // resources and volumes.
     const auto isCurrent = [&](const Json& pod) {
         const auto owner = api::controllerOf(pod).uid;
         return annotationOf(pod, kReleaseIdAnnotation) == release &&
@@ -48,14 +49,16 @@ void readCanaryPods(const api::ScalableApp& app, const Observed& observed, Canar
         const bool overdue = observed.overdueNodes.contains(base::textAt(*pod, "/spec/nodeName"));
         const bool terminating = base::at(*pod, "/metadata/deletionTimestamp") != nullptr;
         const bool ready = api::isReadyPod(*pod);
-        // A terminating pod still passes the balancers' checks, and they keep their last server.
+        // A terminating pod can still get requests: it passes the load balancers' health checks,
+        // and they keep their last server.
         if (!isCurrent(*pod) && (terminating ? isActivePod(*pod) && !overdue : ready)) {
             out.onlyCurrentPods = false;
         }
         if (terminating || !isCurrent(*pod)) {
             continue;
         }
-        // A missed Lease alone may be a busy kubelet.
+        // An overdue node Lease alone does not prove a lost node, because the kubelet may just be
+        // busy.
         if (overdue && (!ready || (!out.reports.empty() && !out.anyReachesCanary()))) {
             out.nodeLost = true;
             continue;

@@ -1,6 +1,5 @@
-// What the cluster and the load balancers show of a canary, read once for a plan.
-//
-// Thread safety: pure functions. The result refers to `observed`.
+// The observations about a canary from the cluster and the load balancers, read once for each plan.
+// The result points into `observed`.
 #pragma once
 
 #include <cstdint>
@@ -14,31 +13,32 @@
 namespace plan {
 
 struct CanaryEvidence {
-    // The web tier.
-    bool isNew = false;  // it runs another release than the spec asks for
+    // The state of the web tier.
+    bool isNew = false;  // whether the spec has another release than the web tier runs
     int64_t readyWebPods = 0;
-    std::string rolledOutRelease;  // empty during a rollout
+    std::string rolledOutRelease;  // the release id of all web pods; empty during a rollout
 
-    // The canary's pods of the release that the spec asks for.
+    // The state of the canary pods of the spec's release.
     const base::Json* deployment = nullptr;
     int64_t readyPods = 0;
-    base::WallTime warmAt;         // when `web.warmUpSeconds` have passed for all of the ready ones
-    bool onlyCurrentPods = false;  // no pod of another release can still answer
+    base::WallTime warmAt;         // when `web.warmUpSeconds` have passed for all ready pods
+    bool onlyCurrentPods = false;  // true if no pod of another release can still respond
     bool nodeLost = false;
     int64_t restarts = 0;
     std::optional<Cause> cause;
 
-    // The balancers.
+    // The reports of the load balancers.
     std::vector<ShareReport> reports;
-    bool allReport = false;  // all that are ready, and visitors pass through them
+    bool allReport = false;  // whether all ready balancers report, and visitors pass through them
 
-    std::string request;  // the verb of a request that applies to the recorded step
+    // the user's "promote", "abort" or "retry", if it applies to the current step
+    std::string request;
 
     bool shareInForce() const;
     bool anyReachesCanary() const;
     bool allReachCanary() const;
     bool allCount(int64_t draw) const;
-    // Sums over the balancers. A balancer that ends takes its counts along.
+    // These two return the sums over all load balancers. The counts of a stopped balancer are lost.
     SideCounts countsOfTest(int64_t test) const;
     SideCounts countsOfDraw(int64_t draw) const;
 };

@@ -125,7 +125,7 @@ void addStepEvent(const CanaryRecord& record, const CanaryRecord& before, TierSt
     if (record.step == before.step && record.release == before.release) {
         return;
     }
-    // The cause of a withdrawal already becomes an event.
+    // A withdrawal needs no event here, because its cause already becomes one.
     std::string reason;
     if (record.step == kTesting) {
         reason = "CanaryStarted";
@@ -158,9 +158,9 @@ TierState canaryState(const ScalableApp& app, const Observed& observed) {
         out.progress = record.image + " is tested once the refused data tier is corrected";
     }
     if (out.doing.empty() && heldByCanary(app, observed)) {
-        out.doing = "RollingOut";  // from the next plan on
+        out.doing = "RollingOut";  // the rollout starts with the next plan
     }
-    // After a promotion or a revert, the balancers need a moment to end the share.
+    // After a promotion or a revert, the load balancers need a moment to stop using the canary.
     if (out.doing.empty() && !seen.onlyCurrentPods &&
         (seen.shareInForce() || terminatingBalancerHasShare(observed))) {
         out.doing = kWaitingForBalancers;

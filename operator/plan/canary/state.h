@@ -1,4 +1,4 @@
-// The canary tier's part of the status, and its events. Thread safety: pure functions.
+// The canary tier's part of the status, and its events.
 #pragma once
 
 #include "plan/tier.h"

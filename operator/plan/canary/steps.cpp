@@ -17,14 +17,16 @@ namespace {
 using namespace canary_step;
 using std::chrono::seconds;
 
-// People abort for what the canary cannot see, so another test of that release would pass.
+// The reason for an abort by a user. Such a release is not tested again automatically: users abort
+// for faults that the canary cannot see, so another test would pass.
 constexpr const char* kAbortedByPerson = "Aborted";
-// The other region does not learn why, so after a handover this counts as an abort.
+// The reason in a standby region. That region does not learn why the release was withdrawn, so it
+// treats the withdrawal as an abort after it has become the primary.
 constexpr const char* kWithdrawnByPrimary = "WithdrawnByPrimaryRegion";
 constexpr int64_t kEnoughVisitors = 100;
 constexpr int64_t kMostRestarts = 1;
 constexpr int64_t kMostInterruptions = 2;
-// Requests that stay open this long count as failed. New pods may need some of it to warm up.
+// Requests that stay open this long count as failed. New pods may need part of the time to warm up.
 constexpr seconds kLongestUnanswered{30};
 
 class CanarySteps {
@@ -48,7 +50,7 @@ class CanarySteps {
         } else if (record_.isWithdrawn() && !isAborted() && isUnlistedRelease(app_, observed_)) {
             startAgain(0);  // a corrected port, health path or memory limit keeps the release's id
         }
-        // A migration that is added or corrected also keeps the id.
+        // The test waits again if a migration was added or corrected, which keeps the release's id.
         if ((record_.step == kStarting || record_.step == kTesting) && !mayBegin()) {
             reset(kWaiting);
         }
@@ -117,7 +119,7 @@ class CanarySteps {
     }
 
     void decide(const char* step, const char* reason, const std::string& message) {
-        constexpr size_t kLongest = 1024;  // that the CRD takes
+        constexpr size_t kLongest = 1024;  // the longest message that the CRD accepts
         enter(step);
         record_.reason = reason;
         record_.message = base::cutUtf8(message, kLongest);
@@ -169,7 +171,7 @@ class CanarySteps {
         decide(kSkipped, reason, "not tested, because " + why);
     }
 
-    // This also ends a test that has begun.
+    // Skips the test, even a running one, if the migration has broken the previous release.
     bool skipIfPreviousIsBroken() {
         const auto& migration = app_.remembered.migration;
         if (app_.migration && migration.job == migrationName(app_) &&
@@ -179,7 +181,8 @@ class CanarySteps {
         return record_.step == kSkipped;
     }
 
-    // The pods go, because what is done in maintenance may crash them through no fault of theirs.
+    // Suspends the test during maintenance. The canary pods are removed, because maintenance work
+    // could crash them although the release is good.
     bool suspendInMaintenance() {
         if (app_.maintenance.enabled) {
             reset(kSuspended);
@@ -225,7 +228,8 @@ class CanarySteps {
         return record_.isWithdrawn();
     }
 
-    // Bounded, because pods whose readiness flaps begin their warm-up again each time.
+    // Returns whether the canary pods are still warming up. The wait has a limit, because a pod
+    // whose readiness flaps restarts its warm-up each time.
     bool warmsUp() const {
         const seconds longest(app_.progressDeadlineSeconds + app_.web.warmUpSeconds.value_or(0));
         return now_ < std::min(seen_.warmAt, record_.since + longest);
@@ -256,7 +260,7 @@ class CanarySteps {
         resize();
     }
 
-    // The record with the balancers' present counts.
+    // Returns the record with the load balancers' current counts.
     CanaryRecord counted(bool waitingHasFailed = false) const {
         auto counts = seen_.countsOfTest(record_.test());
         if (waitingHasFailed) {
@@ -269,8 +273,9 @@ class CanarySteps {
     }
 
     bool withdrawIfWorse() {
-        // While no balancer reaches a pod that Kubernetes calls ready, nobody is sent to it, and the
-        // errors may be those of a node whose loss is not known yet.
+        // The counts are not judged while pods are ready but no load balancer reaches one. No
+        // visitor is sent to them, and the errors may come from a lost node that Kubernetes has not
+        // noticed yet.
         if (seen_.readyPods > 0 && !seen_.anyReachesCanary()) {
             return false;
         }
@@ -287,14 +292,16 @@ class CanarySteps {
         return false;
     }
 
-    // Without the counts of replaced balancers, a failing release would look like an idle one.
+    // Returns whether failures were lost with a replaced load balancer. Without those counts, a
+    // failing release would look like an idle one.
     bool losesCounts() const {
         return record_.doubt == kBadDraw && seen_.allReport &&
                counted().ofNew.failed < record_.ofNew.failed;
     }
 
     void test() {
-        // After an edit that keeps the id, the counts are those of the pods before it.
+        // The test restarts after an edit that keeps the release id, because the counts belong to
+        // the earlier pods.
         if (!seen_.onlyCurrentPods || (seen_.nodeLost && !seen_.anyReachesCanary())) {
             startAgain(record_.interruptions);
         } else if (withdrawIfWorse() || withdrawIfCrashing() || skipIfPreviousIsBroken() ||
@@ -314,8 +321,9 @@ class CanarySteps {
     }
 
     void continueTest() {
-        // A share that the operator cannot judge has to expire. Counts are written only with a
-        // renewal, because each write of the status causes another reconcile.
+        // The share is renewed only while the canary can be judged, and expires otherwise. Counts
+        // are written only with a renewal, because each write of the status causes another
+        // reconcile.
         if (renewalIsDue() && seen_.anyReachesCanary()) {
             record_ = counted();
             resize();
@@ -328,7 +336,8 @@ class CanarySteps {
             now_ < record_.drawnAt() + kShortestDraw) {
             return;
         }
-        // While a release awaits its promotion for days, most visitors meet an error at some time.
+        // Draws end with the test. While a release awaits a manual promotion for days, most
+        // visitors would meet an error at some time.
         if (spec_.automatic || now_ < latestEnd()) {
             followDraw();
         }
@@ -357,9 +366,10 @@ class CanarySteps {
         return record_.doubt.empty() && record_.redrawnAt != base::WallTime();
     }
 
-    // A good draw lasts until its visitors meet an error, and one without new visitors only seconds.
-    // Replacing every such draw would charge the errors of both releases to the new one. Twice is
-    // enough to find a release that breaks late: at its first errors, and at the end of the test.
+    // Returns whether a draw that was good, and now has errors, may be replaced. A good draw lasts
+    // until its visitors meet an error, but a draw without canary visitors lasts only seconds, so
+    // always drawing again would blame the errors of both releases on the new one. Two new draws
+    // find a release that breaks late: one at its first errors, and one at the end of the test.
     bool mayLeaveGoodDraw() const {
         if (now_ >= record_.endsAt) {
             return record_.drawnAt() < record_.endsAt;
@@ -430,7 +440,8 @@ class CanarySteps {
                    : "too few visitors to detect more than a gross fault: ";
     }
 
-    // The canary keeps its visitors until the web tier has the release, too.
+    // Ends the promotion once the web tier runs the release. Until then, the canary keeps its
+    // visitors.
     void finishPromotion() {
         const bool isScaledToZero = app_.web.leastReplicas() == 0 && seen_.readyWebPods == 0;
         if (seen_.rolledOutRelease == release_ || isScaledToZero) {
@@ -445,7 +456,7 @@ class CanarySteps {
     void rememberStableRelease() {
         const auto& running = seen_.rolledOutRelease;
         if (!running.empty() && running != record_.stableRelease) {
-            // A release that was rolled back is not a good one.
+            // A release that was rolled back is not remembered as a good one.
             const bool back = running == record_.previousRelease;
             const auto replaced = std::exchange(record_.stableRelease, running);
             record_.previousRelease = back ? "" : replaced;
@@ -456,7 +467,7 @@ class CanarySteps {
     const api::Canary& spec_;
     const Observed& observed_;
     const CanaryEvidence& seen_;
-    base::WallTime now_;  // as exact as the status
+    base::WallTime now_;  // rounded to seconds, like the times in the status
     std::string release_;
     CanaryRecord record_;
 };

@@ -7,13 +7,14 @@ namespace plan {
 
 double evidenceOfHarm(int64_t affectedNew, int64_t affectedOld, int64_t percent) {
     constexpr double kTolerated = 1.5;
-    // How many times as often the new release's visitors are affected, if it is a bad one.
+    // The hypotheses for a bad release: its visitors are affected this many times as often.
     constexpr std::array kAlternatives{4.0, 16.0, 256.0};
     const double share = static_cast<double>(percent) / 100;
     const auto overall = [&](double ratio) { return ratio * share + 1 - share; };
     double evidence = 0;
     for (const double ratio : kAlternatives) {
-        // The factors overflow separately. Their product may become infinite, which compares well.
+        // Logarithms are used, because each factor alone could overflow. An infinite result still
+        // compares correctly.
         evidence += std::exp(static_cast<double>(affectedNew) * std::log(ratio / kTolerated) +
                              static_cast<double>(affectedNew + affectedOld) *
                                  std::log(overall(kTolerated) / overall(ratio)));
