@@ -23,7 +23,8 @@ using base::Json;
 using Primaries = std::map<int64_t, std::optional<contract::Tags>>;
 
 constexpr const char* kVerdictAnnotation = "scalableapp.dev/guard-verdict";
-// The release does not wait longer for a primary, which also disarms without being watched.
+// How long a release waits for the primaries to remove the guard. A primary also removes the guard
+// when the operator no longer waits.
 constexpr std::chrono::seconds kLongestDisarming{60};
 constexpr size_t kMostGuardFindings = 8;
 constexpr size_t kLongestFinding = 300;
@@ -31,12 +32,13 @@ constexpr size_t kLongestUnenforced = 512;
 constexpr size_t kLongestDatabase = 63;
 constexpr size_t kRunDigits = 10;
 
-// It must come back from the status as it is, so no character is cut in two.
+// Returns the text as one line of at most `longest` bytes. No UTF-8 character is split, so that the
+// text is read back from the status unchanged.
 std::string lineWithin(const std::string& text, size_t longest) {
     return base::cutUtf8(base::oneLine(text), longest);
 }
 
-// Null: that primary does not answer, or knows nothing of this run.
+// Returns a primary's report on this run, or null if the primary does not respond or know the run.
 const contract::GuardTag* tagOfRun(const std::optional<contract::Tags>& tags,
                                    const std::string& run) {
     return tags && tags->guard && tags->guard->id == run ? &*tags->guard : nullptr;
@@ -49,7 +51,7 @@ size_t countAtStep(const Primaries& primaries, const std::string& run, const cha
     }));
 }
 
-// Empty: the guard can work.
+// Returns why the migration cannot be guarded, or an empty string if it can.
 std::string whyUnguarded(const ScalableApp& app) {
     if (!isBoundToOwnDatabase(app)) {
         return "nothing is guarded while the application uses the source of `database.import`";
@@ -57,7 +59,8 @@ std::string whyUnguarded(const ScalableApp& app) {
     return "";
 }
 
-// Nothing keeps the next Job from being created, other than the guard and Jobs that have not ended.
+// Returns whether only the guard and unfinished Jobs keep the next migration Job from being
+// created.
 bool jobIsDue(const ScalableApp& app, const Observed& observed) {
     return app.migration->guard && writesHere(app) && !isDraining(app) &&
            !migrationHasArrived(app) && !awaitsShardMap(app) &&
@@ -84,7 +87,8 @@ std::vector<std::string> causesInLine(const std::string& line) {
     return out;
 }
 
-// A primary repeats its earlier causes when it adds one, and primaries may share some.
+// Adds the reasons why the guard was incomplete, without duplicates. A primary repeats its earlier
+// reasons when it adds one, and several primaries may report the same.
 void addUnenforced(GuardRecord& record, const std::string& causes) {
     for (const auto& cause : causesInLine(base::oneLine(causes))) {
         if (!record.unenforced.contains(cause)) {
@@ -94,8 +98,9 @@ void addUnenforced(GuardRecord& record, const std::string& causes) {
     record.unenforced = lineWithin(record.unenforced, kLongestUnenforced);
 }
 
-// Before the first release, there is no code whose statements could go unchecked. A login that
-// bypasses the guard is still reported, because the next migration would use it too.
+// Drops the reports of unchecked statements, for a first release, which has no earlier code to
+// break. A login that bypasses the guard is still reported, because the next migration would use it
+// too.
 void forgetUncheckedStatements(Primaries& primaries) {
     for (auto& [cluster, tags] : primaries) {
         if (tags && tags->guard) {
@@ -111,7 +116,7 @@ void collectFindings(const Primaries& primaries, GuardRecord& record) {
         if (tag == nullptr) {
             continue;
         }
-        // Only then does a primary know whether the Job has bypassed its login.
+        // A primary knows only after disarming whether the Job has bypassed the guarded login.
         if (tag->step == "Disarmed") {
             addUnenforced(record, tag->unenforced);
         }
@@ -203,11 +208,13 @@ void followDisarming(const ScalableApp& app, const Observed& observed, const Pri
         std::ranges::any_of(jobs, [&](const Json* job) { return guardRunOf(*job) == record.run; });
     if (hasRun && countAtStep(primaries, record.run, "Disarmed") < primaries.size()) {
         addUnenforced(record, "a primary did not report what it had found");
-        // Without `accept`, nothing that breaks a checked statement was committed.
+        // Only `accept` can have let a breaking change through. Without it, the guard rolls such
+        // changes back.
         record.breaksPrevious =
             record.breaksPrevious || (record.job == migrationName(app) && isAccepted(app));
     }
-    // A Job that failed may not have got as far as its login, and a Job need not use every cluster.
+    // An unused login is reported only if a Job completed and no cluster saw the login. A failed
+    // Job may not have got that far, and a Job need not use every cluster.
     const bool hasCompleted = std::ranges::any_of(jobs, [&](const Json* job) {
         return guardRunOf(*job) == record.run && endedAs(*job, "Complete") != nullptr;
     });
@@ -223,7 +230,7 @@ void followDisarming(const ScalableApp& app, const Observed& observed, const Pri
     enterStep(record, GuardStep::Done, observed.now);
 }
 
-// Of the release that a Job belongs to, also that of a shard.
+// Returns the migrationName() of the release that a Job belongs to, also for a shard's Job.
 std::string releaseOfJob(const ScalableApp& app, const Json& job) {
     const auto own = migrationName(app);
     const auto name = base::textAt(job, "/metadata/name");
@@ -288,7 +295,7 @@ GuardRecord nextGuardRecord(const ScalableApp& app, const Observed& observed) {
         forgetUncheckedStatements(primaries);
     }
     collectFindings(primaries, out);
-    // A record that was recovered from a Job has no basis.
+    // A record that was recovered from a Job lacks the statement counts, so they are read again.
     if (out.step != GuardStep::Arming && out.step != GuardStep::Waiting && out.statements == 0 &&
         out.periodSeconds == 0) {
         noteBasis(app, primaries, out);

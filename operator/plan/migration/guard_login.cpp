@@ -13,7 +13,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Also in operator/patroni/logins.py. No role of the spec can have a hyphen.
+// The database user of a guarded migration, also defined in operator/patroni/logins.py. It cannot
+// collide with a role of the spec, which has no hyphen.
 constexpr const char* kGuardedUser = "app-migration";
 constexpr const char* kGuardedPurpose = "migration";
 
@@ -49,7 +50,7 @@ void putUnderGuard(const ScalableApp& app, const std::string& run, Json& job) {
     replaceSecret(job["spec"]["template"], databaseBindingName(app), guardedSecretName(app));
     auto& annotations = job["metadata"]["annotations"];
     annotations[kGuardRunAnnotation] = run;
-    // A Job that the guard has stopped is replaced when this changes.
+    // A Job that the guard has stopped is replaced when this annotation changes.
     annotations["scalableapp.dev/guard"] =
         isAccepted(app)
             ? "accept"

@@ -1,9 +1,5 @@
-// The login of a guarded migration. It acts as the application's, and marks the Job's sessions with
-// any driver. PostgreSQL accepts it only while the guard is armed.
-//
-//   plan::putUnderGuard(app, record.run, job);
-//
-// Thread safety: pure functions.
+// The database login of a guarded migration. It acts as the application's login, and identifies the
+// Job's sessions with any driver. PostgreSQL accepts the login only while the guard is armed.
 #pragma once
 
 #include <string>
@@ -14,17 +10,18 @@ namespace plan {
 
 std::string guardedSecretName(const api::ScalableApp& app);
 
-// False while the application uses the source of an import.
+// Returns whether the application uses its own database, and not the source of an import.
 bool isBoundToOwnDatabase(const api::ScalableApp& app);
 
-// The spec sets DATABASE_URL for the Job to something that has another login.
+// Returns whether the spec gives the Job a DATABASE_URL with another login.
 bool hasOwnDatabaseUrl(const api::ScalableApp& app);
 
-// Replaces every reference to the application's Secret, also those of the user. Requires
-// `migration.guard`.
+// Makes a Job use the guarded login, by replacing every reference to the application's database
+// Secret, even the user's own. Requires `migration.guard`.
 void putUnderGuard(const api::ScalableApp& app, const std::string& run, base::Json& job);
 
-// The Secret for the Jobs of `out` and those that exist, and the password for primaries that ask.
+// Adds the login's Secret for planned and existing Jobs, and sends the password to the primaries
+// that need it.
 void addGuardLogin(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 }  // namespace plan

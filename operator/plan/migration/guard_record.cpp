@@ -14,7 +14,7 @@ using base::textAt;
 
 constexpr std::array kGuardSteps{"", "Arming", "Waiting", "Running", "Disarming", "Done"};
 
-// A shard's Job works in one database, and the release's own may work in all.
+// Returns whether a Job may use this database. A shard's Job uses one, and the release's Job any.
 bool worksIn(const Json& job, const std::string& database) {
     const auto& variables = base::arrayAt(job, "/spec/template/spec/containers/0/env");
     return std::ranges::none_of(variables, [&](const Json& variable) {
@@ -32,7 +32,8 @@ bool GuardRecord::awaitsVerdict(const Json& ofJob) const {
 const GuardFinding* GuardRecord::stopOf(const Json& ofJob) const {
     const GuardFinding* out = nullptr;
     for (const auto& finding : findings) {
-        // A retry would meet the other reasons again.
+        // Any other reason takes precedence over kMigrationBlocked, because a retry would meet it
+        // again.
         if (!finding.accepted && finding.run == guardRunOf(ofJob) &&
             worksIn(ofJob, finding.database) &&
             (out == nullptr || out->reason == kMigrationBlocked)) {

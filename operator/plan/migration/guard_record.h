@@ -1,10 +1,5 @@
-// `status.migration.guard`: how far the guard is with a release's migration, and what it has found.
-//
-//   const auto record = plan::guardRecordOf(app);
-//   if (const auto* stop = record.stopOf(job)) { ... the guard has ended this Job's work ... }
-//
-// A run lasts from arming to disarming. It covers one attempt, with the Jobs of all shards.
-// Thread safety: pure functions.
+// `status.migration.guard` as a struct: the guard's progress with a migration, and its findings. A
+// "run" lasts from arming to disarming, and covers one attempt with the Jobs of all shards.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +12,12 @@
 
 namespace plan {
 
-inline constexpr const char* kMigrationBlocked = "MigrationBlocked";  // it waited for a lock itself
+// the migration waited for a lock
+inline constexpr const char* kMigrationBlocked = "MigrationBlocked";
 inline constexpr const char* kMigrationBlocks = "MigrationBlocks";
 inline constexpr const char* kMigrationBreaksRelease = "MigrationBreaksRelease";
 
-inline constexpr const char* kGuardRunAnnotation = "scalableapp.dev/guard-run";  // of a Job
+inline constexpr const char* kGuardRunAnnotation = "scalableapp.dev/guard-run";  // a Job's run id
 
 enum class GuardStep { None, Arming, Waiting, Running, Disarming, Done };
 
@@ -30,14 +26,15 @@ struct GuardFinding {
     std::string database;
     std::string reason;
     std::string message;
-    bool accepted = false;  // it was only reported
+    // true if the guard only reported this finding, and let the Job continue
+    bool accepted = false;
 
     bool operator==(const GuardFinding&) const = default;
 };
 
 struct GuardRecord {
-    std::string job = {};  // migrationName() of its release
-    std::string run = {};  // empty: the migration could not be guarded
+    std::string job = {};  // the migrationName() of the guarded release
+    std::string run = {};  // the run's id; empty if the migration could not be guarded
     GuardStep step = GuardStep::None;
     base::WallTime since = {};
     int64_t statements = 0;
@@ -45,28 +42,28 @@ struct GuardRecord {
     int64_t periodSeconds = 0;
     std::string unenforced = {};
     bool breaksPrevious = false;
-    std::vector<GuardFinding> findings =
-        {};  // the newest first, also of the release's earlier runs
+    // The findings of this run and of the release's earlier runs, newest first.
+    std::vector<GuardFinding> findings = {};
 
-    // The members are told to guard.
+    // Returns whether the database members are instructed to guard the migration.
     bool isArmed() const { return isUnderWay() && step != GuardStep::Disarming; }
     bool isUnderWay() const { return step != GuardStep::None && step != GuardStep::Done; }
-    // The findings about this Job may be incomplete.
+    // Returns whether the findings about this Job may still be incomplete.
     bool awaitsVerdict(const base::Json& ofJob) const;
-    // Null: the guard has not stopped this Job.
+    // Returns the finding for which the guard stopped this Job, or null if it has not.
     const GuardFinding* stopOf(const base::Json& ofJob) const;
 };
 
 const char* nameOfStep(GuardStep step);
 bool isReasonOfGuard(const std::string& reason);
 
-// Empty: the Job is not guarded.
+// Returns the id of a Job's guard run, or an empty string if the Job is not guarded.
 std::string guardRunOf(const base::Json& job);
 
 GuardRecord guardRecordIn(const base::Json& status);
 base::Json statusOfGuard(const GuardRecord& record);
 
-// As the last status has it.
+// Returns the record in the last status.
 inline GuardRecord guardRecordOf(const api::ScalableApp& app) {
     return guardRecordIn(app.remembered.migration.guard);
 }

@@ -16,8 +16,9 @@
 namespace plan {
 namespace {
 
-// A release runs until the last pod with its image has ended, so that the statements of its workers
-// and jobs are not counted for the next one.
+// Returns the id of the release whose statements the database records. A release counts as running
+// until the last pod with its image has ended, so that its workers and jobs do not count for the
+// next.
 std::string runningRelease(const Observed& observed, const std::string& before) {
     std::set<std::string> ofWeb;
     for (const auto& child : observed.children) {
@@ -37,7 +38,8 @@ std::string runningRelease(const Observed& observed, const std::string& before) 
     return ofWeb.size() == 1 ? *ofWeb.begin() : before;
 }
 
-// From before its first pod, because the members learn of it seconds later.
+// Returns whether canary pods may use the database. This is true even before the first pod exists,
+// because the database members learn of the canary seconds later.
 bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observed) {
     return base::viewAt(app.remembered.canary, "/step") == canary_step::kStarting ||
            std::ranges::any_of(observed.children, [](const base::Json& child) {
@@ -47,7 +49,8 @@ bool canaryMaySendStatements(const api::ScalableApp& app, const Observed& observ
 }
 
 void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
-    // The first settings are part of the pod template, which the field must not change.
+    // The initial settings get no guard. They are part of the pod template, which `migration.guard`
+    // must not change.
     if (given.observed == nullptr) {
         return;
     }
@@ -60,13 +63,14 @@ void addGuardSettings(const SettingsInput& given, DynamicSettings& out) {
         wanted.canary = true;
     }
     if (guard && record.isArmed()) {
-        // `accept` may have moved on to a release that waits for this one's Job.
+        // An earlier release's Job keeps its `accept`, because the spec may already name the next
+        // release.
         const bool accept =
             record.job == migrationName(app) ? isAccepted(app) : before.run && before.run->accept;
         wanted.run = {
             .id = record.run, .maxBlockSeconds = guard->maxBlockSeconds, .accept = accept};
     } else if (!guard && before.run && unfinishedMigration(*given.observed) != nullptr) {
-        // The Job needs its login to the end.
+        // The guard was removed from the spec, but the running Job needs its login until it ends.
         wanted.run = {
             .id = before.run->id, .maxBlockSeconds = before.run->maxBlockSeconds, .accept = true};
     }

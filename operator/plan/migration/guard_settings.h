@@ -1,6 +1,5 @@
-// What the guard of migrations tells the members: which release runs, and which run to guard.
-//
-// Thread safety: pure functions.
+// The settings that the migration guard sends to the database members: the running release, and the
+// run to guard.
 #pragma once
 
 #include "plan/database/bundle.h"

@@ -14,10 +14,12 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The primaries' answers would otherwise be read only every five seconds, at each step.
+// The reconcile interval between the guard's steps. Without it, each step would wait up to five
+// seconds for the primaries' responses to be read.
 constexpr std::chrono::seconds kBetweenGuardSteps{1};
 constexpr size_t kLongestObstacle = 200;
-constexpr const char* kDeadlock = "it was in a deadlock";  // DEADLOCK in patroni/guard/locks.py
+// must match DEADLOCK in patroni/guard/locks.py
+constexpr const char* kDeadlock = "it was in a deadlock";
 
 std::string periodText(int64_t seconds) {
     constexpr int64_t kMinute = 60;
@@ -32,7 +34,7 @@ std::string periodText(int64_t seconds) {
     return std::to_string(seconds) + " s";
 }
 
-// "212 statements seen in 3 h, 4 unchecked"
+// Returns a text such as "212 statements seen in 3 h, 4 unchecked".
 std::string basisText(const GuardRecord& record) {
     return std::to_string(record.statements) +
            (record.statements == 1 ? " statement" : " statements") + " seen in " +
@@ -125,7 +127,7 @@ void tellOfGuard(const ScalableApp& app, const Observed& observed, TierState& ou
         return;
     }
     out.summary["guard"] = statusOfGuard(record);
-    // The next plan acts on a new step.
+    // The plan is repeated soon, because only the next plan acts on a new step.
     if (record.step != before.step ||
         (record.isUnderWay() &&
          (record.step != GuardStep::Running || unfinishedMigration(observed) == nullptr))) {
@@ -150,7 +152,8 @@ void tellOfGuard(const ScalableApp& app, const Observed& observed, TierState& ou
                         .step = nameOfStep(record.step),
                         .message = record.job + " " + text},
                        observed.now, out);
-        // Without this, it would say that it waits for the servers, or that it is done.
+        // Show the guard's step. Otherwise the status would say that the migration waits for the
+        // servers, or is done.
         if (out.serving ? isOfSpec
                         : !out.cause && unfinishedMigration(observed) == nullptr &&
                               out.doing == "WaitingForServers") {

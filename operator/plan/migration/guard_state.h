@@ -1,6 +1,4 @@
-// What people are told about the guard of a migration.
-//
-// Thread safety: pure functions.
+// The messages, warnings and events about the guard of a migration.
 #pragma once
 
 #include "plan/migration/guard_record.h"
@@ -12,7 +10,7 @@ namespace plan {
 void explainByGuard(const api::ScalableApp& app, const GuardRecord& record, const base::Json& job,
                     Cause& cause);
 
-// Adds the next record, its step, warnings and events to the state of the tier.
+// Adds the guard's next record, step, warnings and events to the state of the migration tier.
 void tellOfGuard(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

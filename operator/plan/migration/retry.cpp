@@ -21,12 +21,13 @@ using base::Json;
 using base::textAt;
 using namespace std::chrono_literals;
 
-// A client notices a lost server before its tier's condition does.
+// How much later than a client a tier's condition may notice a lost server.
 constexpr auto kDetectionDelay = 60s;
 constexpr auto kBackoffStep = 10s;
 
-// What PostgreSQL, Redis, RabbitMQ and their drivers say of a server that is away or stepped down.
-// A switchover can be too short to change a condition.
+// The errors of PostgreSQL, Redis, RabbitMQ and their drivers when a server is down or no longer
+// the primary. The log is searched for them, because a switchover can be too short to change a
+// condition.
 constexpr std::array kConnectionErrors{"connection refused",
                                        "connection reset",
                                        "connection timed out",
@@ -48,7 +49,8 @@ bool logBlamesServer(const std::vector<std::string>& lines) {
     });
 }
 
-// A Job is only created while all servers serve, so any later transition means an outage.
+// Returns whether a server was unavailable while the Job ran. A Job is created only while all
+// servers are ready, so any later transition of their conditions means an outage.
 bool serverWasAway(const ScalableApp& app, const Json& job, base::WallTime failedAt) {
     base::WallTime created;
     if (!base::parseTime(textAt(job, "/metadata/creationTimestamp"), created)) {
@@ -88,7 +90,7 @@ std::optional<int64_t> retriesBefore(const Json& job) {
 }
 
 int64_t retriesSoFar(const ScalableApp& app) {
-    // After a final failure only a person starts the migration again, and the count restarts.
+    // The count restarts after a final failure, because only a user can start the migration again.
     const auto* migrated = api::findCondition(app.conditions, "Migrated");
     if (app.remembered.migration.job != migrationName(app) ||
         (migrated != nullptr &&
@@ -106,13 +108,15 @@ std::optional<base::WallTime> retryTime(const ScalableApp& app, const Json& job,
     if (!before || *before >= kMaxMigrationRetries || !failedAt) {
         return std::nullopt;
     }
-    // The log of a session that the guard has ended also says that the connection was lost.
+    // The guard's verdict is checked first, because a session that the guard ended also logs a lost
+    // connection.
     const auto guard = guardRecordOf(app);
     const auto* stop = guard.stopOf(job);
     if (guard.awaitsVerdict(job) || (stop != nullptr && stop->reason != kMigrationBlocked)) {
         return std::nullopt;
     }
-    // The evidence goes with the pod or with the server's return; the decision stays.
+    // A recorded decision to retry stays valid, because its evidence disappears with the pod or
+    // when the server returns.
     bool decided = stop != nullptr || retriesSoFar(app) > *before;
     if (!decided && !serverWasAway(app, job, *failedAt) &&
         !logBlamesServer(lastLogLines(app, pods))) {

@@ -1,10 +1,8 @@
-// Whether a failed migration runs again by itself: when a server was unavailable while it ran, or
-// when the guard ended it in the queue for a lock.
+// Decides whether a failed migration is retried: if a server was unavailable while it ran, or if
+// the guard ended it while it waited for a lock.
 //
-//   if (auto time = plan::retryTime(app, job, observed)) { ... replace the Job from then on ... }
-//
-// A retry is a new Job of the same name. The Job's annotation says how many retries came before it,
-// and `status.migration.retries` carries the count from one Job to the next. Thread safety: pure.
+// A retry is a new Job of the same name. An annotation of the Job has the number of earlier
+// retries, and `status.migration.retries` carries the count from one Job to the next.
 #pragma once
 
 #include <cstdint>
@@ -17,16 +15,18 @@ namespace plan {
 inline constexpr const char* kRetriesAnnotation = "scalableapp.dev/retries";
 inline constexpr int64_t kMaxMigrationRetries = 3;
 
-// The database, cache and queue of the application serve, and a requested maintenance is in force.
+// Returns whether the database, cache and queue are ready, and any requested maintenance is in
+// effect.
 bool migrationMayStart(const api::ScalableApp& app, const Observed& observed);
 
-// Empty for a Job of an operator that did not retry.
+// Returns the number of retries before this Job, or nothing if an older operator created the Job.
 std::optional<int64_t> retriesBefore(const base::Json& job);
 
-// For the Job that is created next.
+// Returns the retry count for the next Job.
 int64_t retriesSoFar(const api::ScalableApp& app);
 
-// Empty if the migration has not failed, or if its failure is final.
+// Returns when to replace the Job, or nothing if the migration has not failed or its failure is
+// final.
 std::optional<base::WallTime> retryTime(const api::ScalableApp& app, const base::Json& job,
                                         const Observed& observed);
 

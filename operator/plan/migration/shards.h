@@ -1,9 +1,5 @@
-// The migration of a sharded database. Each shard has a Job of its own, so a failure resumes there.
-// The release's own Job runs last, for `app`, and its end lets the release go on.
-//
-//   for (const auto& run : plan::shardRuns(app, observed)) { if (!run.isDone()) { ... } }
-//
-// Thread safety: pure functions; a run refers to `observed`.
+// The migration of a sharded database. Each shard has its own Job, so a failed migration resumes at
+// that shard. The release's Job runs last, for the database `app`, and then the rollout continues.
 #pragma once
 
 #include <cstdint>
@@ -21,8 +17,8 @@ inline constexpr const char* kShardRole = "shard";
 
 struct ShardRun {
     int64_t shard = 0;
-    std::string name;                 // of its Job
-    const base::Json* job = nullptr;  // null: it has not started
+    std::string name;                 // the name of the shard's Job
+    const base::Json* job = nullptr;  // points into `observed`; null until the Job exists
 
     bool isDone() const;
     bool hasFailed(const Observed& observed) const;
@@ -30,13 +26,16 @@ struct ShardRun {
 
 std::string shardJobName(const api::ScalableApp& app, int64_t shard);
 
-// The database is sharded, and the mover has not reported where the shards are.
+// Returns whether the database is sharded, and the shard mover has not yet reported where the
+// shards are.
 bool awaitsShardMap(const api::ScalableApp& app);
 
-// Without the names that still lead to `app`. None once the release is migrated.
+// Returns a run for each shard, except shards that are still in the database `app`. Returns none
+// once the release is migrated.
 std::vector<ShardRun> shardRuns(const api::ScalableApp& app, const Observed& observed);
 
-// `migration.env` with direct URLs, because migrations need session state. Empty `shard`: `app`.
+// Returns `migration.env` with URLs that bypass the pooler, because migrations need session state.
+// Without `shard`, the URLs are for the database `app`.
 std::vector<api::EnvVar> migrationEnvironment(const api::ScalableApp& app,
                                               std::optional<int64_t> shard);
 

@@ -1,4 +1,4 @@
-// How the migration of a release does, and why it fails. Thread safety: pure functions.
+// The status of a release's migration, and the cause of its failure.
 #pragma once
 
 #include "plan/tier.h"
