@@ -30,16 +30,17 @@ constexpr const char* kWaitingForServers = "WaitingForServers";
 constexpr const char* kWaitingForIsolation = "WaitingForIsolation";
 constexpr const char* kMasking = "Masking";
 
-// While the gate is closed.
+// The progress of a copy while its gate is closed, which keeps the data from the application.
 struct CopyProgress {
     std::string step;
-    std::string job = {};  // of the mask
+    std::string job = {};  // the name of the Job that runs `copy.mask`
     const Json* present = nullptr;
-    bool awaitsPrimary = false;  // before or after the mask
-    std::string problem = {};    // why the primary refuses a mask whose command has succeeded
+    bool awaitsPrimary = false;  // whether the database primary has work before or after the Job
+    std::string problem = {};  // why the primary rejects the masked data although the Job succeeded
 };
 
-// With the PVC's UID, so that a Job never vouches for other data than it has seen.
+// Returns the name of the mask Job. It depends on the PVC's UID, so that a finished Job never
+// counts for data that it has not masked.
 std::string maskJobName(const ScalableApp& app, const std::vector<const Json*>& claims) {
     constexpr size_t kDigits = 10;
     const auto* first = *std::ranges::min_element(
@@ -102,7 +103,8 @@ CopyProgress progressOfData(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// A lack of isolation stops every step, except a mask that has begun.
+// Returns the copy's progress. Missing network isolation stops every step, except a mask Job that
+// has begun.
 CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     auto out = progressOfData(app, observed);
     if ((out.present == nullptr || out.step == kReleasing) &&
@@ -113,7 +115,8 @@ CopyProgress progressOf(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// The end of its log is not kept for the status, because it may quote unmasked rows.
+// Returns the Job that runs `copy.mask`. The end of its log is not kept for the status, because it
+// may quote unmasked rows.
 base::Result<Json> maskJob(const ScalableApp& app, const std::string& name) {
     auto pod = taskPod(app, {.tier = kCopyTier, .command = app.copy->mask, .direct = true});
     if (!pod) {
@@ -185,7 +188,8 @@ TierIntents copyIntents(const ScalableApp& app, const Observed& observed) {
             addIsolation(app, observed, out);
             break;
         case CopyGate::Expired:
-            // Also those that no StatefulSet takes along, such as that of the backups.
+            // All PVCs are deleted, including those that no StatefulSet removes, such as the backup
+            // PVC.
             if (!hasForeignClaims(app, observed)) {
                 out.replaced = claimsOfCopy(observed);
             }
@@ -249,7 +253,8 @@ void tellOfIsolation(const ScalableApp& app, const Observed& observed, CopyGate 
         out.warnings.push_back(
             {.reason = isolation.cause->reason, .message = isolation.cause->detail});
     }
-    // No watch sees foreign policies, and the gate opens by the status that this plan writes.
+    // The plan is repeated on a timer, because other NetworkPolicies are not watched, and because
+    // the gate opens only in the plan after this status is written.
     const bool isAboutToOpen = gate == CopyGate::Unisolated && !isolation.holdsCopy;
     sooner(out.requeueAfter, std::chrono::seconds(isAboutToOpen            ? 1
                                                   : gate == CopyGate::Open ? 60
@@ -264,7 +269,7 @@ TierState copyState(const ScalableApp& app, const Observed& observed) {
     if (const auto expiry = expiryOf(app)) {
         out.summary["expiresAt"] = app.copy->expiresAt;
         if (*expiry > observed.now) {
-            // Timers do not count the time in which a machine sleeps.
+            // The wait is at most an hour, because timers stop while a machine sleeps.
             out.requeueAfter = std::min<std::chrono::milliseconds>(
                 untilAfter(*expiry, observed.now), std::chrono::hours(1));
         }

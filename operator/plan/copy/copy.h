@@ -1,7 +1,5 @@
-// The tier of `spec.copy`: runs the mask, releases the data to the other tiers, and removes the PVCs
-// at the expiry. What the other tiers may do meanwhile is decided in common/copy_gate.h.
-//
-// Thread safety: pure functions.
+// The tier of `spec.copy`. It runs the mask, releases the data to the other tiers, and removes the
+// PVCs when the copy expires. common/copy_gate.h decides what the other tiers may do meanwhile.
 #pragma once
 
 #include "plan/database/bundle.h"
@@ -17,7 +15,8 @@ inline constexpr const char* kReleased = "Released";
 
 Tier copyTier();
 
-// Tells the primary when the mask may run (operator/patroni/copies/mask.py).
+// Returns the database setting that tells the primary when the mask may run
+// (operator/patroni/copies/mask.py).
 DatabaseFeature maskFeature();
 
 }  // namespace plan

@@ -24,7 +24,7 @@ using api::ScalableApp;
 using base::Json;
 
 constexpr const char* kCheckLabel = "scalableapp.dev/isolation-check";
-constexpr int64_t kAllowedCheckPort = 8471;  // the next port is the denied one
+constexpr int64_t kAllowedCheckPort = 8471;  // the check expects the next port to be blocked
 
 constexpr const char* kCheckingIsolation = "Checking";
 constexpr const char* kNotEnforced = "NotEnforced";
@@ -38,7 +38,8 @@ std::string isolationCheckName(const ScalableApp& app) {
     return isolationName(app) + "-check";
 }
 
-// To any address, because a node's DNS cache has no labels. OpenShift's DNS pods listen on 5353.
+// Returns egress rules that allow DNS to any address, because a node's DNS cache has no labels.
+// OpenShift's DNS pods listen on 5353.
 Json rulesForDns() {
     const auto portsOf = [](int64_t port) {
         return Json::array(
@@ -58,7 +59,8 @@ Json egressPolicy(const ScalableApp& app, const std::string& name, Json pods, Js
     return out;
 }
 
-// Servers and proxies stay free, because they need the API server and the store of the backups.
+// Returns the NetworkPolicy for the pods that run the application's code. Servers and proxies are
+// not restricted, because they need the API server and the backup store.
 Json policyOfPrograms(const ScalableApp& app) {
     const Json own{{api::kAppLabel, app.name}};
     const Json programs{{"key", api::kTierLabel}, {"operator", "In"}, {"values", kIsolatedTiers}};
@@ -78,7 +80,7 @@ Json policyOfCheck(const ScalableApp& app) {
     const Json ingress{{"from", podsWith(pods)}};
     Json out =
         egressPolicy(app, isolationCheckName(app), {{"matchLabels", pods}}, Json::array({egress}));
-    // The namespace may deny ingress by default.
+    // The check's pods need an ingress rule too, because the namespace may deny ingress by default.
     out["spec"]["policyTypes"].push_back("Ingress");
     out["spec"]["ingress"] = Json::array({ingress});
     return out;
@@ -118,7 +120,8 @@ Json isolationJob(const ScalableApp& app, const Observed& observed, const std::s
                {"securityContext",
                 {{"runAsNonRoot", true}, {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
                {"containers", Json::array({std::move(container)})}}}};
-    // With the labels of the web pods, for which a network plugin's own policies may make exceptions.
+    // The pod gets the web pods' labels, for which a network plugin's own policies may make
+    // exceptions.
     auto overrides = app.web.overrides;
     overrides.podTemplatePatch.clear();
     if (app.database && !app.database->overrides.imagePullSecrets.empty()) {
@@ -247,7 +250,7 @@ void addIsolation(const ScalableApp& app, const Observed& observed, TierIntents&
         out.objects.push_back(isolationJob(app, observed, ""));
         return;
     }
-    // A target that has ended is removed, and the next plan makes a new one.
+    // A target Job that has ended is removed, and the next plan creates a new one.
     if (!isFinished(*target)) {
         out.staying.push_back(target);
     }

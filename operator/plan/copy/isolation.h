@@ -1,8 +1,7 @@
-// The isolation of a copy: its programs reach only its own pods and DNS.
+// The network isolation of a copy: the application's code reaches only the copy's own pods and DNS.
 //
-// A cluster accepts NetworkPolicies whether or not it enforces them. So the pod of one Job tries two
-// ports of another's, of which its policy allows one (isolation_check.py).
-// Thread safety: pure functions.
+// A cluster accepts NetworkPolicies even if it does not enforce them. So a probe Job connects to
+// two ports of a target Job, of which its policy allows only one (isolation_check.py).
 #pragma once
 
 #include <optional>
@@ -18,14 +17,16 @@ inline constexpr const char* kIsolationOpened = "IsolationOpened";
 inline constexpr const char* kIsolationUnknown = "IsolationUnknown";
 
 struct Isolation {
-    std::string verdict = {};  // `status.copy.isolation`; empty: the copy is older than the default
-    bool holdsCopy = false;    // no further program may start
+    // The value of `status.copy.isolation`. It is empty for a copy from before isolation was the
+    // default.
+    std::string verdict = {};
+    bool holdsCopy = false;  // if true, no further pod with the application's code may start
     std::optional<Cause> cause = {};
 };
 
 Isolation isolationOf(const api::ScalableApp& app, const Observed& observed);
 
-// Adds the policies and the check, and takes the check's Jobs out of `staying` when they may go.
+// Adds the NetworkPolicies and the check's Jobs, and removes unneeded Jobs from `out.staying`.
 void addIsolation(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 }  // namespace plan
