@@ -1,16 +1,15 @@
-// The way into an application from outside the cluster, as `loadBalancer.exposure` asks for it.
+// The objects that expose an application outside the cluster, according to `loadBalancer.exposure`.
 //
-//   LoadBalancer   no object of its own: the public Service asks the platform for an address
+//   LoadBalancer   no extra object: the public Service requests an address from the platform
 //   Ingress        Ingress <app>
-//   Gateway        Gateway <app> and HTTPRoute <app> of the Gateway API; only the HTTPRoute where
-//                  the operator was given a Gateway that all share
+//   Gateway        Gateway <app> and HTTPRoute <app>; only the HTTPRoute with a shared Gateway
 //
-// All of them lead to the public Service, so that the load balancer tier and its resilience stay in
-// the way. What the way in cannot keep is told by the condition PartiallyEnforced.
-// Decisions: an app has a Gateway of its own, because host and certificate are fields of a
-// Gateway's listener and of nothing else; its class is the operator's, or the only one of the
-// cluster. A missing certificate keeps nothing from being made: some controllers issue it for what
-// is there. Thread safety: pure functions.
+// All of them lead to the public Service, so requests still pass the load balancer tier. The
+// condition PartiallyEnforced lists the settings that the chosen exposure cannot enforce.
+//
+// Each application has its own Gateway, because host and certificate are fields of a Gateway's
+// listener. The GatewayClass is the operator's setting, or the only one in the cluster. The objects
+// are created even without the certificate, because some controllers issue it for existing objects.
 #pragma once
 
 #include "plan/tier.h"
