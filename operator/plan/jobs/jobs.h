@@ -1,5 +1,4 @@
-// Jobs on a schedule: a CronJob each, with the image and the environment of the web tier.
-// Thread safety: pure functions.
+// The tier of scheduled jobs: one CronJob for each, with the image and environment of the web tier.
 #pragma once
 
 #include "plan/common/names.h"
