@@ -1,7 +1,5 @@
-// Reports whether `spec.maintenance` is in force. The load balancer, the workers and the jobs each
-// do their own part of it.
-//
-// Thread safety: pure functions.
+// Reports whether `spec.maintenance` is in effect. The load balancer, the workers and the jobs each
+// implement their own part of maintenance.
 #pragma once
 
 #include "plan/tier.h"
