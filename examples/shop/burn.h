@@ -1,16 +1,12 @@
-// Uses the processor for a while: the load that an autoscaler sees.
-//
-//   shop::burn(std::chrono::milliseconds(50));
-//
-// Blocks the calling thread. Thread safety: any thread.
+// Generates CPU load for an autoscaler to react to.
 #pragma once
 
 #include <chrono>
 
 namespace shop {
 
-// Counts CPU time of this thread, not the time on the wall: on a throttled or crowded machine it
-// takes longer, and the work done stays the same.
+// Blocks until the calling thread has used `cpuTime` of CPU time. On a throttled or busy machine
+// the call takes longer, but the amount of work stays the same.
 void burn(std::chrono::milliseconds cpuTime);
 
 }  // namespace shop

@@ -1,12 +1,8 @@
-// What the shop sells, read through the cache.
+// The shop's product list, read through the cache.
 //
-//   shop::Catalogue catalogue({.cache = &redis, .keep = 300s, .database = &primary,
-//                              .replica = &replica});
-//   const auto page = catalogue.page();         // nothing: no store that has it answers
-//   std::cout << page->from;                    // "cache", "replica", "primary" or "program"
-//
-// Each store may be missing or lost: without a cache the database is asked each time, and what the
-// cache has is given out without a database. Thread safety: any thread.
+// Any store may be missing or unreachable. Without a cache, every call queries the database.
+// Without a database, cached data is still served. page() returns nullopt if no store can supply
+// the list. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -20,9 +16,9 @@
 namespace shop {
 
 struct CataloguePage {
-    std::string products;    // JSON: an array
-    std::string from;        // who had it
-    int64_t freshAfter = 0;  // seconds until the cache forgets it
+    std::string products;    // a JSON array
+    std::string from;        // the source: "cache", "replica", "primary" or "program"
+    int64_t freshAfter = 0;  // seconds until the cache entry expires
 };
 
 class Catalogue {

@@ -1,10 +1,8 @@
-// The shop's database: its tables, made at first use, and what it has to sell.
+// The shop's database, which creates its tables and initial products on first use.
 //
-//   shop::Database database(url);
 //   const shop::Rows rows = database.run("SELECT sold FROM products WHERE id = $1", {"3"});
 //
-// Whoever finds no tables makes them; several pods may do so at the same moment. Thread safety: any
-// thread.
+// Several pods may safely create the tables at the same time. Thread-safe.
 #pragma once
 
 #include <string>
@@ -15,11 +13,12 @@
 
 namespace shop {
 
-// [{"id":1,"name":"Lamp","cents":2900}, ...]: what a new database begins with, and all there is
-// without one.
+// Returns the initial products as JSON: [{"id":1,"name":"Lamp","cents":2900}, ...]. A shop without
+// a database sells only these products.
 std::string_view firstProducts();
 
-// SQL for the tables that the databases of earlier shops lack. It needs the table `products`.
+// Returns SQL that creates the tables missing from databases of earlier shop versions. The table
+// `products` must already exist.
 std::string_view catalogueTables();
 
 class Database {

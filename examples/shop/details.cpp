@@ -10,8 +10,8 @@ constexpr const char* kAll =
     "SELECT coalesce(jsonb_object_agg(product, details), '{}') "
     "FROM (SELECT product, details FROM product_details ORDER BY product LIMIT 100) first";
 
-// The GIN index serves `@>`, whatever the name. MATERIALIZED keeps the planner from walking the
-// primary key in the hope of 100 early matches.
+// The GIN index serves `@>` for any attribute name. MATERIALIZED keeps the planner from scanning
+// the primary key in the hope of finding 100 matches early.
 constexpr const char* kMatching =
     "WITH found AS MATERIALIZED (SELECT product, details FROM product_details "
     "WHERE details @> jsonb_build_object($1::text, $2::text)) "

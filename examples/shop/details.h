@@ -1,8 +1,4 @@
-// Product details. Each kind of product has other ones, so they are documents in a `jsonb` column.
-//
-//   shop::Response response = shop::details(database, request);   // ?name=material&value=oak
-//
-// Thread safety: any thread.
+// Product details. They differ for each kind of product, so they are documents in a `jsonb` column.
 #pragma once
 
 #include "shop/database.h"
@@ -10,7 +6,8 @@
 
 namespace shop {
 
-// {"details":{"2":{"material":"oak","seat":"45 cm"}}}: of the first 100 products that match.
+// Returns the details of the first 100 products that match a query such as
+// ?name=material&value=oak, in the form {"details":{"2":{"material":"oak","seat":"45 cm"}}}.
 Response details(Database& database, const Request& request);
 
 }  // namespace shop

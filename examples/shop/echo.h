@@ -13,8 +13,8 @@ using EchoRequest = boost::beast::http::request<boost::beast::http::string_body>
 
 bool asksForEcho(const EchoRequest& request);
 
-// Returns at once. The socket's executor answers the handshake, and echoes until the client leaves
-// or the executor stops.
+// Starts an echo session and returns immediately. The socket's executor completes the handshake and
+// echoes messages until the client disconnects or the executor stops.
 void startEcho(boost::asio::ip::tcp::socket socket, const EchoRequest& request);
 
 }  // namespace shop

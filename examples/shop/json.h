@@ -1,8 +1,4 @@
-// Text in JSON.
-//
-//   std::string body = "{\"zone\":" + shop::jsonText(zone) + "}";
-//
-// Control characters are left out. Thread safety: pure functions.
+// Encodes text as JSON strings. Control characters are dropped.
 #pragma once
 
 #include <string>
@@ -12,7 +8,7 @@
 namespace shop {
 
 std::string jsonText(std::string_view text);
-// ["a","b"]
+// Returns a JSON array of strings, such as ["a","b"].
 std::string jsonText(const std::vector<std::string>& texts);
 
 }  // namespace shop

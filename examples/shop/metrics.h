@@ -1,9 +1,4 @@
-// The shop's business metrics, in Prometheus' text format.
-//
-//   metrics.addOrder(2900);
-//   response.body = metrics.text(visits.active());
-//
-// Thread safety: any thread.
+// The shop's business metrics, in the Prometheus text format. Thread-safe.
 #pragma once
 
 #include <atomic>

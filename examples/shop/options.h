@@ -1,8 +1,8 @@
-// What the shop can be told, by flag or by environment variable (a flag wins).
+// The shop's options, read from flags and environment variables. Flags take precedence.
 //
 //   shop::CommandLine line = shop::parse(argc, argv);
 //   if (line.exitCode) {
-//       return *line.exitCode;      // --help, --version, or a mistake that was explained on stderr
+//       return *line.exitCode;      // after --help, --version or a usage error
 //   }
 //   serve(line.options);
 #pragma once
@@ -15,33 +15,33 @@
 
 namespace shop {
 
-// The variables BUCKET_*: all or none.
+// The values of the BUCKET_* environment variables. Either all or none of them must be set.
 struct BucketAccess {
     std::string endpoint = {};
     std::string name = {};
     std::string region = {};
     std::string keyId = {};
     std::string secret = {};
-    std::string url = {};  // of the bucket, for browsers
+    std::string url = {};  // the bucket's URL for browsers
 
     bool given() const { return !endpoint.empty(); }
 };
 
-// Addresses of the stores, with their passwords: from the environment only, as everybody on a
-// machine sees the arguments of its processes. Empty: the shop does without.
+// The URLs of the data stores, including passwords. They come only from the environment, because
+// all users of a machine can see process arguments. An empty URL means that the store is not used.
 struct Stores {
     std::string database;
-    std::string replica;  // for reading
+    std::string replica;  // a read-only replica of the database
     std::string cache;
     std::string sessions;
     std::string queue;
-    std::string shard = {};  // with "{shard}" in place of the number
+    std::string shard = {};  // a URL with "{shard}" in place of the shard number
     int shards = 0;
     BucketAccess bucket = {};
 };
 
 struct Options {
-    uint16_t port = 8080;  // 0: any free one
+    uint16_t port = 8080;  // 0 selects any free port
     std::optional<uint16_t> metricsPort = {};
     std::size_t workers = 4;
     std::chrono::seconds grace{25};
@@ -51,9 +51,9 @@ struct Options {
     int errorPercent = 0;
     Stores stores = {};
     std::chrono::seconds cacheTtl{300};
-    std::chrono::milliseconds handling{0};  // what handling an order takes beside the database
-    bool worker = false;                    // handles orders instead of taking them
-    bool thumbnails = false;                // a worker that handles pictures instead of orders
+    std::chrono::milliseconds handling{0};  // simulated extra time to process an order
+    bool worker = false;                    // processes orders instead of accepting them
+    bool thumbnails = false;                // the worker processes pictures, not orders
     bool migrate = false;
 };
 
@@ -62,7 +62,8 @@ struct CommandLine {
     std::optional<int> exitCode;
 };
 
-// Reads the environment; prints to stdout (--help, --version) or one line to stderr (exit code 2).
+// Parses the flags and the environment. Prints --help and --version to stdout. On a usage error,
+// prints one line to stderr and sets exit code 2.
 CommandLine parse(int argc, const char* const* argv);
 
 }  // namespace shop

@@ -1,12 +1,11 @@
-// Orders: written once, handled once, however often somebody asks for it.
+// Stores and processes orders. Both steps are idempotent, so repeating a call changes nothing.
 //
-//   shop::Orders orders(database, "shop-web-abc12");
 //   orders.place({.key = "6f1c...", .product = 3, .quantity = 1, .name = "for the office"});
-//   orders.handle("6f1c...");        // by a worker, or here; a second time changes nothing
-//   orders.state("6f1c...");         // JSON: what became of it
+//   orders.handle("6f1c...");        // in a worker or in the web pod
+//   orders.state("6f1c...");         // the order's state as JSON
 //
-// Each order is written together with a line in the table `outbox`, which goes when the order has
-// been passed on (see Outbox). Thread safety: any thread.
+// Each order is written together with a row in the table `outbox`. The row is deleted when the
+// order has been forwarded (see Outbox). Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -20,14 +19,14 @@
 namespace shop {
 
 struct Order {
-    std::string key;  // made by who orders: the same key is the same order
+    std::string key;  // an idempotency key chosen by the client
     int product = 0;
     int quantity = 1;
     std::string name;
     std::string request = {};  // the ID of the HTTP request that placed it
 };
 
-// An order that waits to be passed on.
+// An order in the outbox that has not been forwarded yet.
 struct Pending {
     std::string key;
     std::string request = {};
@@ -38,12 +37,12 @@ class Orders {
   public:
     enum class Outcome { Done, NoSuchProduct, BadText, NoSuchOrder, Lost };
 
-    // `database` has the products. The orders are in the shards, if there are any.
+    // `database` holds the products. It also holds the orders unless there are shards.
     Orders(Database& database, std::string handler, const std::string& shardUrl = "",
            int shards = 0)
         : database_(database), shards_(database, shardUrl, shards), handler_(std::move(handler)) {}
 
-    // `onNew` gets the order's value, unless an order with its key was placed before.
+    // Stores the order. Calls `onNew` with the order's value unless its key already exists.
     Outcome place(const Order& order, const std::function<void(int64_t cents)>& onNew = nullptr);
     Outcome handle(const std::string& key);
 
@@ -53,8 +52,8 @@ class Orders {
     };
     State state(const std::string& key);
 
-    // Orders that wait to be passed on. They are left to the caller for 20 s; then others
-    // get them too, as the caller may have died.
+    // Claims and returns the orders that wait in the outbox. The claim expires after 20 s, so that
+    // other pods take over if the caller dies.
     std::vector<Pending> take();
     void passedOn(const std::string& key);
 

@@ -1,12 +1,12 @@
-// Passes written orders on: to the queue, or, where there is none, handles them here.
+// Forwards stored orders to the queue, or processes them directly if there is no queue.
 //
 //   shop::Outbox outbox(orders, {.queue = "amqp://..."});
 //   orders.place(order);
-//   outbox.wake();                   // not needed, but sooner
+//   outbox.wake();                   // optional: forwards the order sooner
 //
-// An order leaves the database's table only after the queue has confirmed it. Whoever dies between
-// the two leaves it to others, and it is passed on twice: handling it twice changes nothing.
-// One thread of its own, from the constructor to the destructor. Thread safety: any thread.
+// An order leaves the outbox table only after the queue has confirmed it. If a pod dies between the
+// two steps, another pod forwards the order again, which is safe because processing is idempotent.
+// Each Outbox runs one background thread. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -22,14 +22,14 @@
 
 namespace shop {
 
-// The queue that the orders go through.
+// The name of the queue for orders.
 inline constexpr const char* kOrderQueue = "orders";
 
 class Outbox {
   public:
     struct Options {
-        std::string queue;                      // its URL; empty: none
-        std::chrono::milliseconds handling{0};  // what handling one takes beside the database
+        std::string queue;                      // the queue's URL, or empty for no queue
+        std::chrono::milliseconds handling{0};  // simulated extra time to process an order
     };
 
     Outbox(Orders& orders, Options options);
@@ -44,12 +44,12 @@ class Outbox {
 
     Orders& orders_;
     const Options options_;
-    std::unique_ptr<Queue> queue_;  // the thread's own, as
-    std::vector<Pending> taken_;    // the orders that it has yet to pass on
+    std::unique_ptr<Queue> queue_;  // used only by `thread_`
+    std::vector<Pending> taken_;    // claimed but not yet forwarded; used only by `thread_`
     std::mutex mutex_;
     std::condition_variable_any woken_;
     bool wake_ = false;
-    std::jthread thread_;  // the last: it uses all the others
+    std::jthread thread_;  // declared last because the thread uses the other members
 };
 
 }  // namespace shop

@@ -1,10 +1,5 @@
-// The page that people see, and the files that it needs. They are part of the program: the folder
-// page/ has them, and the build puts them in.
-//
-//   shop::Response front = shop::page();
-//   for (shop::Route& file : shop::pageFiles()) { ... }     // /static/shop.css and others
-//
-// Thread safety: pure functions.
+// The shop's front page and its static files, such as /static/shop.css. The build embeds them in
+// the program from the folder page/.
 #pragma once
 
 #include <string>
@@ -14,7 +9,7 @@
 
 namespace shop {
 
-// `bucketOrigin`: where pictures come from and go to, if there is a bucket.
+// Returns the front page. `bucketOrigin` is the origin for picture uploads and downloads, if any.
 Response page(const std::string& bucketOrigin = "");
 std::vector<Route> pageFiles();
 

@@ -1,10 +1,6 @@
-// Numbers and texts in the query of a request, or in a form: "a=1&b=two+words".
+// Reads parameters from a query string or a form body, such as "a=1&b=two+words".
 //
 //   auto ms = shop::number(request.query, {.name = "ms", .fallback = 100, .most = 10000});
-//   if (!ms) {
-//       // 400: ms is "ten": give a number from 0 to 10000
-//       return shop::refusal(request.query, {...});
-//   }
 #pragma once
 
 #include <optional>
@@ -17,16 +13,16 @@ namespace shop {
 
 struct Number {
     std::string_view name;
-    int fallback = 0;  // where it is not given
+    int fallback = 0;  // the value to use if the parameter is missing
     int most = 0;
 };
 
-// Nothing: it is none, or not from 0 to the most.
+// Returns the parameter's value, or nullopt if it is not a number from 0 to `wanted.most`.
 std::optional<int> number(std::string_view query, const Number& wanted);
-// What is to be given in its place.
+// Returns a 400 response that states the valid range of the parameter.
 Response refusal(std::string_view query, const Number& wanted);
 
-// Empty where it is not given. Nothing: its escapes are broken.
+// Returns the decoded parameter: empty if it is missing, or nullopt if it has an invalid escape.
 std::optional<std::string> text(std::string_view query, std::string_view name);
 
 }  // namespace shop

@@ -27,7 +27,7 @@ void logRequest(std::string_view id, std::string_view message, const std::string
     std::tm parts{};
     std::array<char, 32> time{};
     const auto length = std::strftime(time.data(), time.size(), "%FT%TZ", gmtime_r(&now, &parts));
-    // One write, so that the lines of several threads do not mix.
+    // The line is written in one call, so that the output of several threads does not interleave.
     std::cout << "{\"time\":" + jsonText(std::string_view(time.data(), length)) +
                      ",\"requestId\":" + jsonText(id) + ",\"message\":" + jsonText(message) +
                      fields + "}\n"

@@ -1,8 +1,4 @@
-// JSON log lines that `kubectl scalableapp logs --request ID` finds.
-//
-//   shop::logRequest(request.id, "order handled", ",\"key\":" + shop::jsonText(key));
-//
-// Thread safety: any thread.
+// Writes the JSON log lines that `kubectl scalableapp logs --request ID` searches. Thread-safe.
 #pragma once
 
 #include <string>
@@ -10,10 +6,11 @@
 
 namespace shop {
 
-// The value of X-Request-Id, or nothing unless it is 8 to 64 letters, digits, '.', '_' and '-'.
+// Returns the X-Request-Id value if it is 8 to 64 letters, digits, '.', '_' or '-', and otherwise
+// an empty string.
 std::string_view checkedRequestId(std::string_view header);
 
-// `fields`: further JSON members, each after a comma. Logs nothing without an ID.
+// Logs one line, unless `id` is empty. `fields` holds extra JSON members, each preceded by a comma.
 void logRequest(std::string_view id, std::string_view message, const std::string& fields);
 
 }  // namespace shop

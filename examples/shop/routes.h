@@ -1,12 +1,9 @@
-// What the shop answers, without a word about sockets: a table of routes.
+// The route table for requests that need no data store. The other routes are in shop.cpp.
 //
-//   for (const shop::Route& route : shop::routes(options, "shop-web-abc12")) { ... }
+// To add a page, add a row. Mark a route as `slow` if it waits for a store or computes. The server
+// runs slow routes on worker threads, so that /healthz responds under any load.
 //
-// These need no store; what does is in shop.cpp. To add a page, add a row. One that waits (for a
-// database, a cache) or computes is `slow`: the server calls it on a worker thread, so that
-// /healthz is answered at any load.
-//
-// Thread safety: `answer` is called from several threads at once; it may throw nothing.
+// `answer` is called from several threads at once and must not throw.
 #pragma once
 
 #include <functional>
@@ -20,12 +17,12 @@
 namespace shop {
 
 struct Request {
-    std::string_view path;         // "/burn"
-    std::string_view query;        // "ms=50", without the question mark
-    std::string_view body = {};    // of a form: written like a query
-    std::string_view accept = {};  // the headers of these names
+    std::string_view path;         // for example "/burn"
+    std::string_view query;        // for example "ms=50", without the question mark
+    std::string_view body = {};    // a form body, encoded like a query
+    std::string_view accept = {};  // the Accept header
     std::string_view cookie = {};
-    std::string_view id = {};  // X-Request-Id
+    std::string_view id = {};  // the X-Request-Id header
     std::string_view host = {};
 };
 
@@ -41,19 +38,19 @@ struct Response {
     std::vector<Header> headers = {};
 };
 
-enum class Method { Get, Post };  // Get: HEAD as well
+enum class Method { Get, Post };  // Get also matches HEAD
 
 struct Route {
     std::string path;
     Method method = Method::Get;
     bool slow = false;
-    bool spared = false;  // from trouble, and not counted
+    bool spared = false;  // exempt from injected faults and from request counts
     std::function<Response(const Request&)> answer;
 };
 
 class Trouble;
 
-// `trouble`: null where none is allowed.
+// Returns the routes. `trouble` injects faults, and is null if fault injection is disabled.
 std::vector<Route> routes(const Options& options, const std::string& hostname,
                           const std::shared_ptr<Trouble>& trouble = nullptr);
 

@@ -1,11 +1,8 @@
-// An HTTP/1.1 server with keep-alive and a graceful stop.
+// An HTTP/1.1 server with keep-alive and graceful shutdown.
 //
-//   shop::Server server({.port = 8080}, shop::routes(options, hostname));
-//   server.run();                  // until SIGTERM or SIGINT, then until the last answer is out
-//
-// One thread (the caller of run) does all reading and writing; slow routes run on a bounded number
-// of worker threads, with a bounded queue before them: beyond it the answer is 503 at once. So the
-// shop's memory and threads have an upper limit at any load.
+// The thread that calls run() does all reading and writing. Slow routes run on a fixed number of
+// worker threads behind a bounded queue. When the queue is full, the server responds with 503
+// immediately, so its memory and thread count are bounded under any load.
 #pragma once
 
 #include <chrono>
@@ -23,20 +20,20 @@ struct ServerOptions {
     std::size_t workers = 4;
     std::size_t queue = 64;
     std::chrono::seconds grace{25};
-    std::shared_ptr<Trouble> trouble = nullptr;  // for the routes that are not spared
+    std::shared_ptr<Trouble> trouble = nullptr;  // injects faults, except in `spared` routes
 };
 
 class Server {
   public:
-    // Listens from here on. Throws std::system_error when the port cannot be had.
+    // Starts listening. Throws std::system_error if the port cannot be bound.
     Server(const ServerOptions& options, std::vector<Route> routes);
     ~Server();
 
-    // The port it listens on, also when it was asked for any (0).
+    // Returns the actual listening port, which is useful if the configured port was 0.
     uint16_t port() const;
 
-    // Blocks until a signal came and all requests under way are answered, or the grace is over.
-    // Returns the number of requests that were cut off: 0 is a graceful end.
+    // Serves until SIGTERM or SIGINT, then until all requests finish or the grace period ends.
+    // Returns the number of requests that were cut off.
     std::size_t run();
 
   private:

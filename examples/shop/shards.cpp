@@ -42,7 +42,7 @@ Shards::Shards(Database& database, const std::string& url, int count) : database
     }
 }
 
-// The first four bytes of the customer's MD5, as the split computes it for a text key.
+// The hash is the first four bytes of the customer ID's MD5, as in the operator's shard split.
 int Shards::of(const std::string& orderKey) const {
     if (!exist()) {
         return 0;

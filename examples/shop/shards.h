@@ -1,10 +1,9 @@
-// The databases that have the orders: `shard_N` for each customer, or only the shop's own database.
+// Maps each order to its database: the customer's `shard_N`, or the main database if unsharded.
 //
 //   shop::Shards shards(database, "postgresql://.../shard_{shard}", 6);
 //   shards.at(shards.of("7f3a-0c1e")).run("SELECT ... FROM orders WHERE key = $1", {"7f3a-0c1e"});
 //
-// An order's key begins with its customer, so the key alone says where the order is. Thread safety:
-// any thread.
+// An order's key begins with its customer ID, so the key alone determines the shard. Thread-safe.
 #pragma once
 
 #include <deque>
@@ -16,15 +15,16 @@ namespace shop {
 
 class Shards {
   public:
-    // `count` 0: there are none, and `database` has everything.
+    // If `count` is 0, there are no shards and `database` holds all orders.
     explicit Shards(Database& database, const std::string& url = "", int count = 0);
 
     bool exist() const { return !shards_.empty(); }
     int count() const { return exist() ? static_cast<int>(shards_.size()) : 1; }
     int of(const std::string& orderKey) const;
     Database& at(int shard);
-    // SQL for the rows of one shard, by their column `key`. Until the split all names lead to the
-    // same database, so a query that goes to every shard needs it.
+    // Returns an SQL condition on the column `key` that selects one shard's rows. Until the data is
+    // split, all shard names lead to the same database, so a query sent to every shard needs this
+    // filter.
     std::string condition(int shard) const;
 
   private:
@@ -32,8 +32,8 @@ class Shards {
     std::deque<Database> shards_;
 };
 
-// `shop migrate`: gives each order a customer, and frees the orders from the products, which stay in
-// the shop's own database. Pods of the release before go on working.
+// Implements `shop migrate`. Gives each order a customer and drops the foreign key to the products,
+// which stay in the main database. Pods of the previous release keep working.
 Rows prepareForShards(Database& database);
 
 }  // namespace shop

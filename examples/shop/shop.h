@@ -1,10 +1,7 @@
-// The shop itself: the stores that it was given, and the requests that need them.
+// The shop's data stores and the routes that need them. The routes must not outlive the Shop.
 //
-//   shop::Shop shop(options, "shop-web-abc12");
-//   for (shop::Route& route : shop.routes()) { ... }      // not longer than the shop lives
-//
-// Every answer says in its headers X-Pod and X-Zone who gave it, and is for one visitor only. What a
-// lost store leaves impossible is answered with 503 and a reason. Thread safety: any thread.
+// Every response is specific to one visitor, and names the serving pod and zone in X-Pod and
+// X-Zone. A request that needs an unreachable store gets a 503 with the reason. Thread-safe.
 #pragma once
 
 #include <memory>
@@ -41,7 +38,7 @@ class Shop {
 
     const std::string hostname_;
     const std::string zone_;
-    std::string missing_;  // JSON: the stores that there are none of
+    std::string missing_;  // the stores that are not configured, as JSON
     Metrics metrics_;
     std::unique_ptr<Database> database_;
     std::unique_ptr<Database> replica_;

@@ -1,9 +1,5 @@
-// The shop's bestseller, wishes and view counter, which each use one pattern of caching/.
-//
-//   shop::Showcase showcase(database, redis, 300s);
-//   shop::Response response = showcase.bestseller();
-//
-// Thread safety: any thread.
+// The shop's bestseller, wishes and view counter, which demonstrate the patterns in caching/.
+// Thread-safe.
 #pragma once
 
 #include <chrono>

@@ -1,15 +1,14 @@
-// How this pod misbehaves because somebody asked it to, and what it has met: for trying out what
-// stands before it (circuit breaker, bulkhead, retries, balancing).
+// Injects errors and delays on request, and counts the requests that reach this pod. It is used to
+// test the load balancer's circuit breaker, bulkhead, retries and balancing.
 //
-//   shop::Trouble trouble;
 //   trouble.set("errors=60&delay=200");   // POST /trouble?errors=60&delay=200
-//   shop::Trouble::Visit visit(trouble);  // a request is here
+//   shop::Trouble::Visit visit(trouble);  // lives as long as one request
 //   wait(trouble.delay());
 //   answer(visit.fails() ? 500 : 200);
 //   trouble.counts();                     // GET /counts: {"requests":1,"mostAtOnce":1}
 //
-// Errors are spread evenly: of five requests with errors=60 exactly three fail. Thread safety:
-// none; the server's thread only.
+// Errors are spread evenly: with errors=60, exactly three of five requests fail. Only the server's
+// thread may use this class.
 #pragma once
 
 #include <algorithm>
@@ -25,9 +24,10 @@ class Trouble {
   public:
     explicit Trouble(int errorPercent = 0) : errorPercent_(errorPercent) {}
 
-    // Both from now on; what is not named ends. Or 400, and nothing has changed.
+    // Sets the error rate and the delay. An omitted parameter is reset to zero. An invalid query
+    // returns 400 and changes nothing.
     Response set(std::string_view query);
-    // All that came so far, and how many were here at once since this was last asked.
+    // Returns the total number of requests, and the peak concurrency since the previous call.
     Response counts();
     std::chrono::milliseconds delay() const { return delay_; }
 
@@ -48,7 +48,7 @@ class Trouble {
     bool nextFails();
 
     int errorPercent_ = 0;
-    int owed_ = 0;  // hundredths of an error
+    int owed_ = 0;  // accumulated error percentage; a request fails at each 100
     std::chrono::milliseconds delay_{0};
     int64_t requests_ = 0;
     int64_t atOnce_ = 0;

@@ -1,11 +1,10 @@
-// What the shop remembers of a visitor, in a store that all pods share: any of them may answer.
+// Visitor sessions. They live in a store that all pods share, so any pod can serve any visitor.
 //
-//   shop::Visits visits(redis);
-//   const auto visit = visits.enter(cookie, "shop-web-abc12");    // nothing: the store is lost
-//   visit->count;                                  // 3: the third page of this visitor
-//   visits.remember(visit->session, "6f1c...");    // an order of theirs
+//   const auto visit = visits.enter(cookie, "shop-web-abc12");    // nullopt if the store is down
+//   visit->count;                                  // the visitor's number of page views
+//   visits.remember(visit->session, "6f1c...");    // adds an order to the session
 //
-// Thread safety: any thread.
+// Thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -21,27 +20,28 @@ namespace shop {
 struct Visit {
     std::string session;
     int64_t count = 0;
-    std::vector<std::string> pods = {};    // that have answered this visitor
-    std::vector<std::string> orders = {};  // the last five, newest first
+    std::vector<std::string> pods = {};    // the pods that have served this visitor
+    std::vector<std::string> orders = {};  // the last five orders, newest first
 };
 
 class Visits {
   public:
     explicit Visits(Redis& store) : store_(store) {}
 
-    // `session`: what the visitor says it is; a new one begins when there is none of that name.
+    // Records a visit. `session` is the ID sent by the visitor. An unknown ID starts a new session.
     std::optional<Visit> enter(const std::string& session, const std::string& pod);
     void remember(const std::string& session, const std::string& order);
-    // Sessions with a visit in the last five minutes; nothing: the store is lost.
+    // Counts the sessions with a visit in the last five minutes. Returns nullopt if the store is
+    // down.
     std::optional<int64_t> active();
 
   private:
     Redis& store_;
 };
 
-// 32 hexadecimal digits that nobody can guess: for sessions and orders.
+// Returns 32 unguessable hexadecimal digits, for use as a session or order key.
 std::string newKey();
-// Whether it looks like a key: 8 to 64 letters, digits and '-'.
+// Returns whether `text` is a valid key: 8 to 64 letters, digits and '-'.
 bool isKey(std::string_view text);
 
 }  // namespace shop

@@ -1,11 +1,8 @@
-// Handles orders, or with `thumbnails` pictures, from their queue, one after the other.
+// The worker, which processes queued orders (or pictures, with `thumbnails`) one at a time.
 //
-//   std::stop_source stop;                   // asked to stop by SIGTERM
-//   shop::workOff(options, "shop-worker-mailer-x7", stop.get_token());
-//
-// A message counts as done only once the database has it; one that comes again changes nothing.
-// While the database is away the message stays in hand. Blocks until it is asked to stop and the
-// message in hand is done.
+// A message is acknowledged only after the database has recorded the result, and a redelivery
+// changes nothing. While the database is down, the worker holds the current message. workOff()
+// blocks until a stop is requested and the current message is finished.
 #pragma once
 
 #include <stop_token>

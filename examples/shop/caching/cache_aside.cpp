@@ -15,7 +15,7 @@ std::optional<Cached> cacheAside(Redis* cache, const std::string& key, std::chro
         return std::nullopt;
     }
     if (cache != nullptr) {
-        // NX: a writer may have stored a newer value since the source was read.
+        // NX prevents overwriting a newer value that a writer stored after the source was read.
         cache->run({{"SET", key, *value, "NX", "EX", std::to_string(ttl.count())}});
     }
     return Cached{.value = std::move(*value)};

@@ -15,16 +15,17 @@
 
 namespace shop {
 
-// Empty: the source does not answer.
+// Loads a value from the source. Returns nullopt if the source does not respond.
 using Load = std::function<std::optional<std::string>()>;
 
 struct Cached {
     std::string value;
     bool hit = false;
-    int64_t secondsLeft = 0;  // of a hit
+    int64_t secondsLeft = 0;  // the remaining TTL on a cache hit
 };
 
-// `cache` may be null. Empty: neither the cache nor the source has the value.
+// Returns the value of `key`, or nullopt if neither the cache nor the source has it. `cache` may be
+// null.
 std::optional<Cached> cacheAside(Redis* cache, const std::string& key, std::chrono::seconds ttl,
                                  const Load& load);
 

@@ -1,10 +1,7 @@
-// A local cache in front of Redis: each pod keeps a hot value for a moment, so that one key does not
-// take all of Redis's CPU. Pods can disagree for that long.
+// A local cache in front of Redis. Each pod keeps a hot value briefly, so that one key does not use
+// all of Redis's CPU. Pods can disagree until the TTL expires.
 //
-//   shop::LocalCache local(1s);
-//   const auto value = local.get(readFromRedis, std::chrono::steady_clock::now());
-//
-// Thread safety: any thread. Concurrent misses wait for one load.
+// Thread-safe. Concurrent misses wait for a single load.
 #pragma once
 
 #include <chrono>
@@ -22,7 +19,8 @@ class LocalCache {
 
     std::optional<std::string> get(const Load& load, std::chrono::steady_clock::time_point now) {
         const std::lock_guard lock(mutex_);
-        // A failure is kept too, or those that waited would each wait for a timeout of their own.
+        // A failed load is cached too. Otherwise each waiting thread would run into its own
+        // timeout.
         if (now >= expires_) {
             value_ = load();
             expires_ = now + ttl_;

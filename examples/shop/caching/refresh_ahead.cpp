@@ -9,7 +9,8 @@ std::optional<Cached> RefreshAhead::get() {
     if (!found || !found->hit || found->secondsLeft * 2 > ttl_.count()) {
         return found;
     }
-    // One pod refreshes. If it fails, another tries when this lock has expired.
+    // The lock lets only one pod refresh the value. If that pod fails, another tries after the lock
+    // expires.
     const auto lockSeconds = std::to_string(std::max<int64_t>(ttl_.count() / 8, 1));
     const auto locked = cache_->run({{"SET", key_ + ":refresh", "1", "NX", "EX", lockSeconds}});
     if (locked && locked->front().text) {

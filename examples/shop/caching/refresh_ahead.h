@@ -31,7 +31,7 @@ class RefreshAhead {
     const std::chrono::seconds ttl_;
     const Load load_;
     std::mutex mutex_;
-    std::jthread refresh_;  // the last: it uses the others
+    std::jthread refresh_;  // declared last because the thread uses the other members
 };
 
 }  // namespace shop

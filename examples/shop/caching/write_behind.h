@@ -3,8 +3,8 @@
 //   shop::WriteBehind views(redis, "shop:views", 2s, addInDatabase);
 //   views.add();
 //
-// A count that only Redis has is lost with it, and a retry can count twice, so this suits
-// statistics and not money. Thread safety: any thread.
+// Counts that are not yet flushed are lost if Redis fails, and a retry can count twice, so this
+// pattern suits statistics but not money. Thread-safe.
 #pragma once
 
 #include <atomic>
@@ -20,12 +20,13 @@ namespace shop {
 
 class WriteBehind {
   public:
-    // False: the source did not take the sum.
+    // Adds a sum to the source. Returns false if the write failed.
     using Store = std::function<bool(int64_t)>;
 
     WriteBehind(Redis* cache, std::string key, std::chrono::milliseconds every, Store store);
 
-    // Without Redis it writes the source at once. False: neither answers.
+    // Adds one to the count. Without Redis, writes directly to the source. Returns false if both
+    // fail.
     bool add();
     void flush();
 
@@ -34,7 +35,7 @@ class WriteBehind {
     const std::string key_;
     const Store store_;
     std::atomic<bool> pending_ = false;
-    std::jthread thread_;  // the last: it uses the others
+    std::jthread thread_;  // declared last because the thread uses the other members
 };
 
 }  // namespace shop

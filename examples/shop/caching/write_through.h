@@ -1,8 +1,5 @@
-// Write-through: write the source and then Redis, so that the next read is a hit with the new value.
-//
-//   shop::writeThrough(redis, "shop:wish:" + customer, 300s, product, storeInDatabase);
-//
-// Thread safety: any thread.
+// Write-through: write the source and then Redis, so that the next read is a hit with the new
+// value.
 #pragma once
 
 #include <chrono>
@@ -13,8 +10,8 @@
 
 namespace shop {
 
-// False: the source did not confirm the write. The TTL bounds how long the cache can be wrong
-// after Redis missed a write, or two writers reached it in the other order.
+// Returns false if the source did not confirm the write. The TTL limits how long the cache can be
+// stale if Redis misses a write or receives two writes out of order.
 inline bool writeThrough(Redis* cache, const std::string& key, std::chrono::seconds ttl,
                          const std::string& value, const std::function<bool()>& store) {
     const bool stored = store();

@@ -76,7 +76,7 @@ Response Pictures::add(const Request& request) {
     return response;
 }
 
-// Pictures are rare, so each gets a connection of its own.
+// Queues a thumbnail job. Uploads are rare, so each one opens its own connection to the queue.
 bool Pictures::passOn(const std::string& key, const std::string& request) {
     if (queue_.empty()) {
         return makeThumbnail(key) == Outcome::Done;
@@ -104,7 +104,7 @@ Pictures::Outcome Pictures::makeThumbnail(const std::string& key) {
         bucket_.put(thumbnailAt(key), thumbnail.jpeg, "image/jpeg") != Bucket::Outcome::Done) {
         return Outcome::Lost;
     }
-    // The file first, then the row: the database never names a thumbnail that does not exist.
+    // The row is updated after the file is stored, so the database never lists a missing thumbnail.
     const Rows marked = database_.run(
         "UPDATE pictures SET state = $2, problem = nullif($3, '') "
         "WHERE key = $1 AND state = 'waiting'",
@@ -115,7 +115,7 @@ Pictures::Outcome Pictures::makeThumbnail(const std::string& key) {
     return marked.done() ? Outcome::Done : Outcome::Lost;
 }
 
-// {"state":"refused","problem":"..."}
+// Returns the state of one upload, such as {"state":"refused","problem":"..."}.
 Response Pictures::state(const std::string& key) {
     const Rows rows = database_.run(
         "SELECT json_build_object('state', state, 'problem', problem) FROM pictures WHERE key = $1",
@@ -127,7 +127,7 @@ Response Pictures::state(const std::string& key) {
                                : json(rows.values[0][0] + "\n");
 }
 
-// {"pictures":{"3":"https://shop.example/uploads/thumbnails/7f3a.jpg?X-Amz-..."}}
+// Returns links such as {"pictures":{"3":"https://shop.example/uploads/thumbnails/7f3a.jpg?..."}}.
 Response Pictures::list(const Request& request) {
     if (const auto key = text(request.query, "key"); !key || !key->empty()) {
         return state(key.value_or(""));

@@ -1,12 +1,9 @@
 // Product pictures. The browser uploads the file straight to the bucket, and a worker makes the
-// thumbnail. Visitors only get thumbnails, never the bytes that were uploaded.
+// thumbnail. Visitors only get thumbnails, never the bytes that were uploaded. Thread-safe.
 //
-//   shop::Pictures pictures(database, options.stores);
-//   pictures.beginUpload(request);      // bytes=2048: a key, and a link to PUT the file to
-//   pictures.add(request);              // product=3&key=KEY: queues it
-//   pictures.makeThumbnail(key);        // in a worker; a second time changes nothing
-//
-// Thread safety: any thread.
+//   pictures.beginUpload(request);      // bytes=2048: returns a key and an upload link
+//   pictures.add(request);              // product=3&key=KEY: queues the thumbnail job
+//   pictures.makeThumbnail(key);        // runs in a worker and is idempotent
 #pragma once
 
 #include <mutex>
@@ -24,7 +21,8 @@ inline constexpr int kLargestPicture = 8 * 1024 * 1024;
 
 class Pictures {
   public:
-    // Done includes a file that was refused. Lost: a store does not answer, so try again.
+    // Done also covers a rejected file. Lost means that a store did not respond, so the caller
+    // retries.
     enum class Outcome { Done, NoSuchPicture, Lost };
 
     Pictures(Database& database, const Stores& stores)
@@ -32,7 +30,7 @@ class Pictures {
 
     Response beginUpload(const Request& request) const;
     Response add(const Request& request);
-    // The newest thumbnail of each product or, with ?key=KEY, the state of one upload.
+    // Returns the newest thumbnail of each product or, with ?key=KEY, the state of one upload.
     Response list(const Request& request);
     Outcome makeThumbnail(const std::string& key);
 
@@ -43,7 +41,7 @@ class Pictures {
     Database& database_;
     const Bucket bucket_;
     const std::string queue_;
-    std::mutex decoding_;  // one picture in memory at a time
+    std::mutex decoding_;  // keeps only one picture in memory at a time
 };
 
 }  // namespace shop

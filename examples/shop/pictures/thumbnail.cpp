@@ -22,7 +22,7 @@ struct Image {
     std::size_t height = 0;
     std::vector<unsigned char> rgb = {};
 
-    // White. False: too many pixels.
+    // Resizes the image and fills it with white. Returns false if it would have too many pixels.
     bool resize(std::size_t newWidth, std::size_t newHeight) {
         if (newWidth * newHeight > kMostPixels) {
             return false;

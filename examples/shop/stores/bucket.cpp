@@ -13,8 +13,9 @@ namespace shop {
 namespace {
 
 constexpr long kConnectSeconds = 3;
-constexpr long kLookupSeconds = 5;  // a visitor waits for it
-// Below the broker's heartbeat, which a worker does not send meanwhile.
+constexpr long kLookupSeconds = 5;  // short, because a visitor waits for the lookup
+// The transfer timeout. It is shorter than the broker's heartbeat interval, because a worker sends
+// no heartbeats during a transfer.
 constexpr long kTransferSeconds = 10;
 constexpr std::size_t kLongestErrorBody = 64UL * 1024;
 
@@ -23,7 +24,8 @@ std::string hostOf(const std::string& url) {
     return url.substr(begin, url.find('/', begin) - begin);
 }
 
-// The origin as clients send it in Host, which the signature covers: without a default port.
+// Removes trailing slashes and a default port. Clients omit that port from the Host header, which
+// the signature covers.
 std::string normalized(std::string url) {
     while (url.ends_with('/')) {
         url.pop_back();
@@ -115,7 +117,7 @@ std::string Bucket::ownUrl(const char* method, const std::string& key) const {
 }
 
 // An application without a host name has no public BUCKET_URL. Its load balancer still serves the
-// bucket, under whatever name the browser has reached the shop by.
+// bucket, so the link is relative to the host that the browser used to reach the shop.
 std::string Bucket::link(const char* method, const std::string& key, std::string_view host,
                          std::size_t bytes) const {
     const std::string origin = originOf(access_.url);

@@ -1,10 +1,5 @@
-// An S3 bucket. Every request is a presigned URL, whether a browser sends it or this process.
-//
-//   const shop::Bucket bucket(options.stores.bucket);
-//   bucket.put("thumbnails/7f3a.jpg", bytes, "image/jpeg");
-//   const std::string link = bucket.downloadLink("thumbnails/7f3a.jpg", request.host);
-//
-// Thread safety: any thread.
+// An S3 bucket. Every request uses a presigned URL, whether a browser or this process sends it.
+// Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -25,9 +20,9 @@ class Bucket {
 
     explicit Bucket(BucketAccess access);
 
-    // Whether it is an http or https URL without a login or a query.
+    // Returns whether `url` is an http or https URL without credentials or a query.
     static bool understands(const std::string& url);
-    // "https://shop.example" of "https://shop.example/uploads".
+    // Returns the origin, such as "https://shop.example" for "https://shop.example/uploads".
     static std::string originOf(const std::string& url);
 
     Outcome find(const std::string& key) const;
@@ -35,7 +30,8 @@ class Bucket {
     Outcome put(const std::string& key, const std::string& bytes, const std::string& type) const;
     Outcome remove(const std::string& key) const;
 
-    // Links for the browser that sent this Host header. The bucket takes an upload of exactly `bytes`.
+    // These return links for a browser that sent `host` as its Host header. An upload link accepts
+    // only a file of exactly `bytes` bytes.
     std::string downloadLink(const std::string& key, std::string_view host) const;
     std::string uploadLink(const std::string& key, std::string_view host, std::size_t bytes) const;
 

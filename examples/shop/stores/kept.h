@@ -1,13 +1,13 @@
-// Connections that are kept between two uses and replaced when they break, as in a failover.
+// A connection pool that replaces broken connections, for example after a failover.
 //
 //   shop::Kept<Connection> connections;
 //   std::optional<Answer> answer = connections.use(
-//       [&] { return open(url); },                        // a new one, or null
-//       [&](Connection& one) { return ask(one, text); }); // nothing: this connection is of no use
+//       [&] { return open(url); },                        // a new connection, or null
+//       [&](Connection& one) { return ask(one, text); }); // nullopt if the connection is broken
 //
-// What is asked over a kept connection that turns out to be broken is asked once more over a new
-// one: it must do no harm twice. After a store was lost nobody tries it for a second, so that
-// requests fail at once instead of waiting in a row. Thread safety: any thread.
+// A request that fails on a pooled connection is retried once on a new one, so it must be
+// idempotent. If that fails too, the pool opens no connection for a second, so that requests fail
+// fast instead of piling up. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -68,7 +68,7 @@ class Kept {
     void rest() {
         const std::lock_guard lock(mutex_);
         restUntil_ = Clock::now() + std::chrono::seconds(1);
-        idle_.clear();  // they lead to the same server
+        idle_.clear();  // the idle connections lead to the same failed server
     }
 
     std::mutex mutex_;

@@ -1,17 +1,12 @@
-// PostgreSQL: one statement at a time, each a transaction of its own.
+// A PostgreSQL client that runs each statement in its own transaction. Thread-safe.
 //
 //   shop::Postgres database("postgres://shop:secret@shop-pg-rw/shop");
 //   const shop::Rows rows = database.run("SELECT name FROM products WHERE id = $1", {"3"});
-//   if (rows.done() && !rows.values.empty()) {
-//       std::cout << rows.values[0][0];
-//   }
 //
-// Values never become part of a statement's text. A statement may be run twice when its connection
-// breaks (see Kept), and one whose answer does not come in time may have been done all the same: so
-// each is written to do no harm twice. The server is never told to give up by itself: cancelled
-// while it waits for a standby, a commit would be called done without one.
-//
-// Thread safety: any thread.
+// Values are sent as parameters, never as SQL text. Statements must be idempotent: they are retried
+// when a connection breaks (see Kept), and one that times out may still have been committed. No
+// server-side timeout is set, because a commit that is cancelled while waiting for a standby is
+// reported as successful without being replicated.
 #pragma once
 
 #include <string>
@@ -24,7 +19,7 @@ struct pg_conn;
 namespace shop {
 
 struct Rows {
-    std::string state = "lost";  // SQLSTATE; "": done; "lost": no answer
+    std::string state = "lost";  // the SQLSTATE, "" on success, or "lost" without a response
     std::vector<std::vector<std::string>> values = {};
     int changed = 0;
 
@@ -36,10 +31,11 @@ class Postgres {
   public:
     explicit Postgres(std::string url) : url_(std::move(url)) {}
 
-    // Several statements with semicolons between them are one transaction; then without values.
+    // Runs a statement. Statements separated by semicolons form one transaction and take no
+    // `values`.
     Rows run(const std::string& statement, const std::vector<std::string>& values = {});
 
-    // Whether it is an address of PostgreSQL; asks nobody.
+    // Returns whether `url` is a PostgreSQL URL, without connecting.
     static bool understands(const std::string& url);
 
   private:

@@ -47,7 +47,7 @@ std::string hmac(const std::string& key, const std::string& text) {
     return {digest.begin(), digest.end()};
 }
 
-// "20260101T120500Z"
+// Returns the current time rounded down to `kStepSeconds`, formatted like "20260101T120500Z".
 std::string signingTime() {
     const std::time_t time = std::time(nullptr) / kStepSeconds * kStepSeconds;
     std::tm parts{};

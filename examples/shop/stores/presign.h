@@ -1,9 +1,4 @@
 // Presigned S3 requests (Signature Version 4). libcurl can sign headers, but cannot make a link.
-//
-//   const std::string target = shop::presigned(access, {.method = "GET", .host = "shop.example",
-//                                                       .path = "/uploads/a.jpg"});
-//
-// Thread safety: any thread.
 #pragma once
 
 #include <cstddef>
@@ -15,13 +10,13 @@ namespace shop {
 
 struct S3Request {
     std::string method;
-    std::string host;       // as in the header Host
+    std::string host;       // the value of the Host header
     std::string path;       // not yet escaped
-    std::size_t bytes = 0;  // the only Content-Length that is allowed; 0: any
+    std::size_t bytes = 0;  // the required Content-Length, or 0 for any
 };
 
-// The path with a query that allows this one request for the next 10 to 15 minutes. The query changes
-// only every five minutes, so that browsers can cache what it leads to.
+// Returns the path with a query that authorizes this request for the next 10 to 15 minutes. The
+// query changes only every five minutes, so that browsers can cache the response.
 std::string presigned(const BucketAccess& access, const S3Request& request);
 
 }  // namespace shop

@@ -1,17 +1,15 @@
-// One queue of RabbitMQ, over one connection. The queue has to be there: it is never made here.
+// A connection to one RabbitMQ queue, which must already exist. Not thread-safe.
 //
-//   auto queue = shop::Queue::toPublish("amqp://shop:secret@shop-queue/", "orders");  // null: lost
-//   if (!queue->publish("order-1", stop)) {
-//       queue = nullptr;             // no confirm: open it anew and publish again
+//   auto queue = shop::Queue::toPublish("amqp://shop:secret@shop-queue/", "orders");
+//   if (queue && !queue->publish("order-1", stop)) {
+//       queue = nullptr;             // not confirmed: reconnect and publish again
 //   }
 //
-//   auto queue = shop::Queue::toConsume(url, "orders");
+//   auto queue = shop::Queue::toConsume(url, "orders");    // null if the connection fails
 //   if (auto message = queue->next(500ms)) {
 //       handle(message->text);
-//       queue->finish(*message);     // without it the message comes again, here or elsewhere
+//       queue->finish(*message);     // acknowledges the message, which prevents redelivery
 //   }
-//
-// Thread safety: none, one thread at a time.
 #pragma once
 
 #include <chrono>
@@ -28,29 +26,32 @@ namespace shop {
 struct Message {
     uint64_t tag = 0;
     std::string text;
-    std::string request = {};  // its correlation ID
+    std::string request = {};  // the message's correlation ID
 };
 
 class Queue {
   public:
     static std::unique_ptr<Queue> toPublish(const std::string& url, const std::string& name);
-    // Gives out one message at a time: the next one when that is finished or refused.
+    // Connects as a consumer that gets the next message only after finishing or refusing the
+    // current one.
     static std::unique_ptr<Queue> toConsume(const std::string& url, const std::string& name);
-    // Whether it is an address of RabbitMQ; asks nobody.
+    // Returns whether `url` is a RabbitMQ URL, without connecting.
     static bool understands(const std::string& url);
     Queue(const Queue&) = delete;
     Queue& operator=(const Queue&) = delete;
     ~Queue();
 
-    // True: the queue has it for good. False: perhaps, and this queue can be used no more.
+    // Returns true once the broker has confirmed the message. After false, the message may or may
+    // not be queued, and this object is unusable.
     bool publish(const std::string& text, const std::stop_token& stop,
                  const std::string& request = "");
-    // Nothing: none came in that time, or the connection is lost.
+    // Returns the next message, or nullopt on a timeout or a lost connection.
     std::optional<Message> next(std::chrono::milliseconds patience);
     void finish(const Message& message);
-    // To the dead letters.
+    // Rejects the message, which moves it to the dead-letter queue.
     void refuse(const Message& message);
-    // For pauses with a message in hand: the broker would take the connection for dead otherwise.
+    // Pauses while keeping the connection alive. During a plain sleep the broker would consider it
+    // dead.
     void wait(std::chrono::milliseconds time);
     bool lost() const { return lost_; }
 

@@ -1,14 +1,14 @@
-// Redis: several commands in one go, over connections that are kept.
+// A Redis client that pipelines commands over pooled connections. Thread-safe.
 //
-//   auto redis = shop::Redis::at("redis://:secret@shop-redis-rw:6379/0");    // null: no such URL
+//   auto redis = shop::Redis::at("redis://:secret@shop-redis-rw:6379/0");    // null for a bad URL
 //   const auto replies = redis->run({{"GET", "greeting"}, {"TTL", "greeting"}});
 //   if (!replies) {
-//       return;                               // it does not answer, or one command was refused
+//       return;                               // no response, or a command was rejected
 //   }
-//   const std::optional<std::string>& greeting = (*replies)[0].text;     // nothing: no such key
+//   const std::optional<std::string>& greeting = (*replies)[0].text;     // nullopt if no such key
 //
-// Commands may be run twice when a connection breaks (see Kept). The process has to ignore SIGPIPE:
-// the library writes to connections that the server has closed. Thread safety: any thread.
+// Commands may run twice when a connection breaks (see Kept). The process must ignore SIGPIPE,
+// because hiredis writes to connections that the server has closed.
 #pragma once
 
 #include <cstdint>

@@ -1,9 +1,4 @@
-// The parts of a store's address.
-//
-//   const auto parts = shop::parseUrl("redis://:secret@cache:6379/0", "redis");
-//   parts->host;                        // "cache"; nothing is returned for what is no such URL
-//
-// Thread safety: pure functions.
+// Parses the URL of a data store, such as "redis://:secret@cache:6379/0".
 #pragma once
 
 #include <optional>
@@ -16,13 +11,13 @@ struct Url {
     std::string user;
     std::string password;
     std::string host;
-    int port = 0;      // 0: not given
-    std::string path;  // without the slash before it
+    int port = 0;      // 0 if the URL has no port
+    std::string path;  // without the leading slash
 };
 
 std::optional<Url> parseUrl(std::string_view url, std::string_view scheme);
 
-// "%41" becomes "A". Nothing: an escape is broken, or means a zero byte, which ends texts in C.
+// Decodes percent escapes. Returns nullopt for an invalid escape or for %00, which ends C strings.
 std::optional<std::string> unescaped(std::string_view text);
 
 }  // namespace shop
