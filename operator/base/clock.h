@@ -1,11 +1,4 @@
-// Time as a dependency, so that tests own it.
-//
-//   struct Lease {
-//       explicit Lease(const base::Clock& clock) : clock_(clock) {}
-//       bool valid() const { return clock_.steady() < until_; }
-//   };
-//
-// Thread safety: every member may be called from any thread.
+// An injectable clock, so that tests can control time, and time formatting. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -20,26 +13,26 @@ using WallTime = std::chrono::system_clock::time_point;
 class Clock {
   public:
     virtual ~Clock() = default;
-    // For durations and deadlines: never jumps.
+    // Returns monotonic time, for durations and deadlines.
     virtual SteadyTime steady() const = 0;
-    // For stamps that people or other machines read: may jump.
+    // Returns wall-clock time, for timestamps that people or other machines read. It may jump.
     virtual WallTime wall() const = 0;
 };
 
-// The machine's clock.
+// Returns the real system clock.
 const Clock& systemClock();
 
-// "2026-01-31T12:00:00Z" (metav1.Time) and "2026-01-31T12:00:00.123456Z" (metav1.MicroTime: Leases and
-// Events).
+// These format a time as metav1.Time ("2026-01-31T12:00:00Z") and as metav1.MicroTime
+// ("2026-01-31T12:00:00.123456Z"), which Leases and Events use.
 std::string formatTime(WallTime time);
 std::string formatMicroTime(WallTime time);
-// Any RFC 3339 time between the years 1678 and 2261; what is finer than a nanosecond is cut off.
-// Returns false and leaves `time` alone when the text is no such time.
+// Parses an RFC 3339 time between the years 1678 and 2261, truncated to nanoseconds. Returns false
+// and leaves `time` unchanged if the text is invalid.
 bool parseTime(std::string_view text, WallTime& time);
-// Of any two times: the difference of those that are 292 years apart has no room in a duration.
+// Returns `to - from` in seconds. Plain subtraction overflows for times over 292 years apart.
 double secondsBetween(WallTime from, WallTime to);
 
-// "4m", "90s", "2h5m": as kubectl prints an age, at most two units.
+// Formats an age as kubectl does, with at most two units: "4m", "90s", "2h5m".
 std::string formatAge(std::chrono::seconds age);
 
 }  // namespace base

@@ -15,7 +15,7 @@ namespace {
 using namespace std::chrono;
 using std::to_string;
 
-// Nothing that ever fires waits longer: 29 February around a year like 2100.
+// The search limit. The longest gap in any schedule is that of 29 February around a year like 2100.
 constexpr auto kHorizon = days(9 * 366);
 
 constexpr std::array<const char*, 12> kMonths{"JAN", "FEB", "MAR", "APR", "MAY", "JUN",
@@ -69,7 +69,7 @@ std::optional<unsigned> valueOf(const std::string& text, const Field& field) {
 
 struct Parsed {
     uint64_t bits = 0;
-    bool any = false;  // `*`, which leaves the field open
+    bool any = false;  // the field is `*`, so it does not restrict the schedule
 };
 
 Result<Parsed> item(const std::string& text, const Field& field) {
@@ -222,12 +222,12 @@ bool Cron::fits(WallTime minute, const TimeZone& zone) const {
     }
     auto before = zone.at(rule.begin - seconds(1)).offset;
     if (minute < rule.begin + (before - rule.offset)) {
-        return false;  // the clocks went back: it was then already
+        return false;  // the clocks went back, and this local time has already occurred
     }
     if (shows(minute, rule.offset)) {
         return true;
     }
-    // The clocks went on: what they left out is done as soon as they have.
+    // Times that were skipped when the clocks went forward are due right after the change.
     if (minute == ceil<minutes>(rule.begin)) {
         for (auto lost = minute; lost < minute + (rule.offset - before); lost += minutes(1)) {
             if (shows(lost, before)) {
@@ -253,14 +253,14 @@ std::optional<WallTime> Cron::next(WallTime after, const TimeZone& zone) const {
         } else if (!has(hours_, local.ofDay.count() / 60)) {
             jump = at + minutes(60 - local.ofDay.count() % 60);
         }
-        // Beyond a change of the clocks everything has to be looked at anew.
+        // The jump must not cross a change of the UTC offset, because local time shifts there.
         at = jump >= rule.end ? WallTime(ceil<minutes>(rule.end)) : jump;
     }
     return std::nullopt;
 }
 
 std::optional<WallTime> Cron::latest(WallTime since, WallTime at, const TimeZone& zone) const {
-    // Looks back in windows that grow until one of the times is in it.
+    // Search backwards in growing windows until a window contains a scheduled time.
     for (hours back{1};; back *= 4) {
         auto from = std::max(since, at - back);
         std::optional<WallTime> found;

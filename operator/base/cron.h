@@ -1,17 +1,16 @@
-// A cron line of five fields, as the CronJobs of Kubernetes read it, and the times it means.
+// A five-field cron schedule, in the syntax of Kubernetes CronJobs.
 //
-//   auto cron = base::Cron::parse("0 11 * * MON-FRI");     // error: which field, and why
+//   auto cron = base::Cron::parse("0 11 * * MON-FRI");     // an error names the invalid field
 //   auto next = cron->next(now, zone);
 //
-// Fields: minute 0-59, hour 0-23, day of month 1-31, month 1-12 or JAN-DEC, day of week 0-6 or
-// SUN-SAT (0 is Sunday). Each: `*` or `?`, numbers, ranges a-b, steps */n, a-b/n and a/n (from a to
-// the field's end), lists with commas. Or one of @yearly @annually @monthly @weekly @daily
-// @midnight @hourly. When both days are restricted, either is enough.
+// The fields are minute 0-59, hour 0-23, day of month 1-31, month 1-12 or JAN-DEC, and day of week
+// 0-6 or SUN-SAT (0 is Sunday). A field is a comma-separated list of `*`, `?`, numbers, ranges a-b,
+// and steps */n, a-b/n or a/n (from a to the maximum). The macros are @yearly, @annually, @monthly,
+// @weekly, @daily, @midnight and @hourly. If both day fields are restricted, either may match.
 //
-// It means every minute whose local time fits. Where the hours are restricted, a change of the
-// clocks neither takes a time away nor doubles it: what falls into an hour that is left out is once
-// due when the clocks have gone on, and of an hour that comes twice only the first counts.
-// Thread safety: values, pure functions.
+// A schedule matches local time. If the hour is restricted, daylight saving time neither drops nor
+// repeats a run: a time in a skipped hour is due once, right after the change, and a time in a
+// repeated hour is due only the first time.
 #pragma once
 
 #include <chrono>
@@ -28,19 +27,19 @@ class Cron {
   public:
     static Result<Cron> parse(const std::string& line);
 
-    // The first such minute after `after`; empty: none within nine years, so never.
+    // Returns the first scheduled minute after `after`, or nullopt if the schedule never fires.
     std::optional<WallTime> next(WallTime after, const TimeZone& zone) const;
-    // The last one that is not after `at` but after `since`; empty: there is none.
+    // Returns the last scheduled minute in (`since`, `at`], or nullopt if there is none.
     std::optional<WallTime> latest(WallTime since, WallTime at, const TimeZone& zone) const;
-    // Whether the minute that begins then is one of them.
+    // Returns whether the schedule fires in the minute that starts at `minute`.
     bool fits(WallTime minute, const TimeZone& zone) const;
 
   private:
-    // Whether a clock on the wall that is `offset` ahead of UTC shows one of them.
+    // Returns whether the local time at UTC offset `offset` matches all five fields.
     bool shows(WallTime time, std::chrono::seconds offset) const;
     bool dayFits(unsigned month, unsigned day, unsigned weekday) const;
 
-    // A bit for each value.
+    // Each field is a bit set of its allowed values.
     uint64_t minutes_ = 0;
     uint64_t hours_ = 0;
     uint64_t days_ = 0;

@@ -1,6 +1,5 @@
 // Reads decimal numbers. Apple's library has no std::from_chars for floating-point types before
 // macOS 26, so the plugin uses this function.
-// Thread safety: a pure function.
 #pragma once
 
 #include <optional>

@@ -21,7 +21,7 @@ int openTcpSocket(int family) {
 
 namespace {
 
-// macOS cannot set these when it opens a descriptor.
+// Sets close-on-exec and O_NONBLOCK afterwards, because macOS cannot set them at creation.
 int withDescriptorFlags(int descriptor, bool nonBlocking) {
     if (descriptor >= 0) {
         ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);

@@ -6,7 +6,7 @@
 
 namespace base {
 
-// FNV-1a.
+// The digest is the 32-bit FNV-1a hash.
 std::string shortDigest(std::string_view text) {
     uint32_t hash = 2166136261U;
     for (const char c : text) {

@@ -1,6 +1,5 @@
-// A short digest of a text that is the same in every build, unlike std::hash. Not for security.
-//
-//   base::shortDigest("shop")   // eight hexadecimal digits
+// A digest of eight hexadecimal digits. Unlike std::hash, it is the same in every build. It is not
+// cryptographically secure.
 #pragma once
 
 #include <string>

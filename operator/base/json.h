@@ -1,11 +1,9 @@
-// JSON as a mutable tree: intents to be built and single objects to be looked at. Large or many
-// documents (lists, watch lines, the cache) stay text and go through kube/object.h.
+// JSON as a mutable tree, for building desired objects and inspecting single objects. Lists, watch
+// events and cached objects stay as text and use kube/object.h instead. No function here throws.
 //
 //   auto spec = base::parseJson(text);
 //   if (!spec) { ... }
 //   int64_t replicas = base::intAt(*spec, "/spec/replicas").value_or(1);
-//
-// Thread safety: as for a plain value. No function here throws.
 #pragma once
 
 #include <cstdint>
@@ -20,8 +18,8 @@
 #include "base/ordered_map.h"
 #include "base/result.h"
 
-// The library instantiates its conversions again for each length of a string literal. With this,
-// all literals share those of std::string.
+// The library instantiates its conversions for each length of string literal. This specialization
+// makes all literals share the conversion of std::string.
 template <std::size_t N>
 struct nlohmann::adl_serializer<char[N]> {  // NOLINT(*-avoid-c-arrays)
     template <class AnyJson>
@@ -32,12 +30,10 @@ struct nlohmann::adl_serializer<char[N]> {  // NOLINT(*-avoid-c-arrays)
 
 namespace base {
 
-// What a reader does not want to see, by pointers; a list on the way stands for each of its
-// elements:
+// The JSON pointers of the subtrees that parsing skips. A pointer that passes through an array
+// applies to every element. An outline is immutable, so threads can share it.
 //
 //   static const base::JsonOutline kOutline{"/spec/template", "/spec/containers/env"};
-//
-// Immutable, share freely.
 class JsonOutline {
   public:
     JsonOutline(std::initializer_list<std::string_view> leftOut);
@@ -51,33 +47,33 @@ class JsonOutline {
     std::unique_ptr<Node> root_;
 };
 
-// Error: what is wrong and at which byte. With an outline, what it leaves out is not built.
+// Parses JSON, skipping the subtrees in `outline`. An error states the problem and its byte offset.
 Result<Json> parseJson(std::string_view text, const JsonOutline* outline = nullptr);
 
-// The same of text that a parser has passed already, and that nobody needs afterwards: read in its
-// own memory, without looking at its encoding again. Twice as fast.
+// Like parseJson, but for text that is known to be valid. It parses in place and skips the UTF-8
+// check, which makes it twice as fast.
 Result<Json> parseCheckedJson(std::string text, const JsonOutline* outline = nullptr);
 
-// Compact text; bytes that are not UTF-8 are replaced, never thrown about.
+// Returns compact JSON text. Invalid UTF-8 bytes are replaced instead of causing an exception.
 std::string dumpJson(const Json& value);
 
-// Pretty text with two spaces, for people.
+// Returns JSON text indented by two spaces.
 std::string dumpJsonPretty(const Json& value);
 
-// Look-ups by RFC 6901 pointer ("/spec/replicas"). Absent, null or of another type:
-// nullptr/nullopt.
+// These look up a value by RFC 6901 pointer ("/spec/replicas"). They return nullptr or nullopt if
+// the value is missing, null or of another type.
 const Json* at(const Json& value, std::string_view pointer);
 std::optional<std::string> stringAt(const Json& value, std::string_view pointer);
 std::optional<int64_t> intAt(const Json& value, std::string_view pointer);
 std::optional<bool> boolAt(const Json& value, std::string_view pointer);
-// The text there, or `otherwise`.
+// Returns the string at the pointer, or `otherwise` if there is none.
 std::string textAt(const Json& value, std::string_view pointer, std::string_view otherwise = "");
-// The same without a copy, for comparisons in loops. It is empty where there is no text.
+// Returns a view of the string at the pointer, or an empty view. It avoids a copy in loops.
 std::string_view viewAt(const Json& value, std::string_view pointer);
-// Equal but for the order of members: API servers sort them.
+// Compares two values, ignoring the order of object members, because API servers sort them.
 bool sameJson(const Json& a, const Json& b);
 
-// The array at the pointer, or an empty one: made for range-for.
+// Returns the array at the pointer, or an empty array, so the result is always safe to iterate.
 const Json& arrayAt(const Json& value, std::string_view pointer);
 
 }  // namespace base

@@ -1,5 +1,5 @@
-// The name of the JSON type without its (heavy) definition: include this in headers, base/json.h in
-// sources.
+// Forward-declares the JSON type, whose definition is slow to compile. Include this file in
+// headers, and base/json.h in sources.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

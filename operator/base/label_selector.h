@@ -1,8 +1,4 @@
 // Evaluates the LabelSelector of a Kubernetes object, which the API server has already validated.
-//
-//   bool selected = base::matchesSelector(budget.at("spec").at("selector"), podLabels);
-//
-// Thread safety: pure function.
 #pragma once
 
 #include "base/json_fwd.h"

@@ -5,8 +5,8 @@
 namespace base {
 namespace {
 
-// An ASCII character in the encoding of `text`. As in YAML 1.2, section 5.2, the encoding follows
-// from the byte order mark, or from the zero bytes of the first character.
+// Returns an ASCII character in the encoding of `text`. As in YAML 1.2, section 5.2, the encoding
+// follows from the byte order mark, or from the zero bytes of the first character.
 std::string encodedLike(std::string_view text, char ascii) {
     const auto isZero = [&](size_t index) { return index < text.size() && text[index] == '\0'; };
     if (isZero(0) || text.starts_with("\xfe\xff")) {

@@ -1,8 +1,5 @@
-// YAML, and therefore kubectl, ends a line at a bare CR too. yaml-cpp does not.
-//
-//   YAML::Load(base::withoutBareCarriageReturns(text));
-//
-// Thread safety: pure function.
+// Normalizes line ends for yaml-cpp. Unlike kubectl and the YAML standard, yaml-cpp does not end a
+// line at a bare CR.
 #pragma once
 
 #include <string>

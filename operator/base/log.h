@@ -1,12 +1,12 @@
-// Structured logs: one message that never varies plus fields that do. JSON lines in a cluster,
-// coloured text on a terminal. Secrets are never logged.
+// Structured logging: each entry has a constant message and variable fields. The output is JSON
+// lines in a cluster and coloured text on a terminal. Never log secrets.
 //
 //   base::startLogging({.format = base::LogFormat::Json, .level = base::LogLevel::Info});
-//   base::LogScope scope{{"reconcileId", id}};  // in every line of this thread until it ends
+//   base::LogScope scope{{"reconcileId", id}};  // added to this thread's lines while in scope
 //   base::logInfo("reconciled", {{"app", key}, {"writes", std::to_string(n)}});
 //
-// Thread safety: any function from any thread, after startLogging (before it, Info text to stderr).
-// Blocking: writes to stderr.
+// Logging writes to stderr, and is thread-safe after startLogging. Until then it uses text at level
+// Info.
 #pragma once
 
 #include <initializer_list>
@@ -17,7 +17,7 @@
 
 namespace base {
 
-// g++ takes a scoped enumerator for one that hides base::Json.
+// g++ wrongly warns that the scoped enumerator LogFormat::Json shadows base::Json.
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wshadow"
 enum class LogFormat { Text, Json };
@@ -42,8 +42,8 @@ void logInfo(std::string_view message, LogFields fields = {});
 void logWarning(std::string_view message, LogFields fields = {});
 void logError(std::string_view message, LogFields fields = {});
 
-// Fields that every line carries which this thread logs while the scope lives. Scopes nest. A
-// thread that is started within one hands them on:
+// Adds fields to every line that this thread logs while the scope exists. Scopes nest. To pass the
+// fields to a new thread, copy them:
 //
 //   std::async([outer = base::LogScope::fields()] { base::LogScope scope(outer); ... });
 class LogScope {
@@ -56,11 +56,11 @@ class LogScope {
     LogScope(const LogScope&) = delete;
     LogScope& operator=(const LogScope&) = delete;
 
-    // Those of this thread, the outermost first.
+    // Returns the fields of this thread's scopes, outermost first.
     static const Fields& fields();
 
   private:
-    size_t outer_;  // so many fields are of the scopes around this one
+    size_t outer_;  // the number of fields that belong to enclosing scopes
 };
 
 }  // namespace base

@@ -1,8 +1,4 @@
-// A text with the letters A to Z as small ones; all else stays.
-//
-//   base::lowerCase("X-Region")     // "x-region"
-//
-// Thread safety: a pure function.
+// Converts the ASCII letters A to Z to lower case, and leaves all other bytes unchanged.
 #pragma once
 
 #include <string>

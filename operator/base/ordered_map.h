@@ -1,12 +1,8 @@
-// The members of a JSON object in the order they came: a vector of pairs, searched from the front,
-// which is the fastest there is for the few members that objects have.
+// Stores the members of a JSON object in insertion order, as a vector of pairs. A linear search is
+// fastest for the few members that objects have.
 //
-// It is what nlohmann::ordered_map is, but for one thing: keys are not const in the vector, so that
-// a growing object moves its members instead of copying everything below them.
-//
-//   using Json = nlohmann::basic_json<base::OrderedMap>;
-//
-// Thread safety: as for a plain container. Throws only std::out_of_range, from at().
+// Unlike in nlohmann::ordered_map, the keys are not const, so a growing object moves its members
+// instead of copying their subtrees. Only at() throws (std::out_of_range).
 #pragma once
 
 #include <algorithm>
@@ -61,7 +57,7 @@ struct OrderedMap : std::vector<std::pair<Key, T>> {
         return found(*this, key)->second;
     }
 
-    // Nothing happens where the key is there already; it is told where.
+    // Inserts a member unless the key exists. Returns its position and whether it was inserted.
     template <std::convertible_to<std::string_view> K>
     std::pair<iterator, bool> emplace(K&& key, T value) {
         if (auto it = find(key); it != this->end()) {

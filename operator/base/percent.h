@@ -1,4 +1,4 @@
-// Percent-encoding of RFC 3986. Thread safety: pure functions.
+// Percent-encoding as defined in RFC 3986.
 #pragma once
 
 #include <string>
@@ -6,10 +6,10 @@
 
 namespace base {
 
-// Everything but the unreserved characters as %XX: safe in a path segment, a query and a form.
+// Encodes all but the unreserved characters as %XX. The result is safe in paths, queries and forms.
 std::string percentEncode(std::string_view text);
 
-// Anything that is not %XX stays as it is.
+// Decodes each %XX sequence, and leaves all other text unchanged.
 std::string percentDecode(std::string_view text);
 
 }  // namespace base

@@ -1,14 +1,10 @@
-// A Kubernetes quantity ("100m", "64Mi", "1.5", "12e6") as a value: exact, ordered, and printed as
-// the API server writes it back.
+// A Kubernetes quantity ("100m", "64Mi", "1.5", "12e6"). It is exact and comparable, and prints in
+// the API server's canonical form.
 //
-//   auto request = base::Quantity::parse("1500m");
-//   auto limit = base::Quantity::parse("2");
-//   if (*request > *limit) { ... }
 //   base::Quantity::parse("1024Mi")->str()     // "1Gi"
 //   base::sameQuantity("1000m", "1")           // true
 //
-// As in Kubernetes, one billionth is the smallest step (what is finer is rounded away from zero)
-// and 2^63-1 the largest value (what is larger becomes that). Thread safety: as for a plain value.
+// As in Kubernetes, values are rounded away from zero to billionths and capped at 2^63-1.
 #pragma once
 
 #include <compare>
@@ -21,23 +17,23 @@ namespace base {
 
 class Quantity {
   public:
-    // How it was written; kept when it is printed, unless that would lose something.
+    // The notation of the parsed text. str() keeps it unless that would lose precision.
     enum class Form { Decimal, Binary, Exponent };  // 1.5k, 64Mi, 12e6
 
-    // Error: what is wrong, with the text and examples of what is right.
+    // Parses a quantity. An error quotes the text and gives valid examples.
     static Result<Quantity> parse(std::string_view text);
 
-    Quantity() = default;  // 0
+    Quantity() = default;
 
     Form form() const { return form_; }
-    // In billionths.
+    // Returns the value in billionths.
     __int128 nanos() const { return nanos_; }
     bool negative() const { return nanos_ < 0; }
-    // The canonical form: no fraction, the largest suffix that needs none. Equal quantities of one
-    // form print the same.
+    // Returns the canonical form, which uses the largest suffix that needs no fraction. Equal
+    // quantities of the same Form print the same.
     std::string str() const;
 
-    // By value alone: "1000m" == "1".
+    // Compares values and ignores the notation, so "1000m" equals "1".
     bool operator==(const Quantity& other) const { return nanos_ == other.nanos_; }
     std::strong_ordering operator<=>(const Quantity& other) const;
 

@@ -1,10 +1,9 @@
-// Texts of others, without the passwords in them: a program that fails prints the URL it used.
+// Masks passwords in text from other programs, which often print a connection URL when they fail.
 //
-//   base::withoutPasswords("cannot reach postgres://shop:geheim@db/shop")
+//   base::withoutPasswords("cannot reach postgres://shop:secret@db/shop")
 //       // "cannot reach postgres://shop:***@db/shop"
 //
-// What it knows: the password of a URL, and the value after `password=` and `passwd=` in any letter
-// case. A text without them comes back as it is.
+// It masks the password of a URL, and the value after `password=` or `passwd=` in any letter case.
 #pragma once
 
 #include <string>
@@ -17,7 +16,7 @@ std::string withoutPasswords(std::string_view text);
 // Whether the name of a variable or an option suggests that its value is a secret.
 bool suggestsSecret(std::string_view name);
 
-// The same for a word in a sentence, where `KeyError` and `passed` are no such names.
+// Like suggestsSecret, but for a word in a sentence, where `KeyError` and `passed` do not match.
 bool suggestsSecretInText(std::string_view word);
 
 }  // namespace base

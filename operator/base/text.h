@@ -1,9 +1,4 @@
-// Text from elsewhere, made fit for a message.
-//
-//   return base::fail("context \"" + name + "\" does not exist");   // name: any bytes at all
-//   ... base::oneLine(error.message) ...                            // "context \"a\\nb\" does ..."
-//
-// Thread safety: pure functions.
+// Makes untrusted text safe to include in a message.
 #pragma once
 
 #include <string>
@@ -11,8 +6,8 @@
 
 namespace base {
 
-// Control characters as \n, \r, \t or \xNN: what is printed stays one line, and cannot move the
-// cursor of a terminal.
+// Escapes control characters as \n, \r, \t or \xNN, so that the text stays on one line and cannot
+// move a terminal's cursor.
 std::string oneLine(std::string_view text);
 
 // The first `bytes` of the text, or fewer if that would split a UTF-8 sequence.

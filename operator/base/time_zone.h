@@ -1,9 +1,5 @@
-// A time zone as a value: its offset from UTC at any moment. It does no I/O, so pure code can use
-// it. runtime/time_zones.h finds one by its name.
-//
-//   auto rule = zone.at(now);    // rule.offset applies until rule.end
-//
-// Thread safety: a plain value.
+// A time zone, which gives the UTC offset at any moment. It does no I/O, so pure code can use it.
+// Use runtime/time_zones.h to look up a zone by name.
 #pragma once
 
 #include <chrono>
@@ -23,7 +19,7 @@ class TimeZone {
         std::chrono::seconds offset{0};
     };
 
-    // No rule reaches further from 1970, so that arithmetic in nanoseconds does not overflow.
+    // The maximum distance of a rule from 1970, which keeps nanosecond arithmetic from overflowing.
     static constexpr std::chrono::seconds kReach = std::chrono::hours(24 * 365 * 250);
 
     TimeZone() = default;  // UTC

@@ -1,11 +1,11 @@
-// The version that --version, the User-Agent and the metrics name.
+// The version reported by --version, the User-Agent header and the metrics.
 #pragma once
 
 #include <string>
 
 namespace base {
 
-// "0.1.0"
+// Returns a version such as "0.1.0".
 std::string version();
 
 }  // namespace base
