@@ -1,12 +1,8 @@
-// Makes an answer of the bytes of one HTTP exchange, wherever they come from. Limits, time-outs and
-// what counts as an error are here, so that every transport has the same.
+// Builds an HTTP response from the bytes that a transport receives. Size limits, timeouts and error
+// classification live here, so that all transports behave the same.
 //
-//   class Wire : public AnswerSource { ... };
-//   Wire wire(connection);
-//   return collectAnswer(wire, std::chrono::seconds(30), stop);
-//
-// Thread safety: a source belongs to the thread that reads it. Blocking: until the end, the
-// time-out or `stop`.
+// Only one thread may read from a source. Reads block until the response ends, times out or is
+// stopped.
 #pragma once
 
 #include <chrono>
@@ -20,15 +16,15 @@
 
 namespace kube {
 
-inline constexpr size_t kMaxBody = 256U << 20U;  // of an answer that is collected
+inline constexpr size_t kMaxBody = 256U << 20U;  // the size limit of a buffered response
 
 struct ResponseHead {
     int status = 0;
-    bool gzip = false;  // the body's Content-Encoding
+    bool gzip = false;  // whether the body's Content-Encoding is gzip
     std::string retryAfter{};
     std::vector<std::string> warnings{};
 
-    // Keeps the header when it is one of those above; its name may be in any case.
+    // Stores the header if it matches one of the fields above. `name` is case-insensitive.
     void take(std::string_view name, std::string_view value);
 };
 
@@ -37,25 +33,27 @@ class AnswerSource {
     enum class Wake { Bytes, End, TimedOut, Stopped };
     virtual ~AnswerSource() = default;
 
-    // Waits for bytes of the body (never before the head is known) or for its end. `enough`: who
-    // asks has no use for fewer; a source may give fewer all the same.
+    // Waits for body bytes, which never arrive before the head, or for the end of the body.
+    // `enough` is the minimum number of bytes that the caller needs. A source may still return
+    // fewer.
     virtual Wake next(std::string& bytes, std::chrono::steady_clock::time_point until,
                       const std::stop_token& stop, size_t enough) = 0;
-    // Valid once next() said Bytes or End. No head: the exchange ended before it came.
+    // Returns the response head, or nullopt if the exchange ended without one. It is valid once
+    // next() has returned Bytes or End.
     virtual const std::optional<ResponseHead>& head() const = 0;
-    // Why it ended, unless regularly.
+    // Returns the error that ended the exchange, or nullopt after a normal end.
     virtual const std::optional<ApiError>& error() const = 0;
 };
 
-// The whole answer within `timeout`; Malformed when it is larger than `maxBody`.
+// Reads the whole response within `timeout`. Fails with Malformed if it is larger than `maxBody`.
 ApiResult<HttpResponse> collectAnswer(AnswerSource& source, std::chrono::milliseconds timeout,
                                       const std::stop_token& stop, size_t maxBody = kMaxBody);
 
-// The lines of a 200 until it ends; `timeout` is the longest silence.
+// Passes each line of a 200 response to `onLine` until the body ends. `timeout` is an idle timeout.
 ApiResult<void> readLines(AnswerSource& source, std::chrono::milliseconds timeout,
                           const Transport::LineHandler& onLine, const std::stop_token& stop);
 
-// An error without an answer of the server.
+// Returns an error for a request that got no response from the server.
 ApiError noAnswer(ErrorKind kind, std::string message);
 
 }  // namespace kube

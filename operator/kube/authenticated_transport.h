@@ -1,12 +1,6 @@
-// What every transport does around an exchange, whichever library makes it: who we are in every
-// request, a second try when a 401 says that this has changed, and errors that name the server.
-//
-//   class MyTransport final : public AuthenticatedTransport {
-//       ApiResult<HttpResponse> sendOnce(const HttpRequest&, const Headers&, stop) override;
-//       ...
-//   };
-//
-// Thread safety and blocking: as kube/transport.h promises.
+// The base class of all transports. It adds credentials to each request, retries after a 401 if the
+// credentials have changed, and adds the server's name to errors. kube/transport.h states the
+// guarantees on threads and blocking.
 #pragma once
 
 #include <atomic>
@@ -30,35 +24,37 @@ class AuthenticatedTransport : public Transport {
                            std::stop_token stop) final;
 
   protected:
-    // In the order in which they are sent; several of one name stay several.
+    // Request headers in sending order. Headers with the same name are not merged.
     using Headers = std::vector<std::pair<std::string, std::string>>;
 
-    // The clock outlives the transport. Warns when the configuration trusts everybody.
+    // `clock` must outlive the transport. Logs a warning if TLS verification is disabled.
     AuthenticatedTransport(const ClusterConfig& config, const base::Clock& clock);
 
     virtual ApiResult<HttpResponse> sendOnce(const HttpRequest& request, const Headers& headers,
                                              const std::stop_token& stop) = 0;
     virtual ApiResult<void> streamOnce(const HttpRequest& request, const Headers& headers,
                                        const LineHandler& onLine, const std::stop_token& stop) = 0;
-    // The certificate changed: idle connections still show the old one. May be called at any time.
+    // Closes idle connections, which still use the old client certificate. May be called at any
+    // time.
     virtual void dropIdleConnections() = 0;
 
     const ClusterConfig& config() const { return config_; }
     const std::shared_ptr<TlsSetup>& tls() const { return tls_; }
 
   private:
-    // Who a request says that it comes from.
+    // The credentials that a request is sent with.
     struct Sender {
         std::string token;
-        int identity = 0;  // of the connections that may be used for it
+        int identity = 0;  // the client certificate's generation, from TlsSetup::identity()
     };
 
     ApiResult<Sender> sender(const HttpRequest& request, const std::stop_token& stop);
     ApiResult<Headers> headersOf(const HttpRequest& request, const std::string& token) const;
-    // After a 401: whether another try would come from somebody else.
+    // Returns whether a retry after a 401 would use different credentials than `refused`.
     bool changedSince(const Sender& refused, const HttpRequest& request,
                       const std::stop_token& stop);
-    // Connections of an old certificate are not used again.
+    // Drops idle connections if the client certificate has changed. Returns the certificate's
+    // generation.
     int followIdentity();
     void followRotation();
     ApiError explain(ApiError error) const;
@@ -69,7 +65,7 @@ class AuthenticatedTransport : public Transport {
     const std::shared_ptr<TlsSetup> tls_;
     std::mutex mutex_;
     base::SteadyTime nextLook_;
-    int identity_ = 0;  // of the idle connections
+    int identity_ = 0;  // the generation of the certificate that idle connections use
 };
 
 }  // namespace kube

@@ -1,16 +1,14 @@
-// Typed requests to the API server: the one door to the cluster.
+// The Kubernetes API client. All requests to the cluster go through it.
 //
 //   kube::Client client(kube::makeTransport(config), {.fieldManager = "scalableapp-operator"});
 //   auto page = client.list(kPods, {.namespace_ = "shop"}, stop);
 //   auto applied = client.apply(kDeployments, intent, stop);   // server-side apply, forced
-//   client.remove(kPods, key, pod.meta().uid, stop);           // never a successor of the same name
 //
-// Semantics: 429 and 5xx are tried again only when the server says Retry-After (of at most 30 s;
-// at most 4 times, within the caller's stop). Writes carry fieldValidation=Strict. Warnings of the
-// server are logged once each. At most `maxInFlight` requests are on their way at a time; watches
-// do not count. Every mutating request first asks `mayWrite`; a false is answered NotLeader and
-// nothing is sent.
-// Thread safety: all members from any thread. Blocking: until answered or stopped.
+// A 429 or 5xx is retried, at most 4 times, only if it has a Retry-After of at most 30 s. Writes
+// use fieldValidation=Strict. Each server warning is logged once. At most `maxInFlight` requests
+// run at a time, not counting watches. If `mayWrite` returns false, a mutating request fails with
+// NotLeader and is not sent. Thread-safe. Calls block until the server responds or a stop is
+// requested.
 #pragma once
 
 #include <chrono>
@@ -30,12 +28,12 @@
 
 namespace kube {
 
-// As the kind of a ResourceType: only the metadata of its objects is asked for. The right that this
-// needs is the same.
+// Use this as the kind of a ResourceType to fetch only the metadata of its objects. The required
+// RBAC permissions stay the same.
 inline constexpr const char* kMetadataOnly = "PartialObjectMetadata";
 
 struct ListOptions {
-    std::string namespace_{};  // empty: all
+    std::string namespace_{};  // empty for all namespaces
     std::string labelSelector{};
     std::string fieldSelector{};
     std::string resourceVersion{};
@@ -54,38 +52,39 @@ struct WatchOptions {
     std::string labelSelector{};
     std::string fieldSelector{};
     std::string resourceVersion{};
-    bool sendInitialEvents = false;  // WatchList: needs resourceVersionMatch=NotOlderThan, set here
+    // uses WatchList, and implies resourceVersionMatch=NotOlderThan
+    bool sendInitialEvents = false;
     std::chrono::seconds timeout{290};
 };
 
 struct DeleteOptions {
-    std::string resourceVersion{};  // a precondition beside the UID
+    std::string resourceVersion{};  // a precondition in addition to the UID
     std::string propagationPolicy = "Background";
     std::optional<int64_t> gracePeriodSeconds{};
 };
 
 enum class PatchType { JsonPatch, MergePatch };
 
-// Of an apply that meets a field which another manager has given another value.
+// Whether an apply takes over a field that another manager has set to a different value, or fails.
 enum class Conflicts { Take, Refuse };
 
-// What one finished request was: for metrics and for tests that count writes.
+// Describes a finished request, for metrics and for tests that count writes.
 struct RequestInfo {
     std::string verb;  // get, list, watch, create, apply, patch, update, delete
     std::string resource;
-    int httpStatus = 0;  // 0: no answer. A watch that brought a line: 200, however it ended
+    int httpStatus = 0;  // 0 without a response; 200 for any watch that delivered an event
     std::chrono::duration<double> duration{};
-    std::chrono::duration<double> queued{};  // until one of `maxInFlight` places was free
-    size_t requestBytes = 0;                 // of the body
-    size_t responseBytes = 0;                // of the body, unpacked; of watches 0
-    bool retry = false;                      // the same call was answered with Retry-After before
+    std::chrono::duration<double> queued{};  // time spent waiting for a `maxInFlight` slot
+    size_t requestBytes = 0;                 // request body size
+    size_t responseBytes = 0;                // uncompressed response body size; 0 for watches
+    bool retry = false;                      // whether this is a retry after Retry-After
     bool mutating() const { return verb != "get" && verb != "list" && verb != "watch"; }
 };
 
 struct ClientOptions {
-    std::string fieldManager{};  // empty: the name of the program
+    std::string fieldManager{};  // defaults to the program's name
     int maxInFlight = 32;
-    std::function<bool()> mayWrite{};  // empty: always
+    std::function<bool()> mayWrite{};  // if unset, writes are always allowed
     std::function<void(const RequestInfo&)> observe{};
 };
 
@@ -104,14 +103,14 @@ class Client {
 
     ApiResult<ObjectPtr> create(const ResourceType& type, const base::Json& object,
                                 std::stop_token stop);
-    // A create with dryRun=All: every check, and nothing is stored.
+    // Creates with dryRun=All, so the server runs every check but stores nothing.
     ApiResult<ObjectPtr> tryCreate(const ResourceType& type, const base::Json& object,
                                    std::stop_token stop);
     // Replaces the whole object; the resourceVersion in it is the optimistic lock.
     ApiResult<ObjectPtr> update(const ResourceType& type, const base::Json& object,
                                 std::stop_token stop);
-    // Server-side apply: `object` is the full intent of our field manager. Refuse: Conflict, and
-    // nothing is done.
+    // Server-side apply. `object` holds all fields that this field manager wants to own. With
+    // Conflicts::Refuse, a conflict returns a Conflict error and changes nothing.
     ApiResult<ObjectPtr> apply(const ResourceType& type, const base::Json& object,
                                std::stop_token stop, Conflicts conflicts = Conflicts::Take);
     // Server-side apply of the status subresource; `object` carries identity and `status` only.
@@ -120,9 +119,9 @@ class Client {
     ApiResult<ObjectPtr> patch(const ResourceType& type, const ObjectKey& key, PatchType patchType,
                                const base::Json& patch, std::stop_token stop,
                                const std::string& subresource = "");
-    // The object with that UID, which is always a precondition: a name alone means whoever bears it
-    // now. Without one Malformed, and nothing is sent. NotFound and a failed precondition
-    // (Conflict) are errors like any other: the caller decides.
+    // Deletes the object only if it has this UID, so that a newer object of the same name is safe.
+    // An empty UID fails with Malformed and sends nothing. NotFound and a failed precondition
+    // (Conflict) are returned as errors.
     ApiResult<void> remove(const ResourceType& type, const ObjectKey& key, const std::string& uid,
                            std::stop_token stop, const DeleteOptions& options = {});
 

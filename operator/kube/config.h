@@ -1,9 +1,6 @@
-// Where the API server is and who we are: from a kubeconfig or from the pod we run in.
-//
-//   auto config = kube::loadConfig({.kubeconfigPath = flag, .context = contextFlag});
-//   if (!config) { die(config.error().message); }   // names the file, the field and the remedy
-//
-// Secrets (tokens, keys) are held here and go to the transport only; str() never shows them.
+// Loads the API server's address and the client's credentials from a kubeconfig or the pod's
+// service account. Errors name the file, the field and the remedy. Tokens and keys are passed only
+// to the transport, and str() never prints them.
 #pragma once
 
 #include <map>
@@ -14,14 +11,14 @@
 
 namespace kube {
 
-// A PEM or token given in place or as a file that is read again when it changes.
+// A PEM block or a token, given either inline or as a file that is reread when it changes.
 struct Material {
     std::string data{};
     std::string file{};
     bool empty() const { return data.empty() && file.empty(); }
 };
 
-// client.authentication.k8s.io/v1 exec plug-in.
+// The settings of an exec credential plug-in (client.authentication.k8s.io/v1).
 struct ExecPlugin {
     std::string command{};
     std::vector<std::string> args{};
@@ -31,7 +28,7 @@ struct ExecPlugin {
     std::string installHint{};
 };
 
-// Whom the requests are made for, when not for ourselves.
+// The user that requests impersonate, if any.
 struct Impersonation {
     std::string user{};
     std::string uid{};
@@ -39,11 +36,11 @@ struct Impersonation {
     std::map<std::string, std::vector<std::string>> extra{};
 };
 
-// The library below kube::Transport. Both keep the same promises (kube/transport.h).
+// The HTTP library that implements kube::Transport. Both give the guarantees in kube/transport.h.
 enum class TransportKind { Cpprest, Beast };
 
 struct ClusterConfig {
-    std::string server{};  // "https://10.0.0.1:6443", no trailing slash, may carry a path prefix
+    std::string server{};  // a URL with an optional path prefix and no trailing slash
     Material certificateAuthority{};
     std::string tlsServerName{};
     bool disableCompression = false;
@@ -53,35 +50,38 @@ struct ClusterConfig {
     Material clientCertificate{};
     Material clientKey{};
     Material token{};
-    std::string basicAuth{};  // "user:password"; empty: none
-    ExecPlugin exec{};        // command empty: none
-    std::string
-        execExtension{};  // JSON, what the cluster's entry holds for the plug-in; "": nothing
+    std::string basicAuth{};      // "user:password", or empty if unused
+    ExecPlugin exec{};            // unused if its command is empty
+    std::string execExtension{};  // the cluster entry's JSON config for the exec plug-in, if any
     Impersonation impersonate{};
-    std::string userAgent{};  // empty: "<program>/<version>"
+    std::string userAgent{};  // defaults to "<program>/<version>"
     std::string defaultNamespace = "default";
     std::string contextName{};
     TransportKind transport = TransportKind::Cpprest;
 
-    // Server, context and the kind of credential; never the credential.
+    // Describes the server, the context and the kind of credential, but never the credential
+    // itself.
     std::string str() const;
 };
 
 struct ConfigOptions {
-    std::string kubeconfigPath{};  // --kubeconfig; empty: $KUBECONFIG (may list several), then
-                                   // in-cluster, then ~/.kube/config
-    std::string context{};         // --context; empty: current-context
+    // --kubeconfig. If empty, $KUBECONFIG, the in-cluster config and ~/.kube/config are tried in
+    // order.
+    std::string kubeconfigPath{};
+    std::string context{};  // --context. If empty, current-context is used.
 };
 
-// Also takes KUBE_TRANSPORT from the environment: `cpprestsdk` (the default) or `beast`.
+// Loads the configuration. The variable KUBE_TRANSPORT selects `cpprestsdk` (the default) or
+// `beast`.
 base::Result<ClusterConfig> loadConfig(const ConfigOptions& options);
 
-// Parses one kubeconfig text (YAML or JSON); relative file names are resolved against `directory`.
-// `context` empty: its current-context.
+// Parses one kubeconfig text (YAML or JSON). Relative file names are resolved against `directory`.
+// An empty `context` selects the current-context.
 base::Result<ClusterConfig> parseKubeconfig(const std::string& yaml, const std::string& directory,
                                             const std::string& context);
 
-// The service account mounted into a pod at `directory`. Errors name what is missing.
+// Loads the service account that is mounted into the pod at `directory`. Errors name what is
+// missing.
 base::Result<ClusterConfig> inClusterConfig(
     const std::string& directory = "/var/run/secrets/kubernetes.io/serviceaccount");
 

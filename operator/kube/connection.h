@@ -1,15 +1,14 @@
-// A TCP connection, plain or with TLS on top, whose every wait ends at a deadline or a stop.
+// A TCP connection with optional TLS. Every wait ends at a deadline or on a stop request.
 //
 //   StopSignal signal(stop);
 //   const Limits limits{std::chrono::steady_clock::now() + std::chrono::seconds(30), signal};
 //   auto connection = Connection::open("10.0.0.1", 6443, limits);
 //   if (connection && (*connection)->secure(tls, limits)) {
-//       size_t n = (*connection)->read(block, sizeof block, limits);   // 0: see state()
+//       size_t n = (*connection)->read(block, sizeof block, limits);   // if 0, check state()
 //   }
 //
-// The socket never blocks: poll waits for it and for the stop at once, so that a stop is heard in
-// every phase without a thread that watches over it. Thread safety: one thread at a time.
-// Blocking: open, secure, read and write, within their limits.
+// The socket is non-blocking, and poll() waits for both the socket and the stop signal, so any
+// phase can be cancelled without an extra thread. Not thread-safe.
 #pragma once
 
 #include <array>
@@ -22,20 +21,21 @@
 
 #include "kube/errors.h"
 
-struct ssl_st;  // SSL
+struct ssl_st;  // OpenSSL's SSL
 
 namespace kube {
 
 class TlsSetup;
 
-// A stop as a file descriptor, for poll.
+// Exposes a stop token as a file descriptor that poll() can wait for.
 class StopSignal {
   public:
     explicit StopSignal(std::stop_token stop);
     StopSignal(const StopSignal&) = delete;
     StopSignal& operator=(const StopSignal&) = delete;
 
-    // Readable once stopped; negative when the process has no descriptor left.
+    // Returns a descriptor that becomes readable on a stop, or -1 if the process ran out of
+    // descriptors.
     int fd() const { return event_.ends[0]; }
     const std::stop_token& token() const { return stop_; }
 
@@ -45,7 +45,7 @@ class StopSignal {
         ~Event();
         Event(const Event&) = delete;
         Event& operator=(const Event&) = delete;
-        std::array<int, 2> ends{-1, -1};  // of a pipe
+        std::array<int, 2> ends{-1, -1};  // the read and write ends of a pipe
     };
 
     Event event_;  // outlives the callback, which writes to it
@@ -62,27 +62,28 @@ class Connection {
   public:
     enum class State { Good, Ended, TimedOut, Stopped, Failed };
 
-    // To the first address of the name that answers, with TCP keep-alive on.
+    // Connects to the first address of `host` that accepts, and enables TCP keep-alive.
     static ApiResult<std::unique_ptr<Connection>> open(const std::string& host, int port,
                                                        const Limits& limits);
     ~Connection();
     Connection(const Connection&) = delete;
     Connection& operator=(const Connection&) = delete;
 
-    // The TLS handshake; everything after it is encrypted.
+    // Performs the TLS handshake. All later reads and writes are encrypted.
     ApiResult<void> secure(TlsSetup& tls, const Limits& limits);
 
-    // At least one byte, or 0 and state() says why: Ended is the peer's regular end.
+    // These return the number of bytes transferred. If it is 0, state() gives the reason, where
+    // Ended means that the peer closed the connection normally.
     size_t read(char* to, size_t size, const Limits& limits);
     size_t write(const char* from, size_t size, const Limits& limits);
 
     State state() const { return state_; }
-    // The error that state() stands for; Good and Ended are Unreachable too: the caller wanted
-    // more.
+    // Converts state() to an error. Good and Ended become Unreachable, as the caller expected more
+    // data.
     ApiError failure() const;
-    // Bytes that left, since the connection was made.
+    // Returns the number of bytes sent since the connection was opened.
     uint64_t sent() const { return sent_; }
-    // Between two exchanges: the peer closed it or talks out of turn.
+    // Returns whether the peer closed this idle connection or sent unexpected data on it.
     bool dead() const;
 
   private:
@@ -94,7 +95,7 @@ class Connection {
     size_t encrypted(const Limits& limits, Operation operation);
     void failed(const std::string& why);
 
-    // What OpenSSL reads and writes through.
+    // The BIO through which OpenSSL reads and writes the socket.
     struct Bio;
 
     int fd_;

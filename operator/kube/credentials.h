@@ -1,16 +1,14 @@
-// What proves who we are, always fresh: token files, certificate files and exec plug-ins are read
-// again when they change, expire or are refused.
+// Supplies current client credentials. Token files, certificate files and exec plug-in credentials
+// are reloaded when they change, expire or are rejected.
 //
-//   Credentials credentials(config, base::systemClock());
 //   auto token = credentials.bearer(stop);        // "" when the configuration has none
 //   if (status == 401) credentials.refuse(*token);
 //
-// An exec plug-in runs once for all who ask, for at most 60 s, and for nobody's sake less: a caller
-// may leave, the run goes on for the next, and its outcome, good or bad, is everybody's who waits.
-// It runs again shortly before its credential expires, while that one still serves. Our end ends
-// it.
+// Concurrent callers share one run of an exec plug-in and its result. A run has a timeout of 60 s.
+// It continues if a caller gives up, and is stopped by the destructor. The plug-in runs again
+// shortly before its credential expires.
 //
-// Thread safety: all members, any thread. Blocking: file reads, and bearer for an exec plug-in.
+// Thread-safe. Calls block on file reads, and bearer() also blocks on the exec plug-in.
 #pragma once
 
 #include <chrono>
@@ -30,8 +28,8 @@
 namespace kube {
 
 struct KeyPair {
-    std::string certificate;  // PEM, the chain
-    std::string key;          // PEM
+    std::string certificate;  // the certificate chain in PEM format
+    std::string key;          // the private key in PEM format
     bool empty() const { return certificate.empty() && key.empty(); }
     bool operator==(const KeyPair&) const = default;
 };
@@ -40,14 +38,15 @@ class Credentials {
   public:
     Credentials(const ClusterConfig& config, const base::Clock& clock);
 
-    // The token of the next request; a token file is read at most once a minute. Error: no token
-    // can be had, with file or command and remedy. `patience`: for an exec plug-in.
+    // Returns the token for the next request. A token file is read at most once a minute. An error
+    // names the file or command and the remedy. `patience` limits the wait for an exec plug-in.
     base::Result<std::string> bearer(std::stop_token stop,
                                      std::chrono::milliseconds patience = std::chrono::minutes(1));
-    // The server said 401 to this token: read anew before the next request.
+    // Reports that the server rejected this token with a 401, so that it is reloaded for the next
+    // request.
     void refuse(const std::string& token);
-    // For the next connection. Error: files that cannot be read, or are empty. An exec plug-in's
-    // pair stays, refused or not, until another takes its place.
+    // Returns the client certificate and key for the next connection. Fails if a file is unreadable
+    // or empty. An exec plug-in's pair is kept, even after a 401, until a new pair replaces it.
     base::Result<KeyPair> keyPair();
 
   private:
@@ -66,15 +65,15 @@ class Credentials {
     std::optional<base::SteadyTime> fileTokenUntil_;
     std::optional<ExecCredential> exec_;
     bool execRefused_ = false;
-    base::WallTime execRenewAt_{};  // not sooner while it serves
-    std::string execFailure_;       // of the last run; empty: it brought exec_
-    uint64_t execBegun_ = 0;        // runs
+    base::WallTime execRenewAt_{};  // a valid credential is not renewed before this time
+    std::string execFailure_;       // the last run's error, or empty if it succeeded
+    uint64_t execBegun_ = 0;        // the number of plug-in runs started
     uint64_t execEnded_ = 0;
     std::condition_variable_any execDone_;
-    std::jthread execRun_;  // outside the mutex: connections being made must not wait for it
+    std::jthread execRun_;  // runs without the mutex, so that new connections do not wait for it
 };
 
-// The text of a Material: its data, or its file as it is now.
+// Returns the inline data of a Material, or the current contents of its file.
 base::Result<std::string> readMaterial(const Material& material);
 
 }  // namespace kube

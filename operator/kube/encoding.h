@@ -1,8 +1,4 @@
 // Small text codecs and file reading that the kube layer shares.
-//
-//   "/api/v1/pods?labelSelector=" + kube::percentEncode("app in (a,b)")
-//
-// Thread safety: pure functions. Blocking: readFile only.
 #pragma once
 
 #include <optional>
@@ -14,23 +10,23 @@
 
 namespace kube {
 
-// Everything but RFC 3986 unreserved characters as %XX: safe in a path segment and in a query.
+// Encodes all but the RFC 3986 unreserved characters as %XX, for a path segment or a query.
 std::string percentEncode(std::string_view text);
 
-// What is no %XX stays as it is.
+// Decodes each %XX sequence, and leaves all other text unchanged.
 std::string percentDecode(std::string_view text);
 
-// Standard alphabet; line breaks and spaces are ignored. nullopt: not base64.
+// Decodes standard base64, ignoring line breaks and spaces. Returns nullopt for invalid input.
 std::optional<std::string> base64Decode(std::string_view text);
 std::string base64Encode(std::string_view bytes);
 
-// The whole file. Error: the system's reason only ("No such file or directory").
+// Reads a whole file. An error holds only the system's reason, such as "No such file or directory".
 base::Result<std::string> readFile(const std::string& path);
 
-// The texts of a Warning header: `299 - "text one", 299 - "text two"`.
+// Extracts the messages from a Warning header such as `299 - "text one", 299 - "text two"`.
 std::vector<std::string> warningTexts(std::string_view header);
 
-// Without white space at both ends.
+// Removes leading and trailing white space.
 std::string_view trim(std::string_view text);
 
 }  // namespace kube

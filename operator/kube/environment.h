@@ -1,14 +1,9 @@
-// The process environment as it was before the HTTP library was tuned through it.
+// Overrides SSL_CERT_FILE for this process, and remembers the original environment.
 //
-// cpprestsdk parses the system's bundle of certificate authorities for every connection (about 40
-// ms and 1 MB each) and can be told otherwise only by SSL_CERT_FILE. We give the authorities to
-// each connection ourselves, so that variable is pointed at nothing, and child processes get the
-// old one.
-//
-//   useOwnTrustOnly();                       // once, before the first connection
-//   auto variables = originalEnvironment();  // for a child process
-//
-// Thread safety: any thread, but useOwnTrustOnly changes the environment: call it while starting.
+// cpprestsdk parses the system's CA bundle for every connection (about 40 ms and 1 MB each), and
+// only SSL_CERT_FILE can prevent that. The transport sets the CAs of each connection itself, so
+// useOwnTrustOnly() points the variable at no certificates. Call it at startup, because changing
+// the environment is not thread-safe. Child processes get originalEnvironment().
 #pragma once
 
 #include <map>
@@ -18,9 +13,9 @@ namespace kube {
 
 void useOwnTrustOnly();
 std::map<std::string, std::string> originalEnvironment();
-// The bundle that the system trusts: SSL_CERT_FILE as it was, or OpenSSL's own place.
+// Returns the path of the system's CA bundle: the original SSL_CERT_FILE, or OpenSSL's default.
 std::string systemTrustFile();
-// As it was started, without its folder.
+// Returns the name that the program was started with, without its directory.
 std::string programName();
 
 }  // namespace kube

@@ -1,7 +1,4 @@
-// Why a call to the API server failed, as far as the caller can act on it.
-//
-//   auto got = client.get(kPods, key);
-//   if (!got && got.error().is(kube::ErrorKind::NotFound)) { ... }
+// Errors of API server calls, classified by how the caller can react.
 #pragma once
 
 #include <chrono>
@@ -14,25 +11,25 @@
 namespace kube {
 
 enum class ErrorKind {
-    // Answers of the server (metav1.Status reasons).
+    // Errors that the server returned (metav1.Status reasons).
     BadRequest,
     Unauthorized,
     Forbidden,
     NotFound,
     AlreadyExists,
-    Conflict,  // also: the UID that a write names is of a predecessor
-    Expired,   // 410: a resourceVersion or continue token too old
-    Invalid,   // the object is no such object; `causes` name the fields where the server does
+    Conflict,  // also returned when a write names the UID of a replaced object
+    Expired,   // 410: the resourceVersion or continue token is too old
+    Invalid,   // validation failed; `causes` lists the fields if the server names them
     TooManyRequests,
     ServerError,
     OtherStatus,
-    // No answer.
-    Unreachable,  // resolve, connect, TLS, or the connection broke
+    // Errors without a response from the server.
+    Unreachable,  // DNS, connect or TLS failed, or the connection broke
     Timeout,
     Cancelled,
-    // Ours.
+    // Errors that the client detects itself.
     NotLeader,  // a mutating request without a valid lease: it was not sent
-    Malformed,  // an answer that is no Kubernetes object
+    Malformed,  // the response is not a valid Kubernetes object
 };
 
 struct FieldCause {
@@ -42,27 +39,27 @@ struct FieldCause {
 
 struct ApiError {
     ErrorKind kind = ErrorKind::OtherStatus;
-    int httpStatus = 0;    // 0: no answer
+    int httpStatus = 0;    // 0 if there was no response
     std::string reason{};  // the server's CamelCase reason, when it gave one
     std::string message{};
     std::vector<FieldCause> causes{};
     std::optional<std::chrono::seconds> retryAfter{};
 
     bool is(ErrorKind wanted) const { return kind == wanted; }
-    // True when the same call may succeed later without anybody changing anything.
+    // Returns whether retrying the same call may succeed without any other change.
     bool transient() const;
-    // One line for people: "403 Forbidden: ...".
+    // Returns a one-line message such as "403 Forbidden: ...".
     std::string str() const;
 };
 
-// ErrorKind::Malformed, and what is wrong.
+// Returns an ErrorKind::Malformed error with this message.
 ApiError malformed(std::string message);
 
 template <class T>
 using ApiResult = base::Result<T, ApiError>;
 
-// The error of a non-2xx answer, from a metav1.Status body where there is one.
-// `retryAfterHeader`: the header's value, "" when absent.
+// Converts a non-2xx response to an error, using its metav1.Status body if it has one.
+// `retryAfterHeader` is empty if the response has no Retry-After header.
 ApiError errorFromStatus(int httpStatus, const std::string& body,
                          const std::string& retryAfterHeader = "");
 

@@ -1,12 +1,11 @@
-// One HTTP exchange between the threads of an HTTP library (which push what arrives) and the thread
-// that called the transport (which waits, and runs the caller's handler).
+// Hands an HTTP response from the HTTP library's threads to the thread that called the transport.
 //
 //   library:  exchange->setHead({200}); exchange->push(bytes, resume); exchange->finish({});
 //   caller:   return readLines(*exchange, timeout, onLine, stop);
 //
-// The library never blocks in here: a push into a full buffer is taken, and `resume` is called once
-// there is room again; it must not read further from the socket until then.
-// Thread safety: all members, any thread. Blocking: next and awaitFinish.
+// The library's side never blocks. A push into a full buffer is accepted, but the library must then
+// stop reading from the socket until `resume` is called. Thread-safe. next() and awaitFinish()
+// block.
 #pragma once
 
 #include <chrono>
@@ -27,22 +26,23 @@ class Exchange final : public AnswerSource {
     enum class Push { Taken, Full, Refused };
     static constexpr size_t kBuffer = 64U << 10U;  // bytes read ahead of the caller
 
-    // --- library side ---
+    // The HTTP library calls these functions.
     void setHead(ResponseHead head);
-    // Full: taken as well, but wait for `resume` before the next. Refused: the caller has gone.
+    // Buffers body bytes. Returns Full if they were accepted but the next push must wait for
+    // `resume`, and Refused if the caller has closed the exchange.
     Push push(std::string_view bytes, std::function<void()> resume);
     void finish(std::optional<ApiError> error);
 
-    // --- caller side ---
+    // The thread that sent the request calls these functions.
     Wake next(std::string& bytes, std::chrono::steady_clock::time_point until,
               const std::stop_token& stop, size_t enough) override;
     const std::optional<ResponseHead>& head() const override { return head_; }
     const std::optional<ApiError>& error() const override { return error_; }
-    // Nothing of an answer has come so far.
+    // Returns true if no part of the response has arrived yet.
     bool silent();
-    // Refuses further bytes and lets a waiting library go on.
+    // Rejects further bytes, and resumes the library if it is waiting for buffer space.
     void close();
-    // False: not finished within `patience`.
+    // Waits until the library calls finish(). Returns false if `patience` expires first.
     bool awaitFinish(std::chrono::milliseconds patience);
 
   private:
@@ -50,7 +50,8 @@ class Exchange final : public AnswerSource {
     void wake(std::unique_lock<std::mutex>& lock);
 
     std::mutex mutex_;
-    // Not _any, which takes a lock of its own to notify: who wakes would wait for that.
+    // This is not a condition_variable_any, whose notify takes an extra lock that would delay the
+    // woken thread.
     std::condition_variable changed_;
     std::optional<ResponseHead> head_;
     std::string buffer_;

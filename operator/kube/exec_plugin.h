@@ -1,10 +1,8 @@
-// client.authentication.k8s.io/v1: a program that prints a credential.
+// Runs an exec credential plug-in (client.authentication.k8s.io/v1), a program that prints a
+// credential. An error names the command, the cause and the install hint.
 //
-//   auto credential = runExecPlugin(config.exec, config, stop);
-//   if (!credential) { ... credential.error().message ... }   // names command, cause, install hint
-//
-// Where standard input is a terminal, the program has it too, and may ask for a password or a code.
-// Thread safety: any thread. Blocking: until the program ends or `stop`, at most `timeout`.
+// If standard input is a terminal, the plug-in inherits it and may prompt for a password or a code.
+// A run blocks until the plug-in exits, `timeout` expires or a stop is requested.
 #pragma once
 
 #include <chrono>
@@ -20,20 +18,19 @@ namespace kube {
 
 struct ExecCredential {
     std::string token;
-    std::string clientCertificate;  // PEM
+    std::string clientCertificate;  // in PEM format
     std::string clientKey;
-    std::optional<base::WallTime> expires;  // nullopt: good until refused
+    std::optional<base::WallTime> expires;  // if nullopt, valid until the server rejects it
 };
 
-// Whether somebody may sit at a terminal and answer.
+// Returns whether standard input is a terminal, so that a user can answer prompts.
 bool isAttended();
 
 base::Result<ExecCredential> runExecPlugin(
     const ExecPlugin& plugin, const ClusterConfig& cluster, std::stop_token stop,
     std::chrono::milliseconds timeout = std::chrono::seconds(60));
 
-// The JSON that a plug-in printed, in the version that it was asked for. Error: what is wrong with
-// it.
+// Parses the JSON that a plug-in printed, which must have the requested `apiVersion`.
 base::Result<ExecCredential> parseExecCredential(const std::string& text,
                                                  const std::string& apiVersion);
 

@@ -1,8 +1,5 @@
-// Unpacks a gzip answer.
-//
-//   auto text = gunzip(body, 256U << 20U);   // error: no gzip, cut off, or larger than the limit
-//
-// Thread safety: pure function.
+// Decompresses a gzip response. Fails if the data is invalid or truncated, or expands beyond
+// `limit`.
 #pragma once
 
 #include <string>

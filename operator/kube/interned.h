@@ -1,11 +1,6 @@
-// A string that is stored once however many hold it, such as the index key of all children of an
-// application.
-//
-//   kube::Interned kind = "Pod";
-//   const std::string& text = kind;     // reads as a string
-//   if (kind == owner.kind) { ... }     // one comparison of addresses
-//
-// Immutable. Thread safety: as for a shared_ptr to a constant.
+// An immutable string whose equal values share one copy, such as the index key of all children of
+// an application. Comparing two Interned values compares only their addresses. It is as thread-safe
+// as a shared_ptr to a constant.
 #pragma once
 
 #include <compare>
@@ -19,7 +14,7 @@ namespace kube {
 
 class Interned {
   public:
-    Interned() noexcept = default;  // the empty one
+    Interned() noexcept = default;  // the empty string
     Interned(std::string_view text);
     Interned(const std::string& text) : Interned(std::string_view(text)) {}
     Interned(const char* text) : Interned(std::string_view(text)) {}
@@ -34,10 +29,10 @@ class Interned {
     const std::string& str() const;
     operator const std::string&() const { return str(); }
     bool empty() const { return entry_ == nullptr; }
-    // Orders equal ones together and costs nothing; not the order of the alphabet.
+    // Returns a cheap sort key that groups equal strings. The order is not alphabetical.
     const void* address() const { return entry_; }
 
-    // How many different ones there are in the process.
+    // Returns the number of distinct interned strings in the process.
     static size_t count();
 
     friend bool operator==(const Interned& a, const Interned& b) { return a.entry_ == b.entry_; }

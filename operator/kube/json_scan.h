@@ -1,10 +1,6 @@
-// Finds the parts of a JSON text without building anything: for cutting lists and watch events into
-// the texts of their objects.
-//
-//   scanObject(text, [&](std::string_view key, std::string_view value) { ...; return true; });
-//
-// It follows strings and nesting only; the parts are checked when they are parsed themselves.
-// Thread safety: pure functions.
+// Splits JSON text into its top-level parts without building a tree. It is used to cut lists and
+// watch events into the texts of their objects. The scanner tracks only strings and nesting, so
+// each part is validated later, when it is parsed.
 #pragma once
 
 #include <functional>
@@ -12,12 +8,12 @@
 
 namespace kube {
 
-// Calls `onField` with each key (raw, without its quotes) and raw value of the outermost object.
-// False: the text is no object, is cut off, or `onField` said false.
+// Calls `onField` with each raw key (without quotes) and raw value of the outermost object. Returns
+// false if the text is not a complete object, or if `onField` returns false.
 bool scanObject(std::string_view text,
                 const std::function<bool(std::string_view key, std::string_view value)>& onField);
 
-// The same for the elements of the outermost array.
+// Like scanObject, but for the elements of the outermost array.
 bool scanArray(std::string_view text, const std::function<bool(std::string_view value)>& onElement);
 
 }  // namespace kube

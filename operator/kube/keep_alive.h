@@ -1,19 +1,14 @@
-// What every connection of ours has in common, below any HTTP library.
-//
-//   keepAlive(fd);               // before or after connect
-//   if (quietlyClosed(fd)) ...   // between two exchanges: do not write there
-//
-// Thread safety: any thread. Blocking: never.
+// Socket helpers that all transports share. They never block.
 #pragma once
 
 namespace kube {
 
-// A peer that vanished without a word is noticed after 35 s of silence; a request that is written
-// in two parts does not wait for the first one's receipt.
+// Enables TCP keep-alive, which detects a dead peer after 35 s of silence, and TCP_NODELAY, so that
+// the second write of a request does not wait for an ACK. Call it before or after connect().
 void keepAlive(int fd);
 
-// True when the peer has closed an idle connection, or sent something unasked: whatever it is, no
-// request can be answered there any more.
+// Returns true if an idle connection is unusable because the peer closed it or sent unexpected
+// data.
 bool quietlyClosed(int fd);
 
 }  // namespace kube

@@ -1,9 +1,4 @@
-// Kubeconfig files, as kubectl has them: one, or a list that is merged.
-//
-//   auto config = loadKubeconfigList(getenv("KUBECONFIG"), "");
-//   if (!config) { ... "kubeconfig /x: user \"u\": field tokenFile: ..." }
-//
-// Thread safety: any thread. Blocking: reads files.
+// Loads a kubeconfig file, or merges a list of files as kubectl does.
 #pragma once
 
 #include <optional>
@@ -14,26 +9,26 @@
 
 namespace kube {
 
-// `context` empty: the file's current-context.
+// Loads one file. An empty `context` selects the file's current-context.
 base::Result<ClusterConfig> loadKubeconfigFile(const std::string& path, const std::string& context);
 
-// Paths with ':' between; what the first names wins. Some may not exist yet; at least one must.
+// Merges the files in a ':'-separated list, where earlier files win. At least one file must exist.
 base::Result<ClusterConfig> loadKubeconfigList(const std::string& list, const std::string& context);
 
-// What files say together where they need not say anything.
+// The cluster and namespace that merged kubeconfig files select, if they select any.
 struct KubeconfigChoice {
-    std::optional<ClusterConfig> cluster;  // none: no context is selected, or it names no cluster
-    std::string namespace_;                // of the context; empty: it names none
+    std::optional<ClusterConfig> cluster;  // nullopt if no context or no cluster is selected
+    std::string namespace_;                // the context's namespace, or empty
     std::string problem;                   // why there is no cluster, and what to do
 };
 
-// Files that are missing do not count. Error: a context is selected that does not exist or is wrong.
+// Merges the files that exist. Fails if the selected context is missing or invalid.
 base::Result<KubeconfigChoice> chooseFromKubeconfigs(const std::vector<std::string>& paths,
                                                      const std::string& context);
 
-// Like loadConfig, but in kubectl's order, which is that of client-go: the pod's own cluster is used
-// only where no kubeconfig names one. In a pod its namespace stands in for one that the context
-// lacks. `serviceAccount`: the folder that is mounted into the pod.
+// Like loadConfig, but with the precedence of kubectl and client-go: the in-cluster config is used
+// only if no kubeconfig selects a cluster. In a pod, a context without a namespace gets the pod's
+// namespace. `serviceAccount` is the directory of the mounted service account.
 base::Result<ClusterConfig> loadConfigAsKubectl(
     const ConfigOptions& options,
     const std::string& serviceAccount = "/var/run/secrets/kubernetes.io/serviceaccount");

@@ -22,7 +22,7 @@ std::string scalarTextOf(const base::Json& node) {
     return node.is_number() || node.is_boolean() ? base::dumpJson(node) : "";
 }
 
-// Reads the fields of one named part; the first thing wrong is kept.
+// Reads the fields of one cluster or user entry, and records the first error.
 class Reader {
   public:
     Reader(const base::Json& node, const KubeconfigOrigin& origin, std::string what)
@@ -30,7 +30,7 @@ class Reader {
 
     std::string string(const char* field) const { return scalarAt(node_, field); }
     bool boolean(const char* field) { return boolean(node_, field, field); }
-    // `name` is what messages call it.
+    // Reads a boolean field of `node`. Error messages refer to the field as `name`.
     bool boolean(const base::Json& node, const char* field, const char* name) {
         const std::string value = scalarAt(node, field);
         const auto truth = plainScalar(value);
@@ -65,7 +65,7 @@ class Reader {
         }
         return value;
     }
-    // `<field>-data` (base64) before `<field>` (a file).
+    // Reads `<field>-data` (base64) if it is set, and otherwise `<field>` (a file name).
     Material material(const std::string& field) {
         Material out;
         const std::string dataField = field + "-data";
@@ -187,7 +187,8 @@ void readExec(Reader& user, const KubeconfigOrigin& origin, ClusterConfig& out) 
         user.fail("exec.apiVersion", inQuotes(out.exec.apiVersion) +
                                          " is not supported: use client.authentication.k8s.io/v1");
     }
-    // A bare name is looked up in PATH; anything with a slash belongs to the file it stands in.
+    // A bare command is looked up in PATH. A relative path is resolved against the kubeconfig's
+    // directory.
     if (out.exec.command.contains('/') && fs::path(out.exec.command).is_relative()) {
         out.exec.command =
             (fs::path(origin.directory) / out.exec.command).lexically_normal().string();
@@ -210,7 +211,8 @@ void readImpersonation(Reader& user, Impersonation& out) {
     }
 }
 
-// kubectl still has the provider `oidc`, and writes each renewed token back into the file.
+// Reads the token of the `oidc` auth provider. kubectl still supports that provider, and writes
+// each renewed token back to the kubeconfig.
 void readAuthProvider(Reader& user, ClusterConfig& out) {
     const auto& provider = user.node("auth-provider");
     if (provider.is_null()) {

@@ -1,10 +1,5 @@
-// Cuts a stream of bytes into lines, whatever the pieces it arrives in.
-//
-//   LineSplitter lines(kMaxLine);
-//   // False: a line is too long.
-//   bool good = lines.feed(bytes, [](std::string_view line) { ... });
-//
-// A line that lies whole in one piece is handed on without a copy. Thread safety: one thread.
+// Splits a stream of bytes into lines, however the stream is chunked. A line that lies within one
+// chunk is not copied. Not thread-safe.
 #pragma once
 
 #include <functional>
@@ -17,10 +12,10 @@ class LineSplitter {
   public:
     explicit LineSplitter(size_t maxLine) : maxLine_(maxLine) {}
 
-    // Calls `onLine` with each line that is now complete, without its '\n'; empty lines are left
-    // out. False: the line in progress exceeds the limit; nothing more may be fed.
+    // Calls `onLine` with each completed, non-empty line, without its '\n'. Returns false if a line
+    // exceeds the limit, after which feed() must not be called again.
     bool feed(std::string_view bytes, const std::function<void(std::string_view)>& onLine);
-    // True in the middle of a line.
+    // Returns true if the bytes fed so far end in the middle of a line.
     bool unfinished() const { return !tail_.empty(); }
 
   private:

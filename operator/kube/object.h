@@ -1,12 +1,8 @@
-// One object as the API server gave it: immutable compact text plus the metadata that caches,
-// queues and preconditions need. The rest is parsed when somebody looks at it.
+// An immutable Kubernetes object, stored as compact JSON text plus the metadata that caches, queues
+// and preconditions need. The rest is parsed on demand by json(). Threads can share an Object.
 //
-//   kube::ApiResult<kube::ObjectPtr> pod = kube::Object::parse(line);
-//   if (pod && (*pod)->meta().deleting) { ... }
-//   base::Json tree = (*pod)->json();
-//
-// `metadata.managedFields` and the last-applied annotation are dropped on the way in: a quarter of
-// the bytes, and nothing here reads them. Thread safety: immutable, share freely.
+// Parsing drops `metadata.managedFields` and the last-applied annotation. They make up a quarter of
+// the bytes and are never read.
 #pragma once
 
 #include <cstdint>
@@ -49,8 +45,8 @@ using ObjectPtr = std::shared_ptr<const Object>;
 
 class Object {
   public:
-    // Errors: Malformed; also of a resourceVersion that is none. `apiVersion` and `kind` fill in
-    // for list items, which carry none.
+    // Fails with Malformed if the object or its resourceVersion is invalid. `apiVersion` and `kind`
+    // are defaults for list items, which lack these fields.
     static ApiResult<ObjectPtr> parse(std::string_view text, const std::string& apiVersion = "",
                                       const std::string& kind = "");
     static ObjectPtr fromJson(const base::Json& json);
@@ -59,7 +55,7 @@ class Object {
 
     const Meta& meta() const { return meta_; }
     const std::string& text() const { return text_; }
-    // The tree without what `outline` leaves out, parsed anew at each call.
+    // Parses the text on each call and returns the tree, without the subtrees listed in `outline`.
     base::Json json(const base::JsonOutline* outline = nullptr) const;
 
   private:
@@ -67,13 +63,12 @@ class Object {
     std::string text_;
 };
 
-// resourceVersions are comparable by contract since Kubernetes 1.35 (KEP 5504): integers of
-// unbounded size, digits without a leading zero. An object or a list with any other is Malformed:
-// what cannot be compared would pass for old, and a cache would quietly stand still.
+// Returns whether `text` is a valid resourceVersion: an integer of any size without leading zeros.
+// Kubernetes 1.35 guarantees that these are comparable (KEP 5504). Any other value is rejected as
+// Malformed, because it would compare as old and a cache would silently stop updating.
 bool isVersion(std::string_view text);
 
-// True when `a` is at least as new as `b`. An empty one (nothing seen yet) is older than every
-// other.
+// Returns whether resourceVersion `a` is at least as new as `b`. An empty version is the oldest.
 bool atLeast(std::string_view a, std::string_view b);
 
 }  // namespace kube

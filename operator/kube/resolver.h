@@ -1,12 +1,8 @@
-// Names to addresses, with an end: the system's look-up cannot be interrupted and may take half a
-// minute when a name server is gone.
+// DNS resolution with a deadline. The system's lookup cannot be interrupted, and may take half a
+// minute when a name server is down.
 //
-//   auto addresses = resolve("api.example", 6443, until, stop);
-//   if (!addresses) { ... Timeout, Cancelled, or Unreachable with the system's reason ... }
-//
-// The look-up runs on a thread of its own, one per name whoever asks for it; a caller that leaves
-// leaves it behind, and it ends by itself. Thread safety: any thread. Blocking: until answered,
-// `until` or `stop`; an address in digits is answered at once.
+// Each name is resolved on one background thread that all callers share. The thread finishes by
+// itself if they give up. A numeric address is returned immediately. Thread-safe.
 #pragma once
 
 #include <sys/socket.h>
@@ -28,7 +24,8 @@ struct Address {
     int family() const { return storage.ss_family; }
 };
 
-// In the order in which to try them; never empty.
+// Returns one or more addresses, in the order to try them. Fails with Timeout at `until`, Cancelled
+// on a stop, or Unreachable with the system's reason.
 ApiResult<std::vector<Address>> resolve(const std::string& host, int port,
                                         std::chrono::steady_clock::time_point until,
                                         const std::stop_token& stop);

@@ -1,4 +1,4 @@
-// What a request addresses: a kind of object and one object of that kind.
+// Identifies resource types and objects, and builds their API paths.
 //
 //   const kube::ResourceType kDeployments{"apps", "v1", "deployments", "Deployment", true};
 //   kube::ObjectKey key{"shop-ns", "shop-web"};
@@ -28,7 +28,8 @@ struct ResourceType {
 
     bool operator==(const ResourceType&) const = default;
     std::string apiVersion() const { return group.empty() ? version : group + "/" + version; }
-    // The collection, in one namespace or (namespace_ empty) over all.
+    // Returns the path of the collection in one namespace, or in all namespaces if `namespace_` is
+    // empty.
     std::string collectionPath(const std::string& namespace_) const;
     std::string path(const ObjectKey& key) const;
 };

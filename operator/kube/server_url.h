@@ -1,9 +1,4 @@
-// The parts of the API server's URL, and the proxy on the way to it.
-//
-//   hostOf("https://[::1]:6443/prefix")                        // "::1"
-//   proxyFor(config, originalEnvironment())                    // "http://proxy:3128" or ""
-//
-// Thread safety: pure functions.
+// Parses the API server's URL and selects the proxy for it.
 #pragma once
 
 #include <map>
@@ -13,25 +8,26 @@
 
 namespace kube {
 
-// Without the brackets of an IPv6 address.
+// Returns the host, without the brackets of an IPv6 address.
 std::string hostOf(const std::string& url);
-// Explicit or the scheme's own.
+// Returns the URL's port, or the scheme's default port.
 int portOf(const std::string& url);
-// "host:port" as the URL has it, without a user: what a Host header says.
+// Returns "host:port" as written in the URL, without credentials, for use in a Host header.
 std::string authorityOf(const std::string& url);
-// "/prefix" or "".
+// Returns the path prefix, such as "/prefix", or an empty string.
 std::string pathOf(const std::string& url);
-// "user:password", decoded, or "".
+// Returns the decoded "user:password", or an empty string.
 std::string userOf(const std::string& url);
 
-// socks5:// or socks5h://, which are the same to kubectl.
+// Returns whether the scheme is socks5:// or socks5h://, which kubectl treats the same.
 bool isSocksProxy(const std::string& url);
-// http://, https:// or SOCKS 5.
+// Returns whether the URL names an HTTP, HTTPS or SOCKS 5 proxy.
 bool supportedProxy(const std::string& url);
 
-// proxy-url of the kubeconfig, else HTTPS_PROXY (or HTTP_PROXY for a plain server) unless NO_PROXY
-// names the server: "*", a host, a domain (".x" or "x" with all below it), host:port, an address or
-// a network in CIDR form. Loopback is never proxied by the environment. "": straight.
+// Returns the proxy's URL, or "" for a direct connection. The kubeconfig's proxy-url wins.
+// Otherwise HTTPS_PROXY (HTTP_PROXY for a plain server) applies, unless the server is on loopback
+// or matches NO_PROXY: "*", a host, a domain with its subdomains (".x" or "x"), host:port, an
+// address or a CIDR.
 std::string proxyFor(const ClusterConfig& config,
                      const std::map<std::string, std::string>& environment);
 

@@ -17,7 +17,7 @@ class SocksHandshake {
     SocksHandshake(Connection& connection, const Limits& limits)
         : connection_(connection), limits_(limits) {}
 
-    // `login`: "user:password", or empty.
+    // Negotiates the authentication method and logs in. `login` is "user:password" or empty.
     ApiResult<void> greet(const std::string& login) {
         const std::string methods = login.empty() ? std::string{kOpen} : std::string{kOpen, kLogin};
         auto chosen = exchange(kVersion + counted(methods), 2);
@@ -117,7 +117,8 @@ class SocksHandshake {
         return withPort ? ApiResult<void>() : base::failWith(withPort.error());
     }
 
-    // Reads exactly `expected` bytes: whatever follows belongs to the server.
+    // Sends `request` and reads exactly `expected` bytes, because later bytes come from the API
+    // server.
     ApiResult<std::string> exchange(std::string_view request, size_t expected) {
         while (!request.empty() && connection_.state() == Connection::State::Good) {
             request.remove_prefix(connection_.write(request.data(), request.size(), limits_));

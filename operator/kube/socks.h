@@ -1,9 +1,5 @@
-// The client's side of SOCKS 5 (RFC 1928), with the user and password of RFC 1929.
-//
-//   auto tunnel = openSocksTunnel(*connection, "socks5://localhost:1080", config.server, limits);
-//
-// The proxy resolves the server's name, as it does for kubectl. Thread safety: that of the
-// connection. Blocking: within the limits.
+// A SOCKS 5 client (RFC 1928) with user and password authentication (RFC 1929). As with kubectl,
+// the proxy resolves the server's name.
 #pragma once
 
 #include <string>
@@ -12,7 +8,8 @@
 
 namespace kube {
 
-// `connection` leads to the proxy. On success it leads to `server`, a URL.
+// Turns `connection`, which is open to the proxy, into a tunnel to the URL `server`. Blocks within
+// `limits`.
 ApiResult<void> openSocksTunnel(Connection& connection, const std::string& proxy,
                                 const std::string& server, const Limits& limits);
 

@@ -1,5 +1,6 @@
-// A delta is a list of edits. Each starts with a varint: the number of bytes to copy from the base,
-// times four, plus its Edit. It then replaces the rest of the base's word at that place.
+// A delta is a list of edits. Each edit starts with a varint: the number of bytes to copy from the
+// base, times four, plus the Edit value. The edit then replaces the rest of the base's current
+// word.
 #include "kube/text_delta.h"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ enum class Edit : uint8_t {
     Literal,  // a length and that many bytes follow
     Digits,   // half a byte follows for each hexadecimal digit of the base's word
     Repeat,   // the number of an earlier edit follows, counted backwards
-    Rest,     // the texts part ways, and the rest of the text follows
+    Rest,     // the texts diverge, and the rest of the text follows
 };
 constexpr size_t kEdits = 4;
 constexpr size_t kRepeatWindow = 32;
@@ -161,7 +162,7 @@ std::string deltaOf(std::string_view base, std::string_view text) {
 std::string applyDelta(std::string_view base, std::string_view delta) {
     std::string out;
     out.reserve(base.size() + delta.size());
-    std::vector<std::pair<size_t, size_t>> words;  // start and length in `out`
+    std::vector<std::pair<size_t, size_t>> words;  // each edit's start and length in `out`
     words.reserve(kRepeatWindow);
     while (!delta.empty()) {
         const size_t head = takeVarint(delta);

@@ -5,10 +5,9 @@
 //       assert(kube::applyDelta(pod, delta) == twin);
 //   }
 //
-// A general compressor finds the same matches but takes three times the bytes: it spells out
-// offsets, long runs and hexadecimal digits. Time is linear in the texts.
-//
-// Thread safety: pure functions.
+// A general compressor finds the same matches but needs three times the bytes, because it spells
+// out offsets, long runs and hexadecimal digits. The running time is linear in the size of the
+// texts.
 #pragma once
 
 #include <cstddef>
@@ -17,13 +16,14 @@
 
 namespace kube {
 
-// A fingerprint that ignores words with a digit or a hyphen, which is what generated values have.
+// Returns a hash of the text that ignores generated values, meaning words with a digit or a hyphen.
 size_t shapeOf(std::string_view text);
 
-// The delta is right for any two texts, and short for two of one shape.
+// Returns the delta from `base` to `text`. It is always correct, and short if their shapeOf() is
+// equal.
 std::string deltaOf(std::string_view base, std::string_view text);
 
-// `delta` must come from deltaOf with the same base.
+// Restores the text. `delta` must come from deltaOf() with the same base.
 std::string applyDelta(std::string_view base, std::string_view delta);
 
 }  // namespace kube

@@ -1,13 +1,12 @@
-// Keeps many similar texts small: of each only what differs from texts that came before it.
+// Compresses many similar texts by storing only their differences from earlier texts.
 //
-//   kube::TextPack pods;                       // one for each kind of object
-//   kube::PackedText small = pods.pack(text);  // a tenth of it, where another pod was seen before
+//   kube::TextPack pods;                       // one pack for each kind of object
+//   kube::PackedText small = pods.pack(text);  // a tenth of the size, after the first similar pod
 //   std::string again = small.text();
 //
 // Some texts become dictionaries, about one for each template that objects are made from. A pack
-// keeps those that it used last; any other lives as long as a text refers to it.
-//
-// Thread safety: pack from one thread at a time; PackedText is immutable, share freely.
+// keeps its most recently used dictionaries. Any other dictionary lives as long as a text refers to
+// it. TextPack is not thread-safe. PackedText is immutable, so threads can share it.
 #pragma once
 
 #include <cstdint>
@@ -21,11 +20,11 @@ namespace kube {
 class PackedText {
   public:
     PackedText() = default;
-    // Kept as it is.
+    // Stores the text uncompressed.
     explicit PackedText(std::string text) : bytes_(std::move(text)) {}
 
     std::string text() const;
-    // Bytes that it takes here.
+    // Returns the stored size in bytes.
     size_t size() const { return bytes_.size(); }
 
   private:
@@ -33,8 +32,8 @@ class PackedText {
     struct Dictionary;
 
     std::string bytes_;
-    std::shared_ptr<const Dictionary> dictionary_;  // null: bytes_ is the text
-    uint32_t length_ = 0;                           // of the text
+    std::shared_ptr<const Dictionary> dictionary_;  // null if `bytes_` is uncompressed
+    uint32_t length_ = 0;                           // the uncompressed length
 };
 
 class TextPack {
@@ -51,8 +50,9 @@ class TextPack {
     PackedText smallest(std::string_view text) const;
     void learn(std::string_view text);
 
-    Dictionaries dictionaries_;  // the one used last comes first
-    // What poorly packed texts took since the last dictionary, each as a share of its length.
+    Dictionaries dictionaries_;  // most recently used first
+    // The sum of packed size divided by length for all poorly packed texts since the last new
+    // dictionary.
     double savedUp_ = 0;
 };
 

@@ -1,15 +1,12 @@
-// How every connection to the API server is secured, whichever HTTP library makes it: trust in the
-// cluster's authority only (the system's when none is given), the server's name or address checked
-// by OpenSSL itself, our certificate, SNI.
+// Configures TLS for connections to the API server, for any HTTP library. It trusts only the
+// cluster's CA (or the system's CAs if none is given), lets OpenSSL verify the server's name or
+// address, and sets the client certificate and SNI. Call configure() once per connection, before
+// the handshake.
 //
-//   auto tls = std::make_shared<TlsSetup>(config, credentials);
-//   tls->configure(nativeSslContext);           // once per connection, before the handshake
-//   ... handshake failed ...  tls->takeError()  // "certificate of the API server: ..."
-//
-// Authority and client certificate are read again for each connection, so rotation needs no
-// restart. What a rotation has half written is not used: what worked before goes on. Without that
-// the handshake fails: a server that only requests certificates would take us for nobody and answer
-// 403 to everything. Thread safety: all members, any thread. Blocking: reads small files.
+// The CA and client certificate are reread for each connection, so rotation needs no restart. If
+// the files are half written, the last working versions are used. If there are none, the handshake
+// fails, because a server would treat a client without a certificate as anonymous and always return
+// 403. Thread-safe. Calls block to read small files.
 #pragma once
 
 #include <memory>
@@ -18,7 +15,7 @@
 #include "kube/config.h"
 #include "kube/credentials.h"
 
-struct ssl_ctx_st;  // SSL_CTX
+struct ssl_ctx_st;  // OpenSSL's SSL_CTX
 
 namespace kube {
 
@@ -26,17 +23,19 @@ class TlsSetup {
   public:
     TlsSetup(const ClusterConfig& config, std::shared_ptr<Credentials> credentials);
 
-    // Never fails: what is wrong makes the handshake fail and is kept for takeError().
+    // Sets up `context`. A problem is not returned: it fails the handshake, and takeError() reports
+    // it.
     void configure(ssl_ctx_st* context);
-    // Why the last handshake was refused; "" when none was. Taken: the next call says "".
+    // Returns and clears the reason why the last handshake failed. Returns "" if none failed.
     std::string takeError();
-    // Rises whenever our client certificate is found to be another than before, and fit for use;
-    // connections made at a lower number show an old one.
+    // Returns the client certificate's generation, which increases whenever a different, usable
+    // certificate is loaded. Connections opened at a lower generation use an old certificate.
     int identity();
 
   private:
     class Impl;
-    std::shared_ptr<Impl> impl_;  // shared with every context: connections may outlive us
+    // shared with each SSL_CTX, as connections may outlive this object
+    std::shared_ptr<Impl> impl_;
 };
 
 }  // namespace kube

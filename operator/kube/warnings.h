@@ -1,8 +1,4 @@
-// What the API server warns of (deprecated versions, fields it drops), said once.
-//
-//   logWarnings(response.warnings);
-//
-// Thread safety: any thread. Blocking: writes to the log.
+// Logs the API server's warnings, such as deprecated versions and dropped fields. Thread-safe.
 #pragma once
 
 #include <string>

@@ -23,7 +23,7 @@ bool isNullWord(const std::string& text) {
     return isOneOf(text, std::array{"", "~", "null", "Null", "NULL"});
 }
 
-// YAML 1.1's booleans: kubectl takes them, so `value: on` is no string there either.
+// Parses the booleans of YAML 1.1. kubectl does the same, so `value: on` is not a string.
 std::optional<bool> booleanWord(const std::string& text) {
     if (isOneOf(text, std::array{"true", "True", "TRUE", "yes", "Yes", "YES", "on", "On", "ON", "y",
                                  "Y"})) {
@@ -84,8 +84,8 @@ std::optional<double> realWord(const std::string& text) {
     return base::decimalNumber(text.starts_with('+') ? body : text);
 }
 
-// Unfolds the nodes into values, with one budget for all documents. After a failure, error() is not
-// empty and the values are incomplete.
+// Converts YAML nodes to JSON and expands aliases, within one size budget for all documents. After
+// a failure, error() is not empty and the values are incomplete.
 class YamlConverter {
   public:
     YamlConverter(const YamlTree& tree, YamlRules rules)
@@ -102,7 +102,8 @@ class YamlConverter {
   private:
     using Kind = YamlNode::Kind;
 
-    // The members of a map. Json's own look-up would take quadratic time for many keys.
+    // The members of a map, with an index by key. Json's own lookup would be quadratic for many
+    // keys.
     struct Members {
         base::Json object = base::Json::object();
         std::map<std::string, size_t> places;
@@ -190,7 +191,7 @@ class YamlConverter {
         return std::move(out.object);
     }
 
-    // The map's own keys take precedence over merged ones.
+    // Applies a `<<` merge. The map's own keys take precedence over merged ones.
     void mergeInto(Members& out, const YamlNode& node, const std::string& path, size_t depth) {
         if (node.kind == Kind::Sequence) {
             for (size_t i = 0; spend(node, 0, depth) && i < node.children.size(); ++i) {

@@ -31,7 +31,8 @@ bool hasOddSpace(const std::string& text) {
 constexpr const char* kOddSpace =
     "a non-breaking space or the like, as copied from a web page: write a plain space";
 
-// Returns the odd space or tab that may make a line invalid, as a message. Empty: it has none.
+// Returns a message about an unusual space or a tab that may make the line invalid, or "" if it has
+// none.
 std::string oddityIn(const std::string& text, int line) {
     size_t begin = 0;
     for (int i = 0; i < line && begin != std::string::npos; ++i) {
@@ -72,7 +73,8 @@ size_t lengthOfCharacter(unsigned char first) {
     return first >= 0xF0 && first < 0xF5 ? 4 : 0;
 }
 
-// The first byte that begins no character of UTF-8; npos: none, or the text is UTF-16 or UTF-32.
+// Returns the offset of the first invalid UTF-8 sequence, or npos for valid UTF-8, UTF-16 or
+// UTF-32.
 size_t notUtf8(const std::string& text) {
     if (text.contains('\0') || text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
         return std::string::npos;
@@ -120,7 +122,8 @@ struct TreeRefusal : std::runtime_error {
 
 class TreeBuilder {
   public:
-    // Returns the new node's index. A sequence or a map gets the following nodes until close().
+    // Adds a node and returns its index. After a sequence or map, later nodes are its children
+    // until close().
     size_t add(YamlNode node) {
         const size_t index = tree_.nodes.size();
         const bool opens =
@@ -146,7 +149,7 @@ class TreeBuilder {
 
   private:
     void attach(size_t index, int line) {
-        // Each value may have a key.
+        // The limit is doubled because map keys are counted as nodes too.
         if (++count_ > 2 * kMostYamlValues) {
             throw TreeRefusal(line, kTooManyYamlValues);
         }
@@ -163,7 +166,8 @@ class YamlEvents : public YAML::EventHandler {
     explicit YamlEvents(TreeBuilder& builder) : builder_(builder) {}
 
     void OnDocumentStart(const YAML::Mark& mark) override {
-        // yaml-cpp 0.7 never consumes such a comma, and would report empty documents forever.
+        // yaml-cpp 0.7 never consumes a comma outside brackets, and would report empty documents
+        // forever.
         if (mark.pos == documentStart_) {
             throw TreeRefusal(mark.line + 1, "not valid YAML: a comma outside of brackets");
         }
@@ -203,7 +207,8 @@ class YamlEvents : public YAML::EventHandler {
     void OnMapEnd() override { builder_.close(); }
 
   private:
-    // A %TAG directive can give every short tag a prefix as long as the file.
+    // Limits the tag's length, because a %TAG directive can give every tag a prefix as long as the
+    // file.
     static void checkTag(const YAML::Mark& mark, const std::string& tag) {
         if (tag.size() > 100) {
             throw TreeRefusal(
@@ -288,7 +293,7 @@ YamlTree treeOfText(const std::string& text) {
             return std::move(*tree);
         }
     }
-    // yaml-cpp reads only a few megabytes a second.
+    // The size is limited because yaml-cpp parses only a few megabytes a second.
     if (constexpr size_t kMostBytes = size_t{2} << 20U; text.size() > kMostBytes) {
         throw TreeRefusal(lineOfOffset(text, kMostBytes),
                           "the YAML is larger than 2 MiB: split it");
@@ -320,7 +325,7 @@ std::string doubtAboutScalar(const std::string& text, bool isKey) {
                             [&](const char* quote) { return text.starts_with(quote); })) {
         return "typographic quotes, which are a part of the value: write \" or '";
     }
-    // Within a value such a space may be meant.
+    // An unusual space in the middle of a value may be intentional, so it is not reported.
     const bool odd = std::ranges::any_of(kOddSpaces, [&](const char* space) {
         return text.starts_with(space) || text.ends_with(space) ||
                text.contains(std::string(":") + space);

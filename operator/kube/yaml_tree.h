@@ -1,6 +1,5 @@
-// The first step of yaml_reader.h: the nodes of a text, in which an alias is a second reference to
-// its anchor's node. The nodes form no cycle.
-// Thread safety: pure functions.
+// Parses YAML into an acyclic graph of nodes, as the first step of yaml_reader.h. An alias is a
+// second reference to its anchor's node.
 #pragma once
 
 #include <cstddef>
@@ -21,9 +20,9 @@ struct YamlNode {
     enum class Kind { Null, Scalar, Sequence, Map };
     Kind kind = Kind::Null;
     int line = 1;
-    std::string tag = {};  // of a scalar; "?": plain, "!": quoted or a block
+    std::string tag = {};  // a scalar's tag: "?" if plain, "!" if quoted or a block
     std::string text = {};
-    std::vector<size_t> children = {};  // of a map: key, value, key, value
+    std::vector<size_t> children = {};  // node indices; a map alternates keys and values
 };
 
 struct YamlTree {
@@ -32,12 +31,13 @@ struct YamlTree {
     bool isJson = false;
 };
 
-// Returns "line 3: " and the cause, on one line.
+// Returns the cause as one line, with a prefix such as "line 3: ".
 std::string atYamlLine(int line, const std::string& cause);
 
 base::Result<YamlTree> parseYamlTree(const std::string& written);
 
-// Returns why a plain scalar is hardly meant as it stands, or an empty text.
+// Returns a warning if a plain scalar has suspicious quotes or spaces, and otherwise an empty
+// string.
 std::string doubtAboutScalar(const std::string& text, bool isKey);
 
 }  // namespace kube
