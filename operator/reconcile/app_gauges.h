@@ -1,7 +1,5 @@
 // The gauges of an application that belong to no tier: its conditions, warnings and outages, and
-// the settings that the chart's rules need.
-//
-// Thread safety: as ObjectSeries.
+// the settings that the Helm chart's Prometheus rules need. Thread-safe.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -15,7 +13,7 @@ void defineAppGauges(runtime::ObjectSeries& series);
 void measureStatus(runtime::ObjectSeries& series, const kube::ObjectKey& key,
                    const base::Json& status);
 
-// Only whether its tiers serve.
+// Updates only the gauges that show whether the application's tiers are serving.
 void measureOutage(runtime::ObjectSeries& series, const kube::ObjectKey& key,
                    const base::Json& status);
 

@@ -1,18 +1,16 @@
-// Brings the cluster to what a plan asks for: writes what differs, deletes what nothing asks for,
-// sets the counts that the plan fixes, notes on pods what they are to know, and patches them.
+// Applies a plan to the cluster: writes the objects that differ, deletes unwanted objects, sets
+// replica counts, and annotates and patches pods.
 //
-//   reconcile::Applier applier(client, observer);
 //   reconcile::Applied applied = applier.apply(app->meta(), plan, seen.children, context);
 //   if (applied.retry) { return *applied.retry; }
 //
-// An object that is already as asked costs no request. One that is not in the cache is looked up by
-// name first: the caches hold only what carries our label. A stranger's object is never touched,
-// unless its owner has given it to the app in writing (plan/adoption.h): then it is taken in one
-// request, as soon as the app's own pods can answer. Before the first write of a pass the app
-// itself is read from the server: caches of different kinds lag by different times, and nothing is
-// made or deleted for the sake of an app that has been changed or deleted since.
+// An object that already matches costs no request. An object that is not cached is first fetched by
+// name, because the caches hold only objects with the app label. A foreign object is changed only
+// if it is annotated for adoption (plan/adoption.h), and only once the app's own pods can serve.
+// Before the first write of a pass, the app is reread from the server. Caches lag by different
+// amounts, and nothing may be created or deleted for an app that has since been changed or deleted.
 //
-// Thread safety: all members from any thread. Blocking: one request after the other.
+// Thread-safe. apply() blocks while it sends its requests one at a time.
 #pragma once
 
 #include <map>
@@ -32,66 +30,69 @@
 
 namespace reconcile {
 
-// Reasons of problems: they are API.
+// The values of Problem::reason. They are part of the public API.
 inline constexpr const char* kObjectConflict = "ObjectConflict";
 inline constexpr const char* kForbidden = "Forbidden";
 inline constexpr const char* kApplyFailed = "ApplyFailed";
 inline constexpr const char* kInvalidSpec = "InvalidSpec";
 
-// What stands between an app and one of its objects, for the status.
+// A failure to apply one of an app's objects, which is reported in the app's status.
 struct Problem {
-    bool stalled = true;    // nobody but a person (or a quota, a webhook) can change it
-    std::string reason;     // one of the above
+    bool stalled = true;    // true if retrying cannot help without an outside change
+    std::string reason;     // one of the constants above
     std::string message;    // names the object and the remedy
-    std::string tier = {};  // of the object; empty: not known
+    std::string tier = {};  // the object's tier, or empty if unknown
 };
 
 struct Applied {
     std::vector<Problem> problems;
-    // Set: the run cannot go on and nothing is to be said about it but in the log.
+    // If set, the pass must end with this outcome. The cause is logged but not put into the status.
     std::optional<runtime::Outcome> retry;
-    // An object of a predecessor, or one of ours that is being deleted, must go first.
+    // The pass waits for the deletion of an object, which belongs to this app or an earlier one of
+    // its name.
     bool waiting = false;
-    // The namespace (or the app itself) is on its way out: nothing can be made, nobody is to be
-    // told.
+    // The namespace or the app is being deleted, so nothing can be created and nothing is reported.
     bool leaving = false;
-    // The app is no longer what the plan was made for: the next pass begins when its cache has
-    // caught up.
+    // The app has changed since the plan was made. The next pass starts when the cache has caught
+    // up.
     bool outdated = false;
-    bool confirmed = false;  // the server was asked: it is
-    // Tiers with an object that is not applied. Their patches and orders wait; others go on.
+    bool confirmed = false;  // the server confirmed that the app is unchanged
+    // Tiers with an object that was not applied. Their patches and commands wait, while other tiers
+    // proceed.
     std::set<std::string> blockedTiers;
-    // Why the server refused a patch of the plan, by tier. Another plan is needed.
+    // The server's reason for rejecting a patch, by tier. The app must then be planned again.
     std::map<std::string, std::string> refused;
     // Fields that an apply could not change.
     std::vector<Rewrite> rewritten;
-    // The Deployments that are as asked now.
+    // The Deployments that now match the plan.
     std::vector<Upheld> upheld;
-    // Strangers' objects that are given to the app and that the plan has not seen: of these some
-    // fields stay, so another plan is needed.
+    // Foreign objects that are annotated for adoption but were unknown to the plan. Adoption
+    // preserves some of their fields, so the app must be planned again.
     std::vector<base::Json> given;
-    std::vector<std::string> taken;  // names of those that are the app's now
-    // What this run wrote, newer than what the caches hold.
+    std::vector<std::string> taken;  // the names of the objects adopted in this pass
+    // The objects that this pass wrote. They are newer than the cached versions.
     std::vector<kube::ObjectPtr> written;
 };
 
 class Applier {
   public:
-    // Without passwords no Secret is made.
+    // If `passwords` is null, no Secrets are created.
     Applier(kube::Client& client, const Observer& observer, Passwords* passwords = nullptr)
         : client_(client), observer_(observer), passwords_(passwords) {}
 
-    // `seen`: the children as the plan saw them. Those that are still the same are not read again.
+    // Applies the plan. `seen` holds the children that the plan was made from, so that unchanged
+    // ones need not be parsed again.
     Applied apply(const kube::Meta& app, const plan::Plan& plan,
                   const std::vector<base::Json>& seen,
                   const runtime::ReconcileContext& context) const;
 
   private:
-    // The object's tree from `seen` if it has not changed since; otherwise it is parsed into `room`.
+    // Returns the object's tree from `seen` if it is unchanged, and otherwise parses it into
+    // `room`.
     static const base::Json& treeOf(const kube::Object& object, const std::vector<base::Json>& seen,
                                     base::Json& room);
 
-    // Each of them: false, stop here.
+    // Each of these steps returns false if the pass must stop.
     bool makeSecret(const kube::Meta& app, const plan::SecretIntent& secret,
                     const runtime::ReconcileContext& context, Applied& applied) const;
     bool applyOne(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,

@@ -1,12 +1,11 @@
-// Short questions and orders to pods by HTTP, all at once: what the API server does not know of
-// them.
+// Sends short HTTP requests to pods in parallel, to read state that the API server does not have
+// and to issue commands.
 //
 //   auto answers = reconcile::askAll(
 //       {{.address = "10.1.2.3", .port = 8405, .path = "/epoch", .within = 1s}}, stop);
-//   if (answers[0]) { use(answers[0]->status, answers[0]->body); }
 //
-// Thread safety: from any thread. Blocking: for the longest `within` or until `stop` at most,
-// however many questions there are.
+// askAll() is thread-safe. It blocks for at most the longest `within`, or until a stop is
+// requested.
 #pragma once
 
 #include <chrono>
@@ -25,33 +24,33 @@ class io_context;
 namespace reconcile {
 
 struct Question {
-    std::string address;  // of a pod
+    std::string address;  // the pod's address
     uint16_t port = 0;
     std::string path;
     std::string method = "GET";
-    std::string body = {};  // JSON
-    std::string user = {};  // empty: without a log-in
+    std::string body = {};  // a JSON body, if any
+    std::string user = {};  // empty for no authentication
     std::string password = {};
-    std::chrono::milliseconds within{2000};  // from the connection to the whole answer
-    size_t mostBytes = 65536;                // of the answer's body
+    std::chrono::milliseconds within{2000};  // the timeout for connecting and the whole response
+    size_t mostBytes = 65536;                // the size limit of the response body
     bool operator==(const Question&) const = default;
 };
 
 struct Answer {
     int status = 0;
     std::string body;
-    bool tooLong = false;  // the body is cut off at `mostBytes`, or empty where more was announced
+    bool tooLong = false;  // the body exceeded `mostBytes`, and is truncated or empty
 };
 
 struct Reply {
-    std::optional<Answer> answer;  // empty: no complete answer
+    std::optional<Answer> answer;  // nullopt if no complete response arrived
     bool timedOut = false;
 };
 using OnReply = std::function<void(Reply)>;
 
-// Sends requests on an io_context, and keeps up to `mostIdle` HTTP connections open between them.
-// A request that fails on a reused connection is sent again, so commands need `mostIdle` 0.
-// Thread safety: only from the io_context's thread, which must not run after the destructor.
+// Sends requests on an io_context, and keeps up to `mostIdle` HTTP connections open between them. A
+// request that fails on a reused connection is sent again, so use a `mostIdle` of 0 for commands.
+// Call it only from the io_context's thread, which must not run after the destructor.
 class PodClient {
   public:
     PodClient(boost::asio::io_context& io, size_t mostIdle);
@@ -71,7 +70,8 @@ class PodClient {
     std::unique_ptr<Pool> pool_;
 };
 
-// In the order of the questions; none where there was no whole answer in time.
+// Returns the answers in the order of the questions, with nullopt for each that failed or timed
+// out.
 std::vector<std::optional<Answer>> askAll(const std::vector<Question>& questions,
                                           const std::stop_token& stop);
 

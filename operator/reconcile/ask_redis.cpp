@@ -73,7 +73,8 @@ class RedisExchange : public std::enable_shared_from_this<RedisExchange> {
     }
 
     void finish(Error failed) {
-        // Redis has not read the request then, so the connection may end with a reset.
+        // A full Redis rejects the client without reading the request, so the connection may end
+        // with a reset.
         if (replies_.starts_with("-ERR max number of clients")) {
             done_({.answer = Answer{.status = kTooManyClients, .body = ""}, .timedOut = false});
             return;

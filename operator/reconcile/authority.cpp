@@ -10,7 +10,8 @@
 namespace reconcile {
 namespace {
 
-// The operator cannot replace a Secret, and clients keep a copy, so the CA outlives the database.
+// The CA must outlive the database, because the operator cannot replace a Secret and clients keep a
+// copy.
 constexpr int kValidDays = 50 * 365;
 constexpr long kClockSkewSeconds = 86400;
 constexpr int kSerialBits = 127;

@@ -1,9 +1,5 @@
-// A certificate authority for one application. Its pods sign their own certificates with it
+// Creates a certificate authority for one application. Its pods sign their own certificates with it
 // (operator/patroni/certificates.py).
-//
-//   auto authority = reconcile::newAuthority("shop-pg");    // PEM, for a Secret
-//
-// Thread safety: from any thread.
 #pragma once
 
 #include <string>
@@ -17,7 +13,8 @@ struct Authority {
     std::string key;
 };
 
-// `commonName` has at most 64 characters.
+// Returns a self-signed certificate and its key in PEM format. `commonName` has at most 64
+// characters.
 base::Result<Authority> newAuthority(const std::string& commonName);
 
 }  // namespace reconcile

@@ -1,10 +1,7 @@
-// Deployments that were as asked, that somebody else has changed (`kubectl rollout undo`), and that
-// are as asked again: whoever did it sees nothing of it, unless told what to do instead.
-//
-//   for (const auto& object : book.record(key, applied.upheld)) { tell(changedBackText(object, key)); }
-//
-// A change of the spec, or of what this version makes of it, is another intent and tells of nobody.
-// Thread safety: all members of ChangedBackBook from any thread.
+// Detects Deployments that a user changed directly, for example with `kubectl rollout undo`, and
+// that the operator then reverted. The user would otherwise not notice the revert. A write caused
+// by a new spec or a new operator version has a different intent hash, and is not reported.
+// Thread-safe.
 #pragma once
 
 #include <map>
@@ -16,17 +13,17 @@
 
 namespace reconcile {
 
-// An object that is as asked at the end of a pass.
+// An object that matches the plan at the end of a pass.
 struct Upheld {
-    std::string object;  // as it is told
+    std::string object;  // the object's name in messages
     std::string uid;
-    std::string hash;      // of the intent
-    bool written = false;  // it was there before, and had to be written
+    std::string hash;      // the hash of the desired object
+    bool written = false;  // the object existed and had to be updated
 };
 
 class ChangedBackBook {
   public:
-    // Answers the objects that somebody has changed.
+    // Records this pass, and returns the names of the objects whose direct changes were reverted.
     std::vector<std::string> record(const kube::ObjectKey& app, const std::vector<Upheld>& upheld);
     void forget(const kube::ObjectKey& app);
 

@@ -1,11 +1,7 @@
-// Which chaos run puts an app to the test right now: what the condition ChaosRunning tells of. The
-// operator only reads: the chaos process needs no right on the status of anybody's app, and what is
-// told ends with the run, whoever is left to write.
-//
-//   observed.chaos = chaosOn(observer.chaosRuns(key), now);
-//
-// Runs carry api::kChaosLabel until they are over, so that no cache holds those of the past.
-// Thread safety: pure.
+// Finds the chaos run that is currently testing an app, for the ChaosRunning condition. The
+// operator reads the runs itself, so the chaos process needs no permission on app statuses, and the
+// condition clears even if that process dies. Runs carry api::kChaosLabel only until they finish,
+// which keeps past runs out of the cache.
 #pragma once
 
 #include <optional>
@@ -17,7 +13,7 @@
 
 namespace reconcile {
 
-// Those that only wait or predict touch nothing, and are none.
+// Returns the active run, if any. Runs that only wait or predict change nothing, and do not count.
 std::optional<plan::ChaosRun> chaosOn(const std::vector<kube::ObjectPtr>& runs, base::WallTime now);
 
 }  // namespace reconcile

@@ -1,11 +1,6 @@
-// Which versions the Secrets and ConfigMaps have that pods run with. Of them only the metadata is
-// asked for, and nothing as long as no app uses any.
-//
-//   ConfigWatch watch({.secrets = false}, startInformer, wake);
-//   environment.configVersions = watch.versionsFor(app);     // {"ConfigMap/shop": "12"}
-//
-// Secrets are watched only where the operator was told to: whoever may watch them may read them.
-// Thread safety: all members from any thread.
+// Tracks the resourceVersions of the Secrets and ConfigMaps that pods use. It watches only their
+// metadata, and starts no watch until an app uses one. Watching Secrets is opt-in, because that
+// permission also allows reading them. Thread-safe.
 #pragma once
 
 #include <functional>
@@ -24,20 +19,23 @@ namespace reconcile {
 
 class ConfigWatch {
   public:
-    // Watches that kind from now on, and answers its stores, one for each namespace that is watched.
-    // `users`: the apps that a change of one of them concerns.
+    // `Users` returns the apps that a changed object affects. `Start` starts watching a kind and
+    // returns its stores, one for each watched namespace.
     using Users = std::function<std::vector<kube::ObjectKey>(const kube::Meta& changed)>;
     using Start =
         std::function<std::vector<const runtime::Store*>(const kube::ResourceType&, Users users)>;
 
     ConfigWatch(bool secrets, Start start) : secrets_(secrets), start_(std::move(start)) {}
 
-    // Those that are there and that are known.
+    // Returns the versions of the cached objects that the app uses, such as {"ConfigMap/shop":
+    // "12"}.
     std::map<std::string, std::string> versionsFor(const api::ScalableApp& app);
 
-    // Those of the ConfigMaps in `needed` that are known not to exist. A change of one concerns `app`.
+    // Returns the ConfigMaps in `needed` that are known not to exist, and registers `app` as their
+    // user.
     std::set<std::string> missing(const kube::ObjectKey& app, std::set<std::string> needed);
-    // To reconcile once the first list is complete, which names no ConfigMap that is missing.
+    // Returns the apps to reconcile after the first list, because a missing ConfigMap causes no
+    // event.
     std::vector<kube::ObjectKey> appsThatNeedConfig();
 
   private:
@@ -48,8 +46,9 @@ class ConfigWatch {
     const Start start_;
     std::mutex mutex_;
     std::map<std::string, std::vector<const runtime::Store*>> stores_;  // by kind
-    std::map<kube::ObjectKey, std::set<std::string>> uses_;             // by app
-    std::map<kube::ObjectKey, std::set<std::string>> needs_;            // likewise
+    std::map<kube::ObjectKey, std::set<std::string>> uses_;  // the objects that each app's pods use
+    // the ConfigMaps that each app requires
+    std::map<kube::ObjectKey, std::set<std::string>> needs_;
 };
 
 }  // namespace reconcile

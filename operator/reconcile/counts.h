@@ -1,10 +1,6 @@
-// What pods count themselves, such as answers out of a cache, becomes metrics of their application.
-//
-//   reconcile::CountBook book(metrics);
-//   observed.countedLately = book.record(key, app, observed);    // adds what is new to the metrics
-//
-// A tier says which of its pods' answers have counts, and which metrics these are (plan/tier.h).
-// Counts begin anew when a pod does. Thread safety: from any thread.
+// Turns counters that pods report, such as cache hits, into metrics of their application. Each tier
+// defines which poll responses hold counters and which metrics they feed (plan/tier.h). A pod's
+// counters reset when it restarts. Thread-safe.
 #pragma once
 
 #include <map>
@@ -26,17 +22,18 @@ class CountBook {
   public:
     explicit CountBook(runtime::Metrics& metrics);
 
-    // What came to the counts of each pod lately.
+    // Adds the new counts to the metrics, and returns the recent increase of each pod's counters.
     std::map<std::string, plan::Counts> record(const kube::ObjectKey& key,
                                                const api::ScalableApp& app,
                                                const plan::Observed& observed);
-    // The same for one answer between reconciles. True: `Tier::countsAreAlarming` has changed.
+    // Records one poll response between reconciles. Returns true if `Tier::countsAreAlarming` has
+    // changed.
     bool add(const kube::ObjectKey& key, const plan::PodRequest& poll,
              const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
 
   private:
-    // "Lately" is since the older of two readings.
+    // The readings of one counter. Its recent increase is measured from `older`.
     struct Readings {
         kube::Interned counter;
         int64_t last = 0;

@@ -1,13 +1,10 @@
-// What is so outside of an app and decides about the way in from outside: whether the cluster has
-// the Gateway API, which class its Gateways have, and whether the app's certificate is there; and
-// whether pods may be resized in place.
+// Reads the cluster facts that a plan depends on: whether the Gateway API is installed, which
+// GatewayClass to use, whether the app's TLS Secret exists, and whether pods can be resized in
+// place.
 //
-//   EnvironmentReader reader(client, settings, clock, [&] { startGatewayInformers(); });
-//   observed.environment = reader.look(app, object, stop);
-//
-// Only an app that asks for it costs requests; what concerns the cluster is asked once in ten
-// seconds at most, what only an upgrade of it changes once in ten minutes, however many apps there
-// are. Thread safety: all members from any thread. Blocking: for up to four requests.
+// Only apps that use these features cause requests. Cluster-wide facts are cached for ten seconds,
+// or for ten minutes if only a cluster upgrade changes them. Thread-safe. look() blocks for up to
+// four requests.
 #pragma once
 
 #include <functional>
@@ -25,24 +22,26 @@
 
 namespace reconcile {
 
-// As the operator was started.
+// Settings from the operator's command line.
 struct ExposureSettings {
-    std::string ingressClass = {};   // empty: the cluster's default
-    std::string gatewayClass = {};   // empty: the only one there is
-    std::string sharedGateway = {};  // "namespace/name"; empty: each app has its own
+    std::string ingressClass = {};   // empty for the cluster's default class
+    std::string gatewayClass = {};   // if empty, the cluster's only class is used
+    std::string sharedGateway = {};  // "namespace/name", or empty for one Gateway per app
     plan::GatewaySettings gateway = {};
     int64_t operatorReplicas = 0;
     std::string operatorNamespace = {};
     std::string patroniImage = {};
     std::string bucketImage = {};
-    std::string imageRegistry = {};  // of images that nobody named; empty: the nodes know
-    std::map<std::string, std::string> defaultImages = {};  // by tier: instead of the built-in ones
-    base::Json metricsReaders = nullptr;                    // as in plan::Environment
-    base::Json scrapers = base::Json::array();              // likewise
+    // the registry of default images, or empty for the nodes' default
+    std::string imageRegistry = {};
+    // overrides the built-in images, by tier
+    std::map<std::string, std::string> defaultImages = {};
+    base::Json metricsReaders = nullptr;        // see plan::Environment
+    base::Json scrapers = base::Json::array();  // see plan::Environment
     api::Platform platform = {};
 };
 
-// Whether what the cluster has or lacks decides about the app as it is; `object` as in look().
+// Returns whether the app's plan depends on these cluster facts. See look() for `object`.
 bool dependsOnEnvironment(const api::ScalableApp& app, const base::Json& object);
 
 class EnvironmentReader {
@@ -51,9 +50,9 @@ class EnvironmentReader {
     EnvironmentReader(kube::Client& client, ExposureSettings settings, const base::Clock& clock,
                       std::function<void()> onGatewayApi = {});
 
-    // `object`: the app as the API server has it, whose status tells what it was exposed by before.
-    // Error: the cluster could not be asked and never was before; nothing is known then, least of
-    // all that something is missing.
+    // Returns the app's environment. `object` is the stored ScalableApp, whose status shows how it
+    // was exposed before. Fails if the cluster cannot be queried and nothing is cached, because an
+    // unknown feature must not be treated as missing.
     kube::ApiResult<plan::Environment> look(const api::ScalableApp& app, const base::Json& object,
                                             std::stop_token stop);
 

@@ -1,9 +1,5 @@
-// Changes of pods that no reconcile has to follow.
-//
-//   if (onlyHeartbeat(before, after)) { return; }
-//
-// Patroni writes its state into an annotation `status` of its pod once a second. The operator asks
-// the member itself, so that each of these events would only cost a reconcile.
+// Recognizes pod updates that need no reconcile. Patroni writes its state into its pod's `status`
+// annotation once a second. The operator polls Patroni directly, so it can ignore these updates.
 #pragma once
 
 #include "kube/object.h"

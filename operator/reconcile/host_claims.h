@@ -1,10 +1,5 @@
-// Which applications of a namespace serve the same host. An Ingress or route of an application always
-// has the path "/", so the controller sends each request to either of them.
-//
-//   for (const auto& app : claims.update(key, resource)) { enqueue(app); }
-//   environment.sharedAddresses = claims.sharedBy(key);
-//
-// Thread safety: all members from any thread.
+// Tracks which applications of a namespace serve the same host. An application's Ingress or route
+// always has the path "/", so a request to a shared host may reach any of them. Thread-safe.
 #pragma once
 
 #include <map>
@@ -18,15 +13,15 @@
 
 namespace reconcile {
 
-// Without those of an application that shares them on purpose, or is being deleted.
+// Returns the application's hosts, or none if it shares them on purpose or is being deleted.
 std::set<std::string> claimedHosts(const base::Json& app);
 
 class HostClaims {
   public:
-    // Returns the applications whose answer from sharedBy() has changed.
+    // Sets the application's hosts. Returns the applications whose sharedBy() result has changed.
     std::vector<kube::ObjectKey> update(const kube::ObjectKey& app, std::set<std::string> hosts);
 
-    // The names of the other applications, by host.
+    // Returns the names of the other applications that claim a host of `app`, by host.
     std::map<std::string, std::set<std::string>> sharedBy(const kube::ObjectKey& app) const;
 
   private:

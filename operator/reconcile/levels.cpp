@@ -7,8 +7,8 @@ namespace reconcile {
 namespace {
 
 constexpr auto kMeanOver = plan::Gauge::kMeanOver;
-// Reconciles come in bursts, whose moment would otherwise outweigh the rest of the mean.
-// Of polls in every second it takes each other one.
+// The minimum time between readings, so that a burst of reconciles cannot dominate the mean. With
+// one poll a second, every second poll is used.
 constexpr std::chrono::milliseconds kLeastBetweenReadings{1900};
 
 }  // namespace
@@ -26,7 +26,8 @@ void LevelBook::History::add(const plan::PodRequest& poll, const plan::PodAnswer
         last != byPoll.end() && std::chrono::abs(now - last->second.at) < kLeastBetweenReadings) {
         return;
     }
-    // After a gap, or after the clock was set, nothing is known about the time before.
+    // The history restarts after a gap or a clock change, because the earlier readings no longer
+    // apply.
     if (sums.empty() || std::chrono::abs(now - sums.back().at) >= kMeanOver) {
         *this = {
             .since = now, .byPoll = {}, .sums = {}, .peaks = {}, .digest = digest, .rates = rates};

@@ -1,9 +1,5 @@
-// The recent readings of the gauges that polls have (plan::Gauge).
-//
-//   observed.levels = book.record(key, polls, observed);      // in a reconcile
-//   if (book.add(key, poll, answer, now)) { enqueue(key); }   // between reconciles
-//
-// Thread safety: from any thread.
+// Keeps recent readings of the gauges in poll responses (plan::Gauge), such as requests in flight,
+// and computes their mean and peak. Thread-safe.
 #pragma once
 
 #include <map>
@@ -21,11 +17,13 @@ namespace reconcile {
 
 class LevelBook {
   public:
-    // Also forgets the gauges and pods that `polls` no longer has.
+    // Records a reconcile's readings and returns the levels by gauge name. Gauges and pods that are
+    // no longer in `polls` are dropped.
     std::map<std::string, plan::Level> record(const kube::ObjectKey& app,
                                               const std::vector<plan::PodRequest>& polls,
                                               const plan::Observed& observed);
-    // True: the gauge's digest has changed.
+    // Records a reading between reconciles. Returns true if the gauge's digest changed, which needs
+    // a reconcile.
     bool add(const kube::ObjectKey& app, const plan::PodRequest& poll,
              const plan::PodAnswer& answer, base::WallTime now);
     void forget(const kube::ObjectKey& app);
@@ -36,10 +34,10 @@ class LevelBook {
         double value = 0;
     };
     struct History {
-        base::WallTime since;                   // there has been no gap
-        std::map<std::string, Reading> byPoll;  // the last one
-        std::vector<Reading> sums;              // of all pods, oldest first
-        std::vector<Reading> peaks;  // the means that no later one has reached, oldest first
+        base::WallTime since;                   // when the current gapless series began
+        std::map<std::string, Reading> byPoll;  // the last reading of each poll
+        std::vector<Reading> sums;              // sums over all pods, oldest first
+        std::vector<Reading> peaks;             // means higher than all later means, oldest first
         std::string digest;
         RateHistory rates = {};
 

@@ -17,7 +17,7 @@ namespace reconcile {
 namespace {
 
 constexpr const char* kGeneratedSecretMissing = "GeneratedSecretMissing";
-// A dry run passes the cluster's webhooks and its audit log, so it has to be rare.
+// Checks are rare, because each dry run goes through the cluster's webhooks and audit log.
 constexpr std::chrono::minutes kSecretCheckEvery{60};
 constexpr std::chrono::minutes kSecretRecheckEvery{1};
 // After a check that took this long, the rest of its namespace waits for the next round.
@@ -83,7 +83,8 @@ std::optional<std::vector<base::Json>> MissingSecrets::check(const kube::ObjectK
     if (!app) {
         return std::nullopt;
     }
-    // Pods with the template of an earlier release never got some of today's Secrets.
+    // Only Secrets that pods refer to are checked. Pods from an earlier release may never have had
+    // the others.
     std::set<std::string> used;
     for (const auto& child : treesOf(observer_.family(object->meta()))) {
         if (base::viewAt(child, "/kind") == "Pod") {

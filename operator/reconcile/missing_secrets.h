@@ -1,12 +1,7 @@
-// Finds generated Secrets that have been deleted while their pods go on running. The operator may
-// neither read nor watch Secrets, but the dry run of a create tells whether a name is taken.
+// Finds generated Secrets that were deleted while their pods keep running. The operator may neither
+// read nor watch Secrets, but a dry-run create shows whether a name is taken.
 //
-//   missing.report(app, status);                       // in each reconcile
-//   for (const auto& key : missing.checkDue(stop)) {   // on a thread of its own
-//       enqueue(key);
-//   }
-//
-// Thread safety: all members from any thread. Blocking: checkDue, for one request for each Secret.
+// Thread-safe. checkDue() blocks for one request per Secret, so call it on a separate thread.
 #pragma once
 
 #include <chrono>
@@ -28,11 +23,12 @@ class MissingSecrets {
     MissingSecrets(kube::Client& client, const Observer& observer, const base::Clock& clock)
         : client_(client), observer_(observer), clock_(clock) {}
 
-    // Adds the warnings of the last check to `status`. Before the first, those that `app` has.
+    // Adds the last check's warnings to `status`. Until the first check, the warnings stored in
+    // `app` are kept.
     void report(const kube::ObjectKey& key, const base::Json& app, base::Json& status);
     void forget(const kube::ObjectKey& key);
 
-    // Returns the applications whose warnings have changed.
+    // Checks the applications that are due, and returns those whose warnings have changed.
     std::vector<kube::ObjectKey> checkDue(const std::stop_token& stop);
 
   private:
@@ -41,7 +37,7 @@ class MissingSecrets {
         base::SteadyTime checkedAt;
     };
 
-    // Empty: the API server did not say.
+    // Returns a warning for each missing Secret, or nullopt if the check could not be completed.
     std::optional<std::vector<base::Json>> check(const kube::ObjectKey& key,
                                                  const std::stop_token& stop) const;
 

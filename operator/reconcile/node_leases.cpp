@@ -9,8 +9,9 @@ namespace {
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
-// A kubelet renews after a quarter of the duration plus up to 4 % of jitter. The rest is for the
-// request and the watch: 11 s by default.
+// Returns how long to wait for the next renewal, 11 s by default. A kubelet renews after a quarter
+// of the lease duration plus up to 4 % of jitter, and 600 ms are added for the request and the
+// watch.
 milliseconds renewalPeriod(const base::Json& lease) {
     constexpr int64_t kDefaultSeconds = 40;
     const auto seconds = base::intAt(lease, "/spec/leaseDurationSeconds").value_or(kDefaultSeconds);
@@ -19,7 +20,7 @@ milliseconds renewalPeriod(const base::Json& lease) {
 
 }  // namespace
 
-// Empty: the node has no Lease that was ever renewed.
+// Returns the time until the next renewal is due, or nullopt if the node has no renewed Lease.
 std::optional<milliseconds> NodeLeases::timeLeft(const std::string& node, const base::Json& lease) {
     const auto renewTime = base::textAt(lease, "/spec/renewTime");
     base::WallTime renewed;
@@ -32,7 +33,8 @@ std::optional<milliseconds> NodeLeases::timeLeft(const std::string& node, const 
     auto& renewal = known->second;
     if (std::exchange(renewal.renewTime, renewTime) != renewTime) {
         renewal.nextDue = now + renewalPeriod(lease);
-        // A new leader has to know at once about the nodes that were lost with the previous one.
+        // Backdate the first observation, so that a new leader immediately sees the nodes that
+        // failed together with the previous leader.
         if (first) {
             const auto wall = clock_.wall();
             renewal.nextDue -= wall - std::clamp(renewed, wall - 24h, wall);

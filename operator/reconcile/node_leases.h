@@ -36,15 +36,17 @@ class NodeLeases {
 
     explicit NodeLeases(const base::Clock& clock) : clock_(clock) {}
 
-    // `lease`: null if it was deleted.
+    // Updates the node's state from its Lease. `lease` is null if the Lease was deleted.
     Result check(const std::string& node, const base::Json& lease);
 
-    // Also records the nodes that the application's pods run on.
+    // Returns the overdue nodes that run the application's pods, and remembers all of its nodes for
+    // check().
     std::set<std::string> overdueFor(const kube::ObjectKey& app,
                                      const std::vector<base::Json>& children);
     void forget(const kube::ObjectKey& app);
 
-    // Needs no check() when a renewal is due, only on each change.
+    // Returns the nodes that became overdue less than `limit` ago. It reads the clock itself, so
+    // check() is needed only when a Lease changes.
     std::set<std::string> overdueForLessThan(std::chrono::milliseconds limit);
 
   private:

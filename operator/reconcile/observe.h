@@ -1,14 +1,12 @@
-// What the caches hold about one app: the only place where a reconcile reads the cluster's state.
+// Reads an app and its children from the informer caches. A reconcile gets all cached state from
+// here.
 //
-//   reconcile::Observer observer;
-//   observer.watch(type, "", informer.store());      // each store once, before its informer starts
-//   auto app = observer.app({"shop-ns", "shop"});    // null: there is none
-//   std::vector<kube::ObjectPtr> family = observer.family(app->meta());
-//   std::vector<base::Json> children = treesOf(family);
+//   observer.watch(type, "", informer.store());      // once per store, before its informer starts
+//   auto app = observer.app({"shop-ns", "shop"});    // null if the app does not exist
+//   std::vector<base::Json> children = treesOf(observer.family(app->meta()));
 //
-// With one store per namespace (an operator that may see some namespaces only) give each of them;
-// the empty namespace stands for all. Thread safety: all members from any thread; a store that is
-// watched must outlive the observer's last use.
+// An operator limited to some namespaces registers one store per namespace. The empty namespace
+// means all namespaces. Thread-safe. Each store must outlive the observer's last use.
 #pragma once
 
 #include <deque>
@@ -23,15 +21,16 @@
 
 namespace reconcile {
 
-// Whose object this is, as seen from an app.
+// The owner of an object, relative to an app.
 enum class Ownership {
     Ours,         // the app itself controls it
-    Predecessor,  // an app of the same name that was deleted: it goes by itself
-    Foreign,      // anybody else, or nobody
+    Predecessor,  // a deleted app of the same name; garbage collection removes the object
+    Foreign,      // another owner, or none
 };
 Ownership ownershipOf(const kube::Meta& object, const kube::Meta& app);
 
-// The operator wrote it for an app of this name, and it has lost its owner (plan/restored.h).
+// Returns whether the operator created the object for an app of this name, and the object has since
+// lost its owner reference (plan/restored.h).
 bool isOrphanOf(const kube::Object& object, const kube::Meta& app);
 
 class Observer {
@@ -42,17 +41,18 @@ class Observer {
     kube::ObjectPtr app(const kube::ObjectKey& key) const;
     kube::ObjectPtr child(const kube::ResourceType& type, const kube::ObjectKey& key) const;
 
-    // The app's children, and theirs (ReplicaSets, pods): told by the owner's UID, not by the label
-    // alone, so that neither a stranger's object nor a predecessor's pods count.
+    // Returns the app's children and their descendants (ReplicaSets, pods). They are matched by
+    // owner UID as well as by label, which excludes foreign objects and the pods of an earlier app
+    // of the same name.
     std::vector<kube::ObjectPtr> family(const kube::Meta& app) const;
 
     std::vector<kube::ObjectPtr> orphans(const kube::Meta& app) const;
 
-    // The chaos runs of the app that are not over; none where they are not watched.
+    // Returns the app's unfinished chaos runs, or none if chaos runs are not watched.
     std::vector<kube::ObjectPtr> chaosRuns(const kube::ObjectKey& app) const;
 
-    // For the controller's read-your-own-writes gate: `scope` names the store that a write to this
-    // object comes back to, `reached` answers whether it has.
+    // These let the controller wait for its own writes. `scope` names the store that caches such an
+    // object, and `reached` returns whether that store has caught up to `resourceVersion`.
     static std::string scope(const kube::ResourceType& type, const std::string& namespace_);
     bool reached(const std::string& scope, const std::string& resourceVersion) const;
 
@@ -67,13 +67,13 @@ class Observer {
                                           const kube::ObjectKey& app) const;
 
     mutable std::shared_mutex mutex_;
-    std::deque<Source> sources_;  // what is in it stays where it is
+    std::deque<Source> sources_;  // a deque keeps pointers to its elements valid
 };
 
-// Whole, as the tests of the plans have them.
+// Parses each object into a complete JSON tree.
 std::vector<base::Json> treesOf(std::vector<kube::ObjectPtr> family);
 
-// The app an object belongs to by its label; the name is empty when it has none.
+// Returns the app named by the object's app label. The name is empty if there is no such label.
 kube::ObjectKey appOf(const kube::Meta& object);
 
 }  // namespace reconcile

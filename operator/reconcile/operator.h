@@ -1,11 +1,10 @@
-// The operator as a whole: which watches it needs, and how a change becomes a reconcile.
+// Wires up the operator: creates its watches and maps their changes to reconciles.
 //
-//   runtime::Manager manager(...);
 //   reconcile::Operator parts(manager, {.namespaces = {"shop-ns"}});
 //   return manager.run();
 //
-// Kinds of the Gateway API are watched from the moment an app asks for them and the cluster has
-// them. Must outlive the manager's run(). Thread safety: the constructor only, before run().
+// Gateway API kinds are watched only once an app needs them and the cluster has them. Construct the
+// Operator before the manager's run(), and keep it alive until run() returns.
 #pragma once
 
 #include <memory>
@@ -26,11 +25,11 @@
 namespace reconcile {
 
 struct OperatorOptions {
-    std::vector<std::string> namespaces;  // empty: all
+    std::vector<std::string> namespaces;  // empty for all namespaces
     int workers = 4;
-    bool chaosRuns = false;   // watched, to tell ChaosRunning: their definition is installed
-    bool secrets = false;     // it may watch them, to have changed ones reach the pods
-    bool nodeLeases = false;  // it may watch them, and patch the status of pods
+    bool chaosRuns = false;   // watch chaos runs, whose CRD must be installed
+    bool secrets = false;     // watch Secrets, so that their changes reach the pods
+    bool nodeLeases = false;  // watch node Leases, and patch the status of pods
     ExposureSettings exposure = {};
     size_t concurrentSafetyRestarts = kDefaultConcurrentRestarts;
 };
@@ -52,14 +51,14 @@ class Operator {
     void watchChaos(runtime::Manager& manager, const std::string& namespace_);
     void watchNodeLeases(runtime::Manager& manager);
     void findMissingSecrets(const std::stop_token& stop);
-    // Kinds that were not there when the process started.
+    // Starts watching the Gateway API kinds, which may be installed after the process has started.
     void watchGatewayApi(runtime::Manager& manager);
     bool gatewaysSeen(const std::string& namespace_) const;
     std::vector<const runtime::Store*> watchConfig(runtime::Manager& manager,
                                                    const kube::ResourceType& type,
                                                    const ConfigWatch::Users& users);
 
-    std::vector<std::string> namespaces_;  // the empty one: all
+    std::vector<std::string> namespaces_;  // an empty name means all namespaces
     Observer observer_;
     Standby standby_;
     EnvironmentReader environment_;

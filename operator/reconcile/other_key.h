@@ -1,11 +1,5 @@
-// Tells a login that is refused because the operator has another key from one with any other cause.
-// `status.keyId` records the key that an application's Secrets were generated with.
-//
-//   if (reconcile::recordKey(status, before, keyId, generatesSecrets) && loginWasRefused) {
-//       problems.push_back(reconcile::blameOtherKey(status));
-//   }
-//
-// Thread safety: pure functions.
+// Detects logins that fail because the operator's key has changed. `status.keyId` records the key
+// that an application's Secrets were generated with.
 #pragma once
 
 #include <string>
@@ -18,13 +12,14 @@ namespace reconcile {
 inline constexpr const char* kLoginRefused = "LoginRefused";
 inline constexpr const char* kOperatorKeyChanged = "OperatorKeyChanged";
 
-// True: `app` has recorded another key. `keyId` is empty if the key could not be read.
+// Sets `status.keyId`. Returns true if the Secrets of `app` come from a different key. `keyId` is
+// empty if the current key could not be read.
 bool recordKey(base::Json& status, const base::Json& app, const std::string& keyId,
                bool generatesSecrets);
 
 bool hasRefusedLogin(const base::Json& status);
 
-// Replaces each LoginRefused in `status`.
+// Replaces each LoginRefused in `status` with OperatorKeyChanged, and returns that problem.
 Problem blameOtherKey(base::Json& status);
 
 }  // namespace reconcile

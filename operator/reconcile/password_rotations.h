@@ -1,9 +1,5 @@
-// Reads and completes the records of rotations (plan/rotated_logins.h).
-//
-//   Passwords passwords(key, saltInConfigMap(client), rotationsInConfigMaps(client));
-//   records.complete(app, observed, stop);
-//
-// Thread safety: all members from any thread. Blocking: requests to the API server.
+// Reads and creates the ConfigMaps that record which tiers' passwords were rotated
+// (plan/rotated_logins.h). Thread-safe. Calls block on requests to the API server.
 #pragma once
 
 #include <map>
@@ -21,7 +17,7 @@ namespace reconcile {
 
 Passwords::WasRotated rotationsInConfigMaps(kube::Client& client);
 
-// Creates the record unless it exists.
+// Creates the ConfigMap that records the tier's rotation, unless it exists.
 kube::ApiResult<kube::ObjectPtr> recordRotation(kube::Client& client, const api::ScalableApp& app,
                                                 const std::string& tier,
                                                 const std::stop_token& stop);
@@ -30,8 +26,8 @@ class RotationRecords {
   public:
     explicit RotationRecords(kube::Client& client) : client_(client) {}
 
-    // Records the rotations that the servers show, before their pods are replaced. A failure is logged,
-    // and the next call tries again.
+    // Records each rotation that is visible on the running servers, before their pods are replaced.
+    // A failure is logged, and the next call tries again.
     void complete(const api::ScalableApp& app, const plan::Observed& observed,
                   const std::stop_token& stop);
 
@@ -40,7 +36,7 @@ class RotationRecords {
   private:
     kube::Client& client_;
     std::mutex mutex_;
-    std::map<kube::ObjectKey, std::set<std::string>> recorded_;  // tiers
+    std::map<kube::ObjectKey, std::set<std::string>> recorded_;  // the recorded tiers of each app
 };
 
 }  // namespace reconcile

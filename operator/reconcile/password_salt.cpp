@@ -18,15 +18,16 @@ kube::ResourceType coreType(const char* plural, const char* kind) {
     return {"", "v1", plural, kind, true};
 }
 
-// An admission policy that requires a label also refuses a dry run without it.
+// Returns an empty object with the common metadata, which admission policies may require even in a
+// dry run.
 Json objectNamed(const char* kind, const kube::ObjectKey& key, const api::CommonMetadata& common) {
     Json metadata{{"name", key.name}, {"namespace", key.namespace_}};
     api::addCommonMetadata(common, metadata);
     return {{"apiVersion", "v1"}, {"kind", kind}, {"metadata", std::move(metadata)}};
 }
 
-// Returns whether the application has servers, volumes or Secrets. Without a salt beside them, they
-// hold passwords that were derived without one, and a new salt would change those.
+// Returns whether the application has servers, volumes or Secrets. If it has no salt, these hold
+// unsalted passwords, which a new salt would invalidate.
 ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey& app,
                                     const api::CommonMetadata& common,
                                     const std::stop_token& stop) {
@@ -43,8 +44,9 @@ ApiResult<bool> hasPasswordsAlready(kube::Client& client, const kube::ObjectKey&
             return true;
         }
     }
-    // A Secret of each tier that can predate the salt, but not `-database` or `-queue`, which users
-    // also create. The operator may not read them, but a dry run tells whether a name is taken.
+    // Check one Secret of each tier that can predate the salt. `-database` and `-queue` are skipped
+    // because users also create them. The operator may not read Secrets, but a dry run shows
+    // whether a name is taken.
     for (const char* suffix : {"-pg", "-cache", "-sessions", "-rabbitmq", "-edge-key"}) {
         auto tried = client.tryCreate(
             coreType("secrets", "Secret"),

@@ -1,10 +1,8 @@
-// The random part of an application's passwords. Without it, a team that gets the name of a deleted
+// The random salt of an application's passwords. Without a salt, a team that reuses a deleted
 // namespace would get the passwords that the former team knows.
 //
-//   Passwords passwords(keyInSecret(client, home), saltInConfigMap(client));
-//
-// The salt is in the ConfigMap APP-password-salt. Like the Secrets and PVCs it has no owner, so it
-// outlives the application and goes with the namespace. It is useless without the operator's key.
+// The salt is stored in the ConfigMap APP-password-salt. Like the Secrets and PVCs, the ConfigMap
+// has no owner, so it outlives the application. The salt is useless without the operator's key.
 #pragma once
 
 #include "kube/client.h"
@@ -12,8 +10,8 @@
 
 namespace reconcile {
 
-// Creates the ConfigMap for a new application. One that has Secrets or servers and no ConfigMap is
-// from the first release, whose passwords have no salt.
+// Returns a loader that reads the salt, and creates it for a new application. An application that
+// has Secrets or servers but no such ConfigMap dates from the first release, and stays unsalted.
 Passwords::LoadSalt saltInConfigMap(kube::Client& client);
 
 }  // namespace reconcile

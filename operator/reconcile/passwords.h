@@ -1,13 +1,12 @@
-// The passwords of applications, derived from one key of the operator: it makes Secrets without the
-// right to read any, and logs in to its pods with what it can derive again.
+// Derives application passwords from one operator key. The operator can therefore create Secrets
+// and log in to its pods without permission to read those Secrets.
 //
-//   Passwords passwords(keyInSecret(client, "scalableapp-system"));
 //   auto text = passwords.fill("${password:database}", {"shop-ns", "shop"}, stop);
 //
-// HMAC-SHA256 over namespace, name, purpose and the app's salt (password_salt.h), as 32 letters and
-// digits: they stand in URLs, SQL and configuration files without quoting. Without the key nothing
-// can be derived; whoever loses it keeps the Secrets that there are. Thread safety: all members from
-// any thread. Blocking: password and fill, for the requests that fetch the key and a salt.
+// A password is the HMAC-SHA256 of the namespace, name, purpose and the app's salt
+// (password_salt.h), encoded as 32 letters and digits so that URLs, SQL and configuration files
+// need no quoting. If the key is lost, existing Secrets remain but their passwords cannot be
+// derived again. Thread-safe. Calls may block to fetch the key or a salt.
 #pragma once
 
 #include <functional>
@@ -28,11 +27,12 @@ class Passwords {
   public:
     using LoadKey = std::function<kube::ApiResult<std::string>(const std::stop_token&)>;
 
-    // Empty: the app's passwords have no salt.
+    // Loads an app's salt. An empty result means that its passwords are unsalted.
     using LoadSalt =
         std::function<kube::ApiResult<std::string>(const kube::ObjectKey&, const std::stop_token&)>;
 
-    // Whether `rotate` has replaced the password of a purpose (password_rotations.h).
+    // Returns whether the `rotate` command has replaced the password for `purpose`
+    // (password_rotations.h).
     using WasRotated = std::function<kube::ApiResult<bool>(
         const kube::ObjectKey&, const std::string& purpose, const std::stop_token&)>;
 
@@ -41,17 +41,18 @@ class Passwords {
           loadSalt_(std::move(loadSalt)),
           wasRotated_(std::move(wasRotated)) {}
 
-    // Drops the cached salt when the name belongs to another object now. Empty `uid`: to none.
+    // Records the app's UID, and drops its cached salt if the UID changed. An empty `uid` means it
+    // was deleted.
     void track(const kube::ObjectKey& app, const std::string& uid);
 
     kube::ApiResult<std::string> password(const kube::ObjectKey& app, const std::string& purpose,
                                           const std::stop_token& stop);
 
-    // Tells one key from another, and reveals nothing of it.
+    // Returns a fingerprint that identifies the key without revealing it.
     kube::ApiResult<std::string> keyId(const std::stop_token& stop);
 
-    // With every "${password:PURPOSE}" replaced. A purpose that was rotated gets a random password,
-    // which is the same only within one call.
+    // Returns `text` with every "${password:PURPOSE}" replaced. A rotated purpose gets a random
+    // password, which is the same only within one call.
     kube::ApiResult<std::string> fill(const std::string& text, const kube::ObjectKey& app,
                                       const std::stop_token& stop);
 
@@ -71,15 +72,15 @@ class Passwords {
     LoadSalt loadSalt_;
     WasRotated wasRotated_;
     std::mutex mutex_;
-    std::string key_;  // empty: not loaded yet
+    std::string key_;  // empty until it is loaded
     std::map<kube::ObjectKey, Salt> salts_;
 };
 
-// 32 random letters and digits.
+// Returns 32 random letters and digits.
 kube::ApiResult<std::string> randomText();
 
-// Reads the key from the Secret kKeySecret in the operator's namespace, and makes one where there
-// is none. That Secret is the only one that the operator may read.
+// Returns a loader that reads the key from the Secret kKeySecret in the operator's namespace, and
+// creates it if it is missing. That Secret is the only one that the operator may read.
 Passwords::LoadKey keyInSecret(kube::Client& client, const std::string& namespace_);
 
 }  // namespace reconcile

@@ -8,7 +8,8 @@
 namespace reconcile {
 namespace {
 
-// The kubelet writes NAMESPACE.svc.DOMAIN, svc.DOMAIN and DOMAIN, and then the node's own entries.
+// Extracts the cluster domain from a `search` line of resolv.conf. The kubelet lists
+// NAMESPACE.svc.DOMAIN, svc.DOMAIN and DOMAIN, followed by the node's own entries.
 std::string domainInSearchLine(const std::string& line) {
     std::istringstream words(base::lowerCase(line));
     std::string previous;

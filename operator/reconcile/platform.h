@@ -1,4 +1,5 @@
-// Finds the cluster's DNS domain and address family in what the kubelet gives every pod.
+// Detects the cluster's DNS domain and IP family from the settings that the kubelet gives every
+// pod.
 #pragma once
 
 #include <string>
@@ -7,11 +8,11 @@
 
 namespace reconcile {
 
-// `resolvConf`: the text of /etc/resolv.conf. `apiServer`: the variable KUBERNETES_SERVICE_HOST, which
-// is empty outside a pod. What they do not show keeps its default.
+// `resolvConf` is the text of /etc/resolv.conf. `apiServer` is KUBERNETES_SERVICE_HOST, which is
+// empty outside a pod. Values that cannot be detected keep their defaults.
 api::Platform detectPlatform(const std::string& resolvConf, const std::string& apiServer);
 
-// The domain is written into the proxies' configurations.
+// Returns whether `text` is a valid cluster domain, and so safe to write into proxy configurations.
 bool isClusterDomain(const std::string& text);
 
 }  // namespace reconcile

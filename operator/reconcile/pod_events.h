@@ -1,10 +1,8 @@
-// What the cluster's events say of children whose own status does not say enough: a pod that waits
-// for a volume tells it nowhere else.
+// Fetches the Kubernetes events of children whose status does not explain their state. For example,
+// only an event shows that a pod is waiting for a volume.
 //
-//   auto again = events.explain(key, observed.children, clock.wall(), stop);
-//
-// Each such object costs a small request every 15 s at most; all others cost none. Thread
-// safety: all members from any thread. Blocking: one request after the other, eight at most.
+// Each such object costs at most one small request every 15 s. Thread-safe. explain() blocks for at
+// most eight sequential requests.
 #pragma once
 
 #include <atomic>
@@ -27,8 +25,8 @@ class PodEvents {
   public:
     explicit PodEvents(kube::Client& client) : client_(client) {}
 
-    // Puts `events` into the trees that need them (plan::needsEvents). Answers when to look again:
-    // no watch tells of an event. Nothing: no tree needs any.
+    // Adds an `events` field to the children that need it (plan::needsEvents). Events are not
+    // watched, so it returns the delay until the next check, or nullopt if no child needs events.
     std::optional<std::chrono::milliseconds> explain(const kube::ObjectKey& app,
                                                      std::vector<base::Json>& children,
                                                      base::WallTime now,

@@ -1,12 +1,13 @@
-// How the reconciler talks to an application's pods. poller.h has the implementation.
+// The interface through which the reconciler talks to an application's pods. poller.h implements
+// it.
 //
 //   auto results = pods.poll(key, plan::pollsOf(app, observed), stop);
 //   plan::Plan plan = ...;
 //   pods.keepPolling(key, plan.pollEvery);
 //   pods.send(key, plan.commands, stop);
 //
-// Thread safety: from any thread, for different applications at once. Blocking: for the longest
-// timeout of the requests, or until `stop`.
+// Threads may call it concurrently for different applications. A call blocks for at most the
+// longest timeout of its requests, or until a stop is requested.
 #pragma once
 
 #include <chrono>
@@ -24,7 +25,7 @@
 
 namespace reconcile {
 
-// By the id of the request. A pod that does not answer in time is left out.
+// Pod responses by request ID. A request that got no response in time has no entry.
 using PodAnswers = std::map<std::string, plan::PodAnswer>;
 
 struct PollResults {
@@ -41,7 +42,8 @@ class Pods {
     // Replaces the application's polls, and returns their answers.
     virtual PollResults poll(const kube::ObjectKey& app, std::vector<plan::PodRequest> polls,
                              const std::stop_token& stop) = 0;
-    // Repeats these polls until the next poll() or forget().
+    // Repeats the last poll()'s requests in the background until the next poll() or forget().
+    // `shorter` caps the interval of each tier.
     virtual void keepPolling(const kube::ObjectKey& app, Intervals shorter) = 0;
     virtual PodAnswers send(const kube::ObjectKey& app,
                             const std::vector<plan::PodRequest>& commands,
@@ -49,14 +51,14 @@ class Pods {
     virtual void forget(const kube::ObjectKey& app) = 0;
 };
 
-// The requests with their passwords, in the same order. While the password key cannot be read, those
-// that need one are empty.
+// Converts the requests to questions with their passwords filled in, in the same order. If the
+// operator's key cannot be read, each request that needs a password yields nullopt.
 std::vector<std::optional<Question>> withPasswords(const kube::ObjectKey& app,
                                                    const std::vector<plan::PodRequest>& requests,
                                                    Passwords& passwords,
                                                    const std::stop_token& stop);
 
-// Empty if there is no answer, or if it lacks what the request expects.
+// Converts a response. Returns nullopt if there is none, or if it lacks what the request expects.
 std::optional<plan::PodAnswer> answerTo(const plan::PodRequest& request,
                                         std::optional<Answer> answer);
 

@@ -22,12 +22,14 @@ namespace asio = boost::asio;
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kRetry = 5s;   // the longest interval of a poll without an answer
-constexpr auto kIdleConnection = 6s;  // closed after one to two of these
-// One timeout may be a busy moment. After two, waiting again would only block a shared worker.
+constexpr milliseconds kRetry = 5s;   // the maximum interval of a failing poll
+constexpr auto kIdleConnection = 6s;  // idle connections close after 1 to 2 such periods
+// After this many consecutive timeouts, reconciles stop waiting for a poll, which would only block
+// a shared worker. A single timeout may just mean a busy pod.
 constexpr int kTimeoutsToSkip = 2;
 
-// Leaves half of the file descriptors for requests in flight, watches and the metrics server.
+// Returns the limit on idle connections. It leaves half of the file descriptors for requests in
+// flight, watches and the metrics server.
 size_t mostIdleConnections() {
     constexpr rlim_t kEnough = 65536;
     rlimit files{};
@@ -54,17 +56,18 @@ struct Poll {
     Question question;
     asio::steady_timer timer;
     milliseconds every{};
-    uint64_t turn = 0;       // a timer or a reply of an earlier turn is ignored
+    uint64_t turn = 0;       // timers and replies from an earlier turn are ignored
     bool repeating = false;  // a timer or a background request is pending
     size_t bodyHash = 0;
-    std::optional<size_t> digest;           // empty: no answer
-    std::optional<plan::PodAnswer> stored;  // only of a reusable poll
+    std::optional<size_t> digest;           // nullopt if the last request failed
+    std::optional<plan::PodAnswer> stored;  // the last response, if the poll is reusable
     std::optional<base::WallTime> silentSince;
-    int timeouts = 0;  // in a row
+    int timeouts = 0;  // consecutive timeouts
 };
 using PollPtr = std::shared_ptr<Poll>;
 
-// A pod can answer anything, and an exception on the poller's thread would end the process.
+// Runs `read` and logs any exception. A pod can send anything, and an exception on the poller's
+// thread would end the process.
 void readAnswerOf(const Poll& poll, const std::function<void()>& read) {
     try {
         read();
@@ -90,7 +93,7 @@ class Round {
         close();
     }
 
-    // The application's earlier polls have ended.
+    // Signals that the new polls have replaced the application's earlier polls.
     void registered() {
         const std::lock_guard lock(mutex_);
         close();
@@ -151,7 +154,7 @@ class Poller::Loop {
                                            [](const PollPtr& poll) { return poll->request.id; });
             auto poll = known == before.end() ? std::make_shared<Poll>(io_, app) : *known;
             polls.push_back(poll);
-            // Without its password a poll has no address, and so stays unanswered.
+            // A poll whose password is unavailable gets an empty Question, so it stays unanswered.
             join(poll, std::move(requests[i]), std::move(questions[i]).value_or(Question{}), round);
         }
         if (polls.empty()) {
@@ -191,7 +194,8 @@ class Poller::Loop {
         return poll.silentSince ? std::min(poll.every, kRetry) : poll.every;
     }
 
-    // Between half an interval and a whole one, so that polls that began together drift apart.
+    // Returns a delay of half to a whole interval, so that polls that started together are spread
+    // out.
     static milliseconds firstDelay(const Poll& poll) {
         const auto half = intervalOf(poll) / 2;
         const size_t hash = std::hash<std::string>()(poll.app.str() + poll.request.id);
@@ -203,7 +207,7 @@ class Poller::Loop {
         const bool same = poll->question == question;
         poll->request = std::move(request);
         poll->question = std::move(question);
-        poll->bodyHash = 0;  // the digest function may be a new one
+        poll->bodyHash = 0;  // forces a new digest, as the digest function may have changed
         if (!same) {
             poll->timeouts = 0;
         }
@@ -241,7 +245,8 @@ class Poller::Loop {
         return answer;
     }
 
-    // Holds the poll weakly: one that a reconcile has dropped is never sent again.
+    // Sends the poll after `delay`. The reference is weak, so a poll that a reconcile dropped is
+    // not sent.
     void schedule(const PollPtr& poll, milliseconds delay) {
         poll->timer.expires_after(delay);
         poll->timer.async_wait([this, weak = std::weak_ptr(poll),
@@ -268,7 +273,8 @@ class Poller::Loop {
         schedule(poll, intervalOf(*poll));
     }
 
-    // Also keeps run() from returning while there is nothing to poll.
+    // Closes unused connections periodically. The timer also keeps io_.run() from returning while
+    // idle.
     void sweepLater() {
         sweep_.expires_after(kIdleConnection);
         sweep_.async_wait([this](const boost::system::error_code& /*cancelled*/) {

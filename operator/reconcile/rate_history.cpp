@@ -11,7 +11,8 @@ namespace {
 constexpr size_t kReadingsOfAPod = 4;
 constexpr std::chrono::seconds kShortestInterval{1};
 constexpr std::chrono::seconds kLongestInterval{4};
-// The earlier rates end where the three latest intervals begin.
+// The baseline rates cover a period that ends this long ago, where the three latest intervals
+// begin.
 constexpr std::chrono::seconds kEarlierEnds{4};
 constexpr std::chrono::seconds kEarlierAtLeast{10};
 constexpr std::chrono::seconds kEarlierAtMost{60};
@@ -28,7 +29,7 @@ void RateHistory::add(const std::string& pod, const plan::RequestTotals& totals,
         return std::chrono::abs(now - entry.second.back().at) > kLongestInterval;
     });
     if (byPod_.empty()) {
-        increases_.clear();  // a gap would count as a time without visitors
+        increases_.clear();  // otherwise a gap in readings would count as zero traffic
     }
     auto& readings = byPod_[pod];
     if (!readings.empty()) {
@@ -39,7 +40,7 @@ void RateHistory::add(const std::string& pod, const plan::RequestTotals& totals,
         const plan::RequestTotals increase{.arrived = totals.arrived - last.totals.arrived,
                                            .served = totals.served - last.totals.served};
         if (increase.arrived < 0 || increase.served < 0) {
-            readings.clear();  // it restarted, or a counter wrapped around
+            readings.clear();  // the pod restarted, or a counter wrapped around
         } else {
             increases_.push_back({.from = last.at, .until = now, .by = increase});
         }
@@ -80,7 +81,8 @@ std::optional<plan::RequestRates> RateHistory::rates(base::WallTime now) const {
             least = std::min(least, perSecond(readings[i].totals.arrived - before.totals.arrived,
                                               before.at, readings[i].at));
         }
-        // A step in load began somewhere within the first interval.
+        // The first interval is skipped, because a sudden rise in load may have begun partway
+        // through it.
         const auto& second = readings[1];
         out.pending += last.pending;
         out.arriving += perSecond(last.totals.arrived - second.totals.arrived, second.at, last.at);

@@ -1,10 +1,5 @@
-// Turns the totals that pods report into requests a second.
-//
-//   history.add(poll.id, totals, pending, now);
-//   if (const auto rates = history.rates(now)) { ... }
-//
-// Differences are taken for each pod, so that one which starts or returns is no surge.
-// Thread safety: none.
+// Converts the request totals that pods report into requests per second. Differences are computed
+// per pod, so a pod that starts or comes back does not look like a surge. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -35,8 +30,9 @@ class RateHistory {
         plan::RequestTotals by;
     };
 
-    std::map<std::string, std::vector<Reading>> byPod_;  // the last four, oldest first
-    // Also of pods that have gone, because their visitors now come through the others.
+    std::map<std::string, std::vector<Reading>> byPod_;  // the last four readings, oldest first
+    // The increases between readings. Those of removed pods are kept, as their traffic moves to
+    // other pods.
     std::vector<Increase> increases_;
 };
 

@@ -1,14 +1,8 @@
-// One ScalableApp from what is seen to what is asked for: observe, plan, apply the difference,
-// write the status.
+// Reconciles one ScalableApp: observes it, plans, applies the differences and writes the status.
 //
-//   reconcile::Reconciler reconciler(client, observer, events, metrics, clock);
-//   manager.controller("scalableapp", options, [&](const auto& key, const auto& context) {
-//       return reconciler.reconcile(key, context);
-//   });
-//
-// Every step can be broken off anywhere and done again: what is right already is not written again.
-// A reconcile is skipped if the last one wrote nothing and no input has changed (unchanged.h).
-// Thread safety: reconcile from any thread, for different keys at once. Blocking: on requests.
+// Every step is idempotent, so it can be interrupted and repeated. A reconcile is skipped if the
+// last one wrote nothing and no input has changed (unchanged.h). Threads may reconcile different
+// keys concurrently. Calls block on requests.
 #pragma once
 
 #include <atomic>
@@ -54,13 +48,15 @@ class Reconciler {
     runtime::Outcome reconcile(const kube::ObjectKey& key,
                                const runtime::ReconcileContext& context);
 
-    // Something has changed that its own children do not tell of.
+    // Keeps the app's next reconcile from being skipped. Call it when an input other than its
+    // children changes.
     void wake(const kube::ObjectKey& app);
-    // Records the counters and the gauge in a poll's answer, without a reconcile.
-    // True: the application needs a reconcile.
+    // Records the counters and the gauge in a poll's response, without a reconcile. Returns true if
+    // the application needs a reconcile.
     bool count(const kube::ObjectKey& app, const plan::PodRequest& poll,
                const plan::PodAnswer& answer);
-    // Which of the ConfigMaps that an application needs do not exist. Call it before the first reconcile.
+    // Returns which of an application's required ConfigMaps do not exist. Set it before the first
+    // reconcile.
     using FindMissingConfig =
         std::function<std::set<std::string>(const kube::ObjectKey& app, std::set<std::string>)>;
     void findMissingConfigWith(FindMissingConfig find) { findMissingConfig_ = std::move(find); }
@@ -68,15 +64,17 @@ class Reconciler {
     MissingSecrets& missingSecrets() { return missingSecrets_; }
 
   private:
-    // A whole look at an app that is there.
+    // Runs a full reconcile of an app that exists.
     runtime::Outcome look(const kube::ObjectPtr& object, const runtime::ReconcileContext& context);
-    // Set: the app was restored, and cannot be planned yet (plan/restored.h).
+    // Prepares a restored app for its first plan (plan/restored.h). Returns nullopt if it can be
+    // planned now.
     std::optional<runtime::Outcome> recover(const kube::Object& object, const base::Json& before,
                                             const api::ScalableApp& app, const plan::Observed& seen,
                                             const runtime::ReconcileContext& context);
     runtime::Outcome refuse(const kube::ObjectPtr& app, const std::string& message,
                             const runtime::ReconcileContext& context);
-    // Empty: the status is written, or need not be.
+    // Writes the status if it has changed. Returns nullopt on success, and otherwise the
+    // reconcile's outcome.
     std::optional<runtime::Outcome> publish(const kube::Object& app, const base::Json& before,
                                             const base::Json& status,
                                             const std::vector<plan::EventIntent>& events,
@@ -88,7 +86,7 @@ class Reconciler {
     void poll(const kube::ObjectKey& key, const api::ScalableApp& app, plan::Observed& seen,
               const std::stop_token& stop);
     void stopPolling(const kube::ObjectKey& key);
-    // Returns an event for each login that was refused.
+    // Sends the plan's commands to pods, and returns an event for each login that was refused.
     std::vector<plan::EventIntent> sendCommands(const kube::Meta& app, plan::Plan& plan,
                                                 const std::stop_token& stop);
     bool hasOtherKey(const base::Json& before, plan::Plan& plan, const std::stop_token& stop);
@@ -108,7 +106,7 @@ class Reconciler {
     UnchangedCache unchanged_;
     ReadEnvironment readEnvironment_;
     FindMissingConfig findMissingConfig_;
-    Pods* pods_;  // null: no pod is polled
+    Pods* pods_;  // if null, no pods are polled
     plan::DefaultImages images_;
     Passwords* passwords_;
     CountBook counts_;

@@ -1,11 +1,5 @@
-// The kinds of objects the operator deals with: its own resource and the children it makes or
-// reads.
-//
-//   for (const auto& type : reconcile::childTypes()) { manager.informer({.type = type, ...}); }
-//   const kube::ResourceType* type = reconcile::childType("apps/v1", "Deployment");
-//
-// A new kind of child is one line in resources.cpp (and one rule in the chart's RBAC).
-// Thread safety: constants.
+// The resource types that the operator handles: its own resource and the children that it creates
+// or reads. To add a kind of child, add a line in resources.cpp and an RBAC rule in the Helm chart.
 #pragma once
 
 #include <string>
@@ -21,16 +15,17 @@ inline const kube::ResourceType kSecrets{"", "v1", "secrets", "Secret", true};
 const kube::ResourceType& scalableApps();
 const kube::ResourceType& chaosRuns();
 
-// Everything that carries api::kAppLabel and that a plan looks at, pods and ReplicaSets included.
+// Returns the types that carry api::kAppLabel and that plans read, including pods and ReplicaSets.
 const std::vector<kube::ResourceType>& childTypes();
 
-// The same of kinds that a cluster may not know: those of the Gateway API.
+// Returns the child types that a cluster may lack, which are those of the Gateway API.
 const std::vector<kube::ResourceType>& optionalTypes();
 
-// Null: no kind that the operator knows.
+// Looks up a child type. Returns null if the operator does not know the kind.
 const kube::ResourceType* childType(const std::string& apiVersion, const std::string& kind);
 
-// The label selector for children of this type, given that for their applications.
+// Returns the label selector for children of this type, given the selector `ofApps` for their
+// applications.
 std::string childSelector(const kube::ResourceType& type, const std::string& ofApps);
 
 }  // namespace reconcile

@@ -16,14 +16,15 @@ bool isWaitingReason(const std::string& reason) {
 }  // namespace
 
 std::string safetyRestartReason(const kube::ObjectPtr& app) {
-    // Most statuses do not have the condition, and are not worth parsing.
+    // The text search avoids parsing, because most statuses do not have the condition.
     if (!app || app->meta().deleting || !app->text().contains(plan::kSafetyFixPending)) {
         return "";
     }
     const auto object = app->json();
     const auto* condition = api::conditionOf(object, plan::kSafetyFixPending);
     auto reason = condition == nullptr ? "" : base::textAt(*condition, "/reason");
-    // An invalid spec gets no plan, so its reason is outdated, and would block the queue.
+    // An app with an invalid spec is never planned, so its waiting reason is stale and would block
+    // the queue.
     return isWaitingReason(reason) && !api::hasCondition(object, "Ready") ? "" : reason;
 }
 
@@ -51,7 +52,8 @@ std::vector<kube::ObjectKey> RestartTurns::update(const kube::ObjectKey& app,
         return all;
     }
     auto next = nextInQueue();
-    // The application's own plan may have predated the halt, or its end.
+    // Wake this application too if its reason is stale because a halt began or ended after its last
+    // plan.
     if (waits && concurrent_ > 0 && (reason == plan::kSafetyRestartsHalted) == failed_.empty()) {
         next.push_back(app);
         return next;

@@ -1,11 +1,6 @@
-// Decides which applications may restart for a safety fix (plan/safety_restart.h): a few at
-// a time, and none while the restart of one has failed.
-//
-//   for (const auto& app : turns.update(key, reason)) { enqueue(app); }
-//   environment.restartTurn = turns.turnOf(key);
-//
-// The state comes from the applications' statuses, so a new operator process continues where the last
-// one ended. Thread safety: all members from any thread.
+// Decides which applications may restart for a safety fix (plan/safety_restart.h). Only a few
+// restart at a time, and none starts while another's restart has failed. The state is rebuilt from
+// the applications' statuses, so it survives a restart of the operator. Thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -21,21 +16,22 @@ namespace reconcile {
 
 inline constexpr size_t kDefaultConcurrentRestarts = 2;
 
-// Returns the reason of the application's condition SafetyFixPending. Empty: it has none, cannot use
-// a turn, or is null.
+// Returns the reason of the application's SafetyFixPending condition. Returns "" if `app` is null,
+// lacks the condition, or cannot use a turn.
 std::string safetyRestartReason(const kube::ObjectPtr& app);
 
 class RestartTurns {
   public:
-    // With 0, no application gets a turn.
+    // `concurrent` limits simultaneous restarts. With 0, no application restarts automatically.
     explicit RestartTurns(size_t concurrent) : concurrent_(concurrent) {}
 
     // Takes an application's safetyRestartReason(), and returns the applications whose turn may
     // have changed.
     std::vector<kube::ObjectKey> update(const kube::ObjectKey& app, const std::string& reason);
 
-    // No turn is granted until each expected list of applications has been passed to update(),
-    // because its rest may hold a running or failed restart. listEnded() returns who comes next.
+    // Call these before and after passing a list of applications to update(). No turn is granted in
+    // between, as the rest of the list may hold a running or failed restart. listEnded() returns
+    // the apps that are next.
     void expectList();
     std::vector<kube::ObjectKey> listEnded();
 
@@ -49,7 +45,7 @@ class RestartTurns {
     std::mutex mutex_;
     size_t openLists_ = 0;
     std::set<kube::ObjectKey> queued_;
-    std::set<kube::ObjectKey> granted_;  // queued, and told that they may begin
+    std::set<kube::ObjectKey> granted_;  // allowed to restart, but not yet restarting
     std::set<kube::ObjectKey> running_;
     std::set<kube::ObjectKey> failed_;
 };

@@ -10,10 +10,11 @@
 namespace reconcile {
 namespace {
 
-// No watch reports that a Secret was deleted.
+// Recovery is polled at this interval, because no watch reports that a Secret was deleted.
 constexpr std::chrono::milliseconds kRecoveryPoll{5000};
 
-// The operator may not read Secrets, but a dry run tells whether a name is taken. Empty: none is.
+// Returns the name of the first Secret that exists, or "" if none does. The operator may not read
+// Secrets, but a dry run shows whether a name is taken.
 kube::ApiResult<std::string> firstExistingSecret(kube::Client& client,
                                                  std::vector<plan::SecretIntent> secrets,
                                                  const std::stop_token& stop) {
@@ -51,7 +52,7 @@ std::optional<runtime::Outcome> Reconciler::recover(const kube::Object& object,
             problems.push_back({.reason = kApplyFailed,
                                 .message = "cannot check the Secrets: " + old.error().str()});
         }
-        // Without an answer they count as the original's.
+        // If the check failed, assume that the original application's Secrets are still there.
         auto relocation = plan::relocate(app, before, seen, old ? *old : app.name + "-*");
         step = std::move(relocation.plan);
         if (!relocation.waitsFor.empty()) {

@@ -1,12 +1,12 @@
-// Fields that do not become what is asked for, however often it is applied: an admission webhook
-// rewrites them (an image to that of a mirror), or the API server does not know them.
+// Tracks fields that never take their desired value, because an admission webhook rewrites them
+// (for example an image to a mirror) or the API server does not know them.
 //
-//   book.record(key, applied.rewritten);         // answers what is news, to be told
-//   book.showAsAsked(key, observed.children);    // from then on they count as applied
+//   book.record(key, applied.rewritten);         // returns the new rewrites, to be reported
+//   book.showAsAsked(key, observed.children);    // makes those fields look as desired
 //
-// That an apply changed nothing is the proof; it is one apply more for each change of the object.
-// As soon as such a field is anything else than it was then, it counts again. Thread safety: all
-// members of RewriteBook from any thread.
+// A rewrite is detected when an apply changes nothing, which costs one extra apply per change of
+// the object. If such a field later gets any other value, it counts as a difference again.
+// Thread-safe.
 #pragma once
 
 #include <map>
@@ -21,13 +21,13 @@
 namespace reconcile {
 
 struct Rewrite {
-    std::string object;  // as it is told
+    std::string object;  // the object's name in messages
     std::string uid;
-    std::string hash;  // of the intent
+    std::string hash;  // the hash of the desired object
     std::vector<plan::Difference> fields;
     bool operator==(const Rewrite&) const = default;
 
-    // Names the first field, what is asked and what is there.
+    // Returns a message with the first field's name, desired value and actual value.
     std::string text() const;
 };
 

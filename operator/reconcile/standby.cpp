@@ -22,22 +22,24 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto kStandbyPause = 250ms;
-// The leader renews every 2 s.
+// The leader counts as absent after this long without a renewal. It normally renews every 2 s.
 constexpr auto kLeaderOverdue = 3s;
-// After this long, Kubernetes has taken the node's pods out itself.
+// After a node has been overdue for this long, Kubernetes has marked its pods as not ready itself.
 constexpr auto kLeftToKubernetes = 1min;
 // Bounds the pods that are held in memory and the connections that are open at once.
 constexpr size_t kAppsPerProbe = 50;
-// Patches are sent one at a time, and a webhook may hang for one namespace.
+// The timeout of one patch. Patches are sent one at a time, and a webhook may hang for one
+// namespace.
 constexpr auto kStandbyPatchLimit = 2s;
 
 struct AffectedApp {
     api::ScalableApp app;
-    plan::Observed seen;  // only its pods
+    plan::Observed seen;  // holds only the application's pods
     std::vector<plan::PodRequest> polls;
 };
 
-// Empty: the leader would leave the application alone too.
+// Collects an application's pods and probes. Returns nullopt if the leader would skip the
+// application too.
 std::optional<AffectedApp> affectedApp(const Observer& observer, const kube::ObjectKey& key,
                                        const std::set<std::string>& overdue, base::WallTime now) {
     const auto object = observer.app(key);
@@ -82,8 +84,8 @@ void probePodsOf(std::vector<AffectedApp>& apps, const std::stop_token& stop) {
     }
 }
 
-// A patch that fails is planned again in the next pass, if it is still needed.
-// False: the API server did not answer one in time.
+// Marks the unreachable pods as not ready. Returns false if a patch timed out. A failed patch is
+// planned again in the next pass if it is still needed.
 bool markPodsOf(const AffectedApp& one, kube::Client& client, const std::stop_token& stop) {
     for (const auto& patch : plan::notReadyPatches(one.app, one.seen)) {
         const kube::ObjectKey pod{patch.namespace_, patch.name};
@@ -105,7 +107,7 @@ bool markPodsOf(const AffectedApp& one, kube::Client& client, const std::stop_to
     return true;
 }
 
-// What is stored for one application must not end the process.
+// Runs `work` and logs any exception, so that one application's bad data cannot end the process.
 void forOneApp(const kube::ObjectKey& key, const std::function<void()>& work) {
     try {
         work();
@@ -139,7 +141,8 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
         return;
     }
     const auto keys = appsOn(overdue);
-    std::string slowNamespace;  // its other applications wait for the next pass
+    // after a timeout, this namespace's other apps wait for the next pass
+    std::string slowNamespace;
     for (auto key = keys.begin(); key != keys.end();) {
         std::vector<AffectedApp> apps;
         for (; key != keys.end() && apps.size() < kAppsPerProbe; ++key) {
@@ -167,7 +170,7 @@ void Standby::step(kube::Client& client, const kube::ObjectKey& leaderLease,
     }
 }
 
-// Reads from the API server, because to an operator whose watches stand still everyone looks absent.
+// Reads the Lease from the API server, because with a stalled watch every leader would look absent.
 bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leaderLease,
                              const std::stop_token& stop) {
     const auto lease = client.get(kLeaseType, leaderLease, stop);
@@ -179,7 +182,8 @@ bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leader
     const auto now = clock_.steady();
     if (const auto known = std::exchange(leaderRenewTime_, renewTime); known != renewTime) {
         leaderRenewedAt_ = now;
-        // The leader's clock counts only until its next renewal is seen.
+        // On the first read, the Lease's own timestamp gives its age. Later renewals use the local
+        // clock.
         if (known.empty()) {
             const auto wall = clock_.wall();
             leaderRenewedAt_ -= wall - std::clamp(renewed, wall - kLeaderOverdue, wall);
@@ -188,7 +192,8 @@ bool Standby::leaderIsAbsent(kube::Client& client, const kube::ObjectKey& leader
     return now - leaderRenewedAt_ >= kLeaderOverdue;
 }
 
-// Searches the pods' text: parsing every pod of the cluster would take seconds.
+// Returns the apps with a pod on these nodes. It searches text, as parsing all pods would take
+// seconds.
 std::set<kube::ObjectKey> Standby::appsOn(const std::set<std::string>& nodes) const {
     constexpr std::string_view kField = R"("nodeName":")";
     std::set<kube::ObjectKey> out;

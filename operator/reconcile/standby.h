@@ -1,14 +1,12 @@
-// Takes the pods of a lost node out of their Services while this operator does not lead. A leader
-// that was lost with its zone is replaced only after 15 s, and requests would fail until then.
+// Takes the pods of a lost node out of their Services while this operator is not the leader. A
+// leader that was lost with its zone is replaced only after 15 s, and requests would fail until
+// then.
 //
-//   standby.nodeLeaseChanged("node-1", lease);       // on each change
-//   standby.run(client, leaderLease, stop);          // until this process leads
-//
-// The rules are the leader's (plan/unreachable.h), with two more that keep operators from undoing
-// each other's writes:
-// - It acts only if the API server has just shown that the leader missed a renewal of its Lease.
-// - It never makes a pod Ready again.
-// Thread safety: watchPods before run; nodeLeaseChanged from any thread; run and step from one.
+// The leader's rules apply (plan/unreachable.h). Two more keep operators from undoing each other's
+// writes:
+// - A standby acts only if the API server has just shown that the leader missed a Lease renewal.
+// - A standby never makes a pod Ready again.
+// Call watchPods() before run(). Only nodeLeaseChanged() may be called from other threads.
 #pragma once
 
 #include <set>
@@ -29,12 +27,13 @@ class Standby {
         : observer_(observer), clock_(clock), nodes_(clock) {}
 
     void watchPods(const runtime::Store& pods) { pods_.push_back(&pods); }
-    // `lease`: null if it was deleted.
+    // Call this on each change of a node's Lease. `lease` is null if the Lease was deleted.
     void nodeLeaseChanged(const std::string& node, const base::Json& lease) {
         nodes_.check(node, lease);
     }
 
-    // `client` has to write without the leader's Lease.
+    // Runs passes until `stop`. `client` must be allowed to write without holding the leader's
+    // Lease.
     void run(kube::Client& client, const kube::ObjectKey& leaderLease, const std::stop_token& stop);
     // One pass of run(). It sends no request while all nodes renew their Leases.
     void step(kube::Client& client, const kube::ObjectKey& leaderLease,
@@ -49,7 +48,7 @@ class Standby {
     const base::Clock& clock_;
     std::vector<const runtime::Store*> pods_;
     NodeLeases nodes_;
-    std::string leaderRenewTime_;  // empty: not read since a node became overdue
+    std::string leaderRenewTime_;  // empty until it is read after a node becomes overdue
     base::SteadyTime leaderRenewedAt_;
 };
 

@@ -1,14 +1,6 @@
-// Remembers the inputs of a reconcile that had nothing to do, so that another one with the same
-// inputs can end before it parses or builds any object.
-//
-//   if (cache.has(key) && cache.knows(key, fingerprintOf(*app, children))) {
-//       return runtime::Outcome::done();
-//   }
-//   ...
-//   // Nothing was written, and time alone changes nothing.
-//   cache.note(key, fingerprintOf(*app, children));
-//
-// Thread safety: all members of UnchangedCache from any thread.
+// Remembers the inputs of a reconcile that wrote nothing and does not depend on time. A later
+// reconcile with the same inputs can then return before it parses or builds any object.
+// Thread-safe.
 #pragma once
 
 #include <map>
@@ -20,14 +12,16 @@
 
 namespace reconcile {
 
-// Covers every cached input of a plan: the generation, the status, and the resourceVersion of each
-// child and chaos run. The app's labels and annotations do not affect a plan.
+// Returns a fingerprint of a plan's cached inputs: the generation, the status, and the
+// resourceVersion of each child and chaos run. The app's labels and annotations do not affect a
+// plan.
 std::string fingerprintOf(const kube::Object& app, const std::vector<kube::ObjectPtr>& children,
                           const std::vector<kube::ObjectPtr>& runs = {});
 
 class UnchangedCache {
   public:
-    // Check this first, because computing a fingerprint reads all children.
+    // Returns whether the app has an entry. Call it before knows(), as a fingerprint reads all
+    // children.
     bool has(const kube::ObjectKey& app) const;
     bool knows(const kube::ObjectKey& app, const std::string& fingerprint) const;
     void note(const kube::ObjectKey& app, std::string fingerprint);

@@ -1,6 +1,5 @@
-// Classifies the failed requests of an Applier: a problem for the status, or only a retry.
-//
-//   if (!written) { return fail(nameOf(intent), written.error(), applied); }
+// Classifies an Applier's failed requests as problems for the status or as errors to retry
+// silently.
 #pragma once
 
 #include <string>
@@ -9,13 +8,13 @@
 
 namespace reconcile {
 
-// `web: Service "shop"`. The tier comes first, as in every cause.
+// Names an object for messages, with its tier first, such as `web: Service "shop"`.
 std::string nameOf(const base::Json& object);
 
-// The namespace is being deleted.
+// Returns whether the request failed because the namespace is being deleted.
 bool namespaceLeaves(const kube::ApiError& error);
 
-// The user can do nothing about the error, so it is retried and kept out of the status.
+// Returns true if the user cannot fix the error, so that it is retried and kept out of the status.
 bool oursAlone(const kube::ApiError& error);
 
 runtime::Outcome unknownKind(const std::string& apiVersion, const std::string& kind);

@@ -26,7 +26,8 @@ std::string holderOf(const kube::Meta& object) {
     return "was not created by this ScalableApp";
 }
 
-// Of what clients and visitors know by name: the rest can be made anew.
+// Returns whether the object can be adopted. Only Services and Ingresses without a controller
+// qualify, because clients know them by name. Other kinds can simply be recreated.
 bool canBeGiven(const kube::Meta& object) {
     bool known = object.kind == "Service" || object.kind == "Ingress";
     return known &&
@@ -35,7 +36,8 @@ bool canBeGiven(const kube::Meta& object) {
 
 Problem conflict(const base::Json& intent, const kube::Meta& current, const kube::Meta& app,
                  const std::vector<base::Json>& seen) {
-    // Under another name the application would start without its data.
+    // Renaming is not suggested if the application has volumes, because it would start without its
+    // data.
     const bool hasData = std::ranges::any_of(seen, [](const base::Json& child) {
         return base::viewAt(child, "/kind") == "PersistentVolumeClaim";
     });
@@ -49,8 +51,9 @@ Problem conflict(const base::Json& intent, const kube::Meta& current, const kube
                        otherwise};
 }
 
-// What differs after an apply as it did before it differs for good: the hash, which differs until
-// the first apply of an intent, does no longer.
+// Records the fields that still differ from the intent in the same way after an apply, which means
+// that applying cannot change them. A first apply is never recorded, because it changes the hash
+// annotation.
 void findRewrite(const base::Json& intent, const base::Json& before, const base::Json& after,
                  Applied& applied) {
     auto left = plan::differences(intent, after);
@@ -68,7 +71,8 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
         applied.rewritten, [&](const Rewrite& rewrite) { return rewrite.uid == uid; });
     const auto* notes = base::at(intent, "/metadata/annotations");
     if (base::textAt(intent, "/kind") == "Deployment" && notes != nullptr && !rewritten) {
-        // The annotation does not cover `commonMetadata`, whose change is no revert.
+        // The hash annotation omits `commonMetadata`, so add it: a change to it must not count as a
+        // revert.
         const std::string hash = notes->value(plan::kHashAnnotation, "");
         applied.upheld.push_back({.object = nameOf(intent),
                                   .uid = uid,
@@ -79,8 +83,8 @@ void uphold(const base::Json& intent, const std::string& uid, bool written, Appl
     }
 }
 
-// For an object that the API server does not take: its schema knows better than ours. A tier has
-// the name of its clause in the spec.
+// Returns advice for an object that the API server rejected. The server validates more than the CRD
+// does, so the advice names the spec field of the object's tier.
 std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
     if (error.message.contains("denied")) {
         return "; an admission policy refuses it: if it requires labels or annotations, set them "
@@ -94,15 +98,17 @@ std::string remedyFor(const base::Json& intent, const kube::ApiError& error) {
                                            "`, its `overrides.podTemplatePatch` included";
 }
 
-// True, as `fail` answers: the other objects can still be tried.
+// Blocks the intent's tier for this pass. Returns true, because the other objects can still be
+// tried.
 bool waitFor(const base::Json& intent, Applied& applied) {
     applied.waiting = true;
     applied.blockedTiers.insert(plan::tierOf(intent));
     return true;
 }
 
-// The plan was made while the StatefulSet still existed, so it has that one's claim templates. Users
-// delete the set to get those of the present `commonMetadata`.
+// Returns whether the intent copied its claim templates from a StatefulSet that has since been
+// deleted. Users delete the set to get templates with the current `commonMetadata`, so a new plan
+// is needed.
 bool hasClaimsOfDeletedSet(const base::Json& intent, const std::vector<base::Json>& seen) {
     return base::at(intent, "/spec/volumeClaimTemplates") != nullptr &&
            !plan::annotationOf(intent, api::kCommonKeysAnnotation).empty() &&
@@ -153,8 +159,9 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
         return write(app, *type, withZeroReplicasIfPlanned(intent, plan), nullptr, context,
                      applied);
     }
-    // It was restored after the plan was made. The next plan sees it, and may keep parts of it.
-    // An Ingress cannot be judged alone: see Observer::orphans.
+    // An orphan here was restored after the plan was made. Adopt it, so that the next plan can keep
+    // parts of it. An Ingress is skipped because it cannot be identified as an orphan by itself
+    // (Observer::orphans).
     if (kind != "Ingress" && isOrphanOf(*current, app)) {
         const auto patch = plan::adoptionPatch(current->json(), intent);
         const auto problems = applied.problems.size();
@@ -186,8 +193,8 @@ bool Applier::applyOne(const kube::Meta& app, const plan::Plan& plan, const base
                  applied);
 }
 
-// One apply makes it the app's and leads it to the app's pods: there is no half of it. The Service
-// comes before the Ingress that leads to it, and a problem with the one keeps the other.
+// Adopts a foreign object. One atomic apply sets the owner and routes traffic to the app's pods.
+// The Service is adopted before its Ingress, and a problem with the Service holds back the Ingress.
 bool Applier::takeOver(const kube::Meta& app, const plan::Plan& plan, const base::Json& intent,
                        const kube::Object& current, const std::vector<base::Json>& seen,
                        const runtime::ReconcileContext& context, Applied& applied) const {
@@ -226,15 +233,16 @@ bool Applier::write(const kube::Meta& app, const kube::ResourceType& type, base:
         return false;
     }
     if (current != nullptr) {
-        // Never onto a successor of the same name: the server compares.
+        // The UID is a precondition, so the apply cannot change a newer object of the same name.
         intent["metadata"]["uid"] = current->meta().uid;
     }
     if (current != nullptr && type.kind == "Ingress") {
         intent = plan::withPathsOfOthers(std::move(intent), current->json());
-        // Nor onto what others have changed since.
+        // The resourceVersion keeps the apply from overwriting paths that others have changed
+        // since.
         intent["metadata"]["resourceVersion"] = current->meta().resourceVersion;
     }
-    // What was not there a moment ago may be a stranger's by now.
+    // A create is not forced, because someone else may have just created an object of this name.
     auto written =
         client_.apply(type, intent, context.stop,
                       current == nullptr ? kube::Conflicts::Refuse : kube::Conflicts::Take);
@@ -279,7 +287,7 @@ bool Applier::removeOne(const kube::Meta& app, const plan::Removal& removal,
         base::logInfo("removed", {{"kind", type->kind}, {"object", key.str()}});
         return true;
     }
-    // Gone already, or a successor of the same name stands there: both are what was wanted.
+    // NotFound and Conflict both mean that the object with this UID is already gone.
     if (removed.error().is(kube::ErrorKind::NotFound) ||
         removed.error().is(kube::ErrorKind::Conflict)) {
         return true;

@@ -34,14 +34,15 @@ bool Applier::patchMetadata(const kube::Meta& app, const plan::MetadataPatch& pa
                                  {{"metadata", patch.metadata}}, context.stop);
     if (written) {
         context.wrote(Observer::scope(*type, key.namespace_), (*written)->meta().resourceVersion);
-        // Without the values, which can hold users' text such as environment variables.
+        // The values are not logged, because they can hold user data such as environment variables.
         const auto notes = patch.metadata.value("annotations", base::Json::object());
         base::logInfo("noted", {{"kind", type->kind},
                                 {"object", key.str()},
                                 {"note", notes.size() == 1 ? notes.begin().key() : "metadata"}});
         return true;
     }
-    // Gone meanwhile, perhaps with a successor of the same name: the caches will tell.
+    // An object that was deleted or replaced meanwhile is not an error. Its watch will report the
+    // change.
     const auto& error = written.error();
     bool gone = error.is(kube::ErrorKind::NotFound) || error.is(kube::ErrorKind::Conflict);
     return gone || fail(patch.kind + " \"" + patch.name + "\"", error, applied);
@@ -69,7 +70,7 @@ bool Applier::patchOne(const kube::Meta& app, const plan::Patch& patch,
     }
     const auto& error = written.error();
     if (error.is(kube::ErrorKind::NotFound)) {
-        return true;  // gone meanwhile: the caches will tell
+        return true;  // deleted meanwhile, which its watch will report
     }
     bool passes =
         namespaceLeaves(error) || oursAlone(error) || error.is(kube::ErrorKind::ServerError);

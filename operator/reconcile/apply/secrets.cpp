@@ -8,7 +8,7 @@
 
 namespace reconcile {
 
-// One that is there stays as it is, whoever made it: what it says may be in use.
+// Creates the Secret. An existing Secret is never changed, because its values may be in use.
 bool Applier::makeSecret(const kube::Meta& app, const plan::SecretIntent& secret,
                          const runtime::ReconcileContext& context, Applied& applied) const {
     if (passwords_ == nullptr) {
@@ -18,7 +18,8 @@ bool Applier::makeSecret(const kube::Meta& app, const plan::SecretIntent& secret
         return false;
     }
     base::Json object = secret.object;
-    // In one call, so that `password` and `uri` agree. A password needs no quoting in JSON.
+    // All fields are filled in one call, so that `password` and `uri` agree. Passwords need no JSON
+    // escaping.
     const auto filled =
         passwords_->fill(base::dumpJson(object["stringData"]), app.key, context.stop);
     if (!filled) {
