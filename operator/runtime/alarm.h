@@ -1,13 +1,5 @@
-// The Timer of code that runs on threads: the deadline of work that blocks, the pause between two
-// tries.
-//
-//   runtime::Alarm alarm(clock);
-//   auto bell = alarm.at(clock.steady() + 10s, [&] { source.request_stop(); });
-//   work(source.get_token());
-//   // the bell's end calls it off, and waits for a call that is just running
-//
-// Bells ring on one thread, which begins with the first of them and sleeps while nothing is due.
-// Thread safety: all members from any thread. Blocking: sleep, and the end of a bell.
+// The Timer implementation for real threads (see timer.h). All callbacks run on one background
+// thread, which starts with the first timer and sleeps while nothing is due. Thread-safe.
 #pragma once
 
 #include <functional>
@@ -21,7 +13,7 @@ namespace runtime {
 class Alarm final : public Timer {
   public:
     explicit Alarm(const base::Clock& clock);
-    ~Alarm() override;  // every bell is silent from here on
+    ~Alarm() override;  // cancels all pending callbacks
     Alarm(const Alarm&) = delete;
     Alarm& operator=(const Alarm&) = delete;
 
@@ -29,7 +21,7 @@ class Alarm final : public Timer {
     [[nodiscard]] Bell every(std::chrono::milliseconds interval,
                              std::function<void()> ring) override;
     void sleep(std::chrono::milliseconds pause, const std::stop_token& stop) override;
-    // Reads the clock again: for clocks that jump (tests).
+    // Rereads the clock. Tests call this after they advance a fake clock.
     void wake();
 
   private:

@@ -1,17 +1,13 @@
-// A steady clock that goes on while the machine is suspended.
-//
-//   runtime::LeaderElector elector(client, options, runtime::bootClock(), metrics);
-//
-// std::chrono::steady_clock stands still then: a holder that wakes up would count on a lease that
-// ran out, and was taken over, while it slept.
-// Thread safety: from any thread.
+// A steady clock that keeps running while the machine is suspended. std::chrono::steady_clock stops
+// then, so a leader that wakes up would rely on a lease that has expired and been taken over.
 #pragma once
 
 #include "base/clock.h"
 
 namespace runtime {
 
-// steady() counts from another zero than base::systemClock(): do not mix the two.
+// Returns the clock. Its steady() has a different epoch than base::systemClock(), so do not mix the
+// two.
 const base::Clock& bootClock();
 
 }  // namespace runtime

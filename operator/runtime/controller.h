@@ -1,21 +1,17 @@
-// Turns changed keys into calls of one function, never two at once for the same key.
+// Calls a reconcile function on worker threads for each enqueued key, never twice at once for one
+// key.
 //
-//   runtime::Controller controller("scalableapp", {.workers = 4}, metrics, clock,
-//       [&](const kube::ObjectKey& key, const runtime::ReconcileContext& context) {
-//           return reconciler.reconcile(key, context);
-//       });
+//   runtime::Controller controller("scalableapp", {.workers = 4}, metrics, clock, reconcile);
 //   controller.enqueue({"shop-ns", "shop"});
 //
-// The outcome decides what comes next:
-//   done()            forget the key until it changes
-//   after(duration)   look again then
-//   retry(message)    look again after a growing pause (5 ms doubling to 5 min)
-//   retry(ApiError)   the same; a conflict, where somebody was faster, counts as no error
-//   terminal(message) the input is wrong: look again only when it changes
-// A key keeps its priority when it comes again; withPriority() of the outcome gives it another.
-// An exception that leaves the function counts as retry and never ends the process.
-// The threads are here, everything else is in controller_core.h.
-// Thread safety: enqueue from any thread. The function runs on the controller's own threads.
+// The function's Outcome decides what happens next:
+//   done()            nothing, until the key is enqueued again
+//   after(duration)   reconcile again after that time
+//   retry(message)    reconcile again with back-off (5 ms doubling to 5 min)
+//   retry(ApiError)   the same, but a write conflict is not counted as an error
+//   terminal(message) the input is invalid, so reconcile again only when it changes
+// A requeued key keeps its priority unless the outcome has withPriority(). An exception from the
+// function counts as a retry. enqueue() is thread-safe. The logic is in controller_core.h.
 #pragma once
 
 #include <chrono>
@@ -44,7 +40,8 @@ class Outcome {
     static Outcome retry(std::string message) {
         return Outcome(Kind::Retry, {}, std::move(message));
     }
-    // `what` was asked for, as "Service \"shop\""; for the log.
+    // Retries after an API error. `what` names the request's object in the log, such as `Service
+    // "shop"`.
     static Outcome retry(const kube::ApiError& error, const std::string& what = "") {
         bool raced =
             error.is(kube::ErrorKind::Conflict) || error.is(kube::ErrorKind::AlreadyExists);
@@ -56,11 +53,11 @@ class Outcome {
     }
 
     Kind kind() const { return kind_; }
-    // It comes back with growing pauses.
+    // Returns whether the key is retried with back-off.
     bool failed() const { return kind_ == Kind::Requeue || kind_ == Kind::Retry; }
     std::chrono::milliseconds pause() const { return pause_; }
     const std::string& message() const { return message_; }
-    // Without it the key keeps the priority it was taken with.
+    // Returns the priority for the next run, or nullopt if the key keeps its current priority.
     std::optional<int> priority() const { return priority_; }
     Outcome withPriority(int priority) && {
         priority_ = priority;
@@ -78,15 +75,14 @@ class Outcome {
 
 struct ReconcileContext {
     std::stop_token stop;  // set at shutdown and when the deadline passes
-    // Tells the read-your-own-writes gate: this key runs again only after the store of that kind
-    // has reached that version. `scope`: the plural name, with "/<namespace>" behind it where the
-    // kind is watched by namespace. The key is a name: an object made anew waits for what was
-    // written for its predecessor, too. That is right, since its children have the same names and
-    // a view from before those writes is as stale for it; and short, since versions only rise.
+    // Reports a write, so that this key is not reconciled again until the cache of that kind has
+    // reached `resourceVersion`. `scope` is the kind's plural, plus "/<namespace>" if it is watched
+    // per namespace. A recreated object also waits for its predecessor's writes, because its
+    // children have the same names.
     std::function<void(const std::string& scope, const std::string& resourceVersion)> wrote;
 };
 
-// Every line that it logs carries the controller, the key and a reconcileId of its own
+// Reconciles one key. Its log lines carry the controller, the key and a unique reconcileId
 // (base::LogScope).
 using ReconcileFunction =
     std::function<Outcome(const kube::ObjectKey& key, const ReconcileContext& context)>;
@@ -94,46 +90,45 @@ using ReconcileFunction =
 struct ControllerOptions {
     int workers = 4;
     std::chrono::milliseconds deadline{120000};
-    // One key runs `burst` times in a row as fast as it comes, then once per `interval`. A view
-    // that lags can make a controller answer its own echo (it creates, the garbage collector
-    // deletes, the deletion is an event): what would be a storm of writes is a trickle then. Zero:
-    // no limit.
+    // The rate limit per key: `burst` runs without delay, then one run per `interval` (zero
+    // disables it). It prevents write storms when a stale cache makes a controller react to its own
+    // writes, such as creating an object that the garbage collector keeps deleting.
     int burst = 20;
     std::chrono::milliseconds interval{500};
-    // True when the store of that kind has reached that version; the key waits until then. Of a
-    // manager's controller, where empty: one of its informers has that may see objects of the
-    // scope.
+    // Returns whether the cache for `scope` has reached `resourceVersion`. A key waits for this
+    // after a write. If unset, a Manager supplies a function that checks its informers.
     std::function<bool(const std::string& scope, const std::string& resourceVersion)> reached{};
 };
 
-// Priority of keys from the first list: they yield to changes that people make meanwhile.
+// The low priority of keys from the initial list, which lets new changes be reconciled first.
 inline constexpr int kStartupPriority = -100;
 
 class Controller {
   public:
     Controller(std::string name, ControllerOptions options, Metrics& metrics,
                const base::Clock& clock, ReconcileFunction reconcile);
-    ~Controller();  // stops and joins
+    ~Controller();  // stops the workers and joins them
     Controller(const Controller&) = delete;
     Controller& operator=(const Controller&) = delete;
 
     void enqueue(const kube::ObjectKey& key, int priority = 0);
     void enqueueAfter(const kube::ObjectKey& key, std::chrono::milliseconds pause,
                       int priority = 0);
-    // Workers begin only here; keys may be enqueued before.
+    // Starts the workers. Keys may be enqueued earlier.
     void start();
-    // No key is taken from here on; running reconciles are asked to stop after `grace` (zero: now).
-    // Returns at once. With zero: from any thread.
+    // Stops taking keys and returns immediately. Running reconciles get a stop request after
+    // `grace`. With a `grace` of zero, it may be called from any thread.
     void beginStop(std::chrono::milliseconds grace);
-    // beginStop (without grace unless it was begun before), then joins the workers. Idempotent.
+    // Calls beginStop() with no grace, unless it was already called, and joins the workers.
+    // Idempotent.
     void stop();
-    // The store of that kind has moved on: keys whose own writes have come back with it run now.
-    // Without it they are looked at every 100 ms. From any thread.
+    // Signals that the cache of this kind has advanced, so keys that wait for their own writes can
+    // run now instead of at the next 100 ms check. Thread-safe.
     void viewMoved(const std::string& plural);
-    // A key whose reconcile has not ended a whole deadline after it was asked to: it never will,
-    // and its worker is lost. Nothing is known to help but a new process. From any thread.
+    // Returns a key whose reconcile is still running a full deadline after its stop request, if
+    // any. Its worker is considered lost, and only a process restart recovers it. Thread-safe.
     std::optional<kube::ObjectKey> hung() const;
-    // Reads the clock again: for clocks that jump (tests).
+    // Rereads the clock. Tests call this after they advance a fake clock.
     void wake();
 
   private:

@@ -1,13 +1,7 @@
-// What a controller does, without a thread: keys in, one reconcile a step, the outcome settled.
+// The logic of a controller, without threads. Each step reconciles one key and handles its outcome.
 //
-//   runtime::ControllerCore core("scalableapp", options, metrics, clock, timer, reconcile);
-//   core.enqueue({"shop-ns", "shop"}, 0);
-//   while (core.step()) {
-//   }
-//
-// Controller runs it on worker threads, the simulation in tests/simulation on fibers: the same
-// code. Thread safety: all members from any thread. Blocking: step while the reconcile runs, work
-// also until a key is ready.
+// Controller runs it on worker threads, and tests/simulation runs the same code on fibers.
+// Thread-safe. step() blocks while the reconcile runs, and work() also waits for a ready key.
 #pragma once
 
 #include <map>
@@ -33,34 +27,35 @@ class ControllerCore {
 
     void enqueue(const kube::ObjectKey& key, std::chrono::milliseconds pause, int priority);
 
-    // The store of that kind has moved on: what waited for it may run.
+    // Signals that the cache of this kind has advanced, so keys that wait for their own writes may
+    // run.
     void viewMoved(const std::string& plural);
 
-    // Takes the first ready key and runs it to its end; false when none is ready.
+    // Reconciles the first ready key. Returns false if no key is ready.
     bool step();
-    // The same once one is ready; false after close().
+    // Waits for a ready key and reconciles it. Returns false after close().
     bool work();
-    // True when step() would find a key now; otherwise it may from nextDue() on, or after
+    // Returns whether step() would find a key now. If not, it may find one at nextDue() or after
     // enqueue().
     bool ready() const { return queue_.ready(); }
     std::optional<base::SteadyTime> nextDue() const { return queue_.nextDue(); }
 
-    // No key is taken from here on.
+    // Stops handing out keys.
     void close() { queue_.shutdown(); }
     // Asks running reconciles to stop.
     void abandon() { abandon_.request_stop(); }
-    // Reads the clock again: for clocks that jump (tests).
+    // Rereads the clock. Tests call this after they advance a fake clock.
     void wake() { queue_.wake(); }
 
     // See Controller::hung.
     std::optional<kube::ObjectKey> hung() const;
 
-    // Brings the values up to date that are only worth computing when somebody looks.
+    // Updates the metrics that are computed only when they are scraped.
     void refreshMetrics();
 
   private:
     struct Gate {
-        std::map<std::string, std::string> versions;  // by plural
+        std::map<std::string, std::string> versions;  // the awaited resourceVersions, by scope
         base::SteadyTime since;
     };
     struct Handles {
@@ -98,10 +93,10 @@ class ControllerCore {
     std::mutex mutex_;
     std::map<kube::ObjectKey, int> failures_;
     std::map<kube::ObjectKey, Gate> gates_;
-    std::set<kube::ObjectKey> parked_;                  // before a closed gate
-    std::map<kube::ObjectKey, base::SteadyTime> paid_;  // until when a key's runs are paid for
-    size_t forgetAt_ = 1024;                            // entries of paid_
-    std::map<int, Gauge> depth_;                        // by priority
+    std::set<kube::ObjectKey> parked_;                  // keys that wait for their own writes
+    std::map<kube::ObjectKey, base::SteadyTime> paid_;  // when each key's burst is fully restored
+    size_t forgetAt_ = 1024;                            // the size at which `paid_` is pruned
+    std::map<int, Gauge> depth_;                        // queue depth gauges, by priority
     int active_ = 0;
 };
 

@@ -1,15 +1,13 @@
-// The rules of leader election on a Lease, one step at a time: no thread, no waiting.
+// The rules of leader election on a Lease, as single steps without threads or waiting.
 //
-//   runtime::Election election(leases, options, clock);
-//   election.attempt(stop);             // one try to acquire or renew; true: it is ours
-//   if (election.holds()) { ... }       // by the local clock, needs no server
+// The holder measures time from before it sent its renewal, and other candidates from after they
+// saw it. The holder stops at the renew deadline, while the others wait for the longer lease
+// duration. Clocks of different machines are never compared. A deleted Lease is not free at once:
+// its last holder may not know yet, so candidates wait one lease duration from when they see the
+// deletion.
 //
-// Safety: a holder counts from before its renewal was sent, the others count from after they saw
-// it; the holder stops at the renew deadline, the others wait for the (longer) lease duration. No
-// clock is ever compared with another machine's. A lease that is gone is no free one: who was seen
-// to hold it may not know yet, and has its duration from then on.
-//
-// Thread safety: holds, healthy, holder and heldUntil from any thread; attempt, release from one.
+// holds(), healthy(), holder() and heldUntil() are thread-safe. Call attempt() and release() from
+// one thread.
 #pragma once
 
 #include <functional>
@@ -42,24 +40,28 @@ class Election {
     Election(LeaseClient& leases, LeaderOptions options, const base::Clock& clock)
         : leases_(leases), options_(std::move(options)), clock_(clock) {}
 
-    // One try: renews what is ours, takes what is free, remembers what is neither.
+    // Tries once to renew or acquire the lease, and otherwise records its holder. Returns true on
+    // success.
     bool attempt(std::stop_token stop);
-    // Gives the lease up if it is ours. False when the server could not be told.
+    // Releases the lease if this process holds it. Returns false if the request failed.
     bool release(std::stop_token stop);
-    // Never ours again from here on.
+    // Permanently stops this candidate from holding the lease.
     void resign();
 
     bool holds() const;
     bool healthy() const;
-    // True from the first success until somebody else's name is seen in the lease, or resign().
+    // Returns true from the first successful attempt until another holder is seen or resign() is
+    // called.
     bool leading() const;
     std::string holder() const;
-    // When holds() turns false without another renewal.
+    // Returns the time at which holds() becomes false unless the lease is renewed.
     base::SteadyTime heldUntil() const;
 
-    // Why the last attempt brought nothing; empty when a living holder is the reason.
+    // Returns the error of the last attempt. It is nullopt if the lease merely has another live
+    // holder.
     const std::optional<kube::ApiError>& lastError() const { return lastError_; }
-    // How often the remembered record was not good enough to renew with.
+    // Returns how often a renewal from the cached Lease failed, so that the Lease had to be read
+    // again.
     size_t slowPaths() const { return slowPaths_; }
 
   private:
@@ -78,7 +80,7 @@ class Election {
     size_t slowPaths_ = 0;
 
     mutable std::mutex mutex_;
-    kube::ObjectPtr observed_;  // the lease as last seen; null: it was not there
+    kube::ObjectPtr observed_;  // the Lease as last seen, or null if it was missing
     base::SteadyTime observedAt_{};
     std::string holder_;
     std::chrono::milliseconds duration_{};

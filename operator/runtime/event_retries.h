@@ -1,22 +1,12 @@
-// The requests of the event recorder that did not get through and will be tried again: when, how
-// often, and what waits behind them. The bookkeeping, without a thread.
+// Schedules the retries of the event recorder's failed requests. Not thread-safe.
 //
-//   runtime::EventRetries retries;
-//   if (retries.take(request, now) == runtime::EventRetries::Fate::Now) {
-//       auto sent = send(request);
-//       if (sent) {
-//           retries.done(request.key);
-//       } else {
-//           retries.failed(request, sent.error(), now);
-//       }
-//   }
-//   while (auto request = retries.due(now)) { ... }  // sent in the same way
+// Pass each new request to take(), and send it if the result is Fate::Now. Also send each request
+// that due() returns. Report the result of every send with done() or failed().
 //
-// Each has twelve tries, 0.5 s doubling to 10 s apart; what waits holds up nobody else. Where the
-// server is not reached at all, only one is tried at a time and the others wait without losing a
-// try: an outage costs few of them. After a timeout, as from a webhook that hangs, the events of that
+// A request gets twelve tries, with delays doubling from 0.5 s to 10 s, and does not hold up other
+// events. While the server is unreachable, only one request is tried at a time and the others keep
+// their tries. After a timeout, such as from a hanging webhook, the events of that
 // namespace wait for 30 s. At most a thousand wait, and such namespaces fill only half of that room.
-// Thread safety: none.
 #pragma once
 
 #include <chrono>
@@ -34,18 +24,18 @@ class EventRetries {
   public:
     using Request = EventSeries::Request;
     enum class Fate {
-        Now,    // to be sent
-        Later,  // taken in: an earlier one of the same event waits, or nobody is reached
-        Full,   // dropped
+        Now,    // the caller sends the request now
+        Later,  // queued behind the same event, or until the server responds
+        Full,   // dropped because the queue is full
     };
 
     Fate take(const Request& request, base::SteadyTime now);
-    // One whose time has come; it is answered with done or failed.
+    // Returns a request that is due for a retry, if any. Report its result with done() or failed().
     std::optional<Request> due(base::SteadyTime now) const;
     void done(const kube::ObjectKey& key);
-    // False: it is not tried again.
+    // Records a failed try. Returns false if the request will not be retried.
     bool failed(const Request& request, const kube::ApiError& error, base::SteadyTime now);
-    // All are due: the process is about to end.
+    // Makes all waiting requests due immediately, for use at shutdown.
     void rush();
     std::optional<base::SteadyTime> next() const;
 
@@ -59,8 +49,8 @@ class EventRetries {
     base::SteadyTime restEnd(const std::string& namespace_) const;
 
     std::map<kube::ObjectKey, Waiting> waiting_;
-    std::map<std::string, base::SteadyTime> timedOut_;  // until when each namespace rests
-    base::SteadyTime restsUntil_{};                     // nobody is reached
+    std::map<std::string, base::SteadyTime> timedOut_;  // when each namespace's pause ends
+    base::SteadyTime restsUntil_{};  // when the pause for an unreachable server ends
 };
 
 }  // namespace runtime

@@ -1,13 +1,10 @@
-// Folds repeats of an event into one object: the bookkeeping of the recorder, without a thread.
+// Folds repeats of an event into one Event object, and returns the requests for the recorder to
+// send.
 //
-//   runtime::EventSeries series("scalableapp-operator", podName);
-//   if (auto request = series.add(event, steadyNow, wallNow)) { send(*request); }
-//   for (const auto& request : series.tick(steadyNow)) { send(request); }
-//
-// The first of a kind is created, the second turns it into a series by a patch, later ones are only
-// counted here and patched in every 30 minutes and when the series ends (6 minutes of silence).
-// Source of rules and figures: client-go tools/events/event_broadcaster.go.
-// Thread safety: none.
+// The first occurrence creates the Event, and the second patches it into a series. Later ones are
+// only counted, and are patched in every 30 minutes and when the series ends after 6 minutes of
+// silence. The rules and figures are those of client-go's tools/events/event_broadcaster.go. Not
+// thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +23,7 @@ namespace runtime {
 class EventSeries {
   public:
     struct Request {
-        bool create = true;  // else a merge patch of `key`
+        bool create = true;  // if false, the request is a merge patch of `key`
         kube::ObjectKey key;
         base::Json body;
     };
@@ -34,30 +31,34 @@ class EventSeries {
     EventSeries(std::string reportingController, std::string reportingInstance)
         : controller_(std::move(reportingController)), instance_(std::move(reportingInstance)) {}
 
-    // Nothing: the repeat was counted.
+    // Returns the request to send for this event, or nullopt if it is a repeat that was only
+    // counted.
     std::optional<Request> add(const Event& event, base::SteadyTime now, base::WallTime wall);
-    // What has to be sent because time went by.
+    // Returns the patches that have become due with time.
     std::vector<Request> tick(base::SteadyTime now);
-    // A patch found nothing to patch (events live an hour): the whole event, to be created anew.
+    // Returns a request that recreates an Event whose patch found nothing. Events expire after an
+    // hour.
     std::optional<Request> recreate(const kube::ObjectKey& key, base::SteadyTime now,
                                     base::WallTime wall);
-    // This did not get through: the next request of its series makes up for it, at its end at the
-    // latest.
+    // Records that a request failed. The series' next request, at the latest its final one, makes
+    // up for it.
     void unsent(const Request& request);
     size_t open() const { return series_.size(); }
 
   private:
-    // Unlike in client-go, the note counts (by its hash): a series shows only its first note, which
-    // would hide which member a second promotion was about.
+    // The fields that identify a series. Unlike in client-go, they include the note's hash, because
+    // a series shows only its first note, which would hide the member that a second promotion was
+    // about.
     using Kind = std::tuple<EventType, std::string, std::string, std::string, std::string,
                             kube::ObjectKey, std::string, size_t>;
-    // Thousands are open while an operator starts: what is rarely sent again is built anew.
+    // The state of one series. Thousands are open at startup, so request bodies are rebuilt instead
+    // of stored.
     struct Series {
         kube::ObjectKey key;
         std::string note;
         int64_t count = 1;
         int64_t sentCount = 1;
-        bool there = true;  // on the server, as far as we know
+        bool there = true;  // whether the Event is believed to exist on the server
         base::WallTime firstWall;
         base::WallTime lastWall;
         base::SteadyTime lastSeen;

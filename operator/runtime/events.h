@@ -1,15 +1,12 @@
-// Kubernetes events (events.k8s.io/v1) about an object: what happened, once, with repeats folded
-// into a series.
+// Records Kubernetes events (events.k8s.io/v1) about an object, and folds repeats into a series.
 //
-//   runtime::EventRecorder events(client, "scalableapp.dev/operator", podName, clock);
 //   events.record({.regarding = reference, .type = runtime::EventType::Warning,
 //                  .reason = "ImagePullBackOff", .action = "Reconcile", .note = message});
 //
-// Never blocks a reconcile: a bounded queue (1000, newest dropped and counted), one sender thread.
-// One is enough: an event that fails is tried again later, twelve times in all, and the others pass
-// it by meanwhile (event_retries.h); only a server that is slow for all would be asked faster by
-// more threads, and that is the last thing it needs.
-// Thread safety: record from any thread.
+// record() is thread-safe and never blocks. It adds to a queue of 1000 events, and drops and counts
+// new events when the queue is full. One thread sends them. That is enough because a failed event
+// does not hold up the others (event_retries.h), and more threads would only add load to a slow
+// server.
 #pragma once
 
 #include <memory>
@@ -34,9 +31,9 @@ struct ObjectReference {
 struct Event {
     ObjectReference regarding;
     EventType type = EventType::Normal;
-    std::string reason;  // CamelCase, specific: it is API
+    std::string reason;  // a specific CamelCase word, and part of the API
     std::string action;  // what the controller was doing
-    std::string note{};  // at most 1 kB is kept
+    std::string note{};  // truncated to 1 kB
 };
 
 class EventRecorder {
@@ -44,7 +41,7 @@ class EventRecorder {
     EventRecorder(kube::Client& client, std::string reportingController,
                   std::string reportingInstance, const base::Clock& clock,
                   Metrics* metrics = nullptr);
-    ~EventRecorder();  // sends what is queued for at most 2 s, then joins
+    ~EventRecorder();  // sends queued events for at most 2 s, then joins the thread
     EventRecorder(const EventRecorder&) = delete;
     EventRecorder& operator=(const EventRecorder&) = delete;
 

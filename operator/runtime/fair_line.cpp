@@ -15,7 +15,8 @@ FairLine::Entry FairLine::Backlog::head() const {
     return {.priority = entries.begin()->priority, .place = turn, .key = entries.begin()->key};
 }
 
-// Every change of a backlog passes here, which keeps the heads and the size in step with it.
+// Applies a change to a backlog. All changes go through here to keep `heads_` and `size_`
+// consistent.
 template <class Change>
 void FairLine::update(const std::string& namespace_, Change change) {
     auto [it, fresh] = backlogs_.try_emplace(namespace_);

@@ -1,22 +1,16 @@
-// Finalizers: what keeps a deleted object there until its controller has cleaned up what no garbage
-// collector sees.
+// Adds and removes finalizers, which keep a deleted object until its controller has cleaned up.
 //
 //   auto seen = runtime::finalizersOf(object->json());
 //   if (!object->meta().deleting && !seen.has(kMine)) {
 //       auto held = runtime::addFinalizer(client, kRuns, seen, kMine, stop);
-//       ...  // begin only after that answer: it shows the finalizer in its place
-//   }
-//   if (object->meta().deleting && seen.has(kMine)) {
-//       cleanUp();
-//       auto gone = runtime::removeFinalizer(client, kRuns, seen, kMine, stop);
+//       ...  // start work only after this call has succeeded
 //   }
 //
-// The list is replaced as a whole, with the resourceVersion it was seen at: Conflict, and nothing
-// is done, where anybody changed the object since or where another has its name now. (A JSON patch
-// with `test` on the list would spare a conflict with a writer of the status, and would take a
-// successor with the same list for the object.) A server takes no new finalizer on an object that
-// is being deleted.
-// Thread safety: functions without state. Blocking: until answered or stopped.
+// The whole list is replaced, with the observed resourceVersion as a precondition. The call fails
+// with Conflict if the object was changed or recreated meanwhile. A JSON patch with `test` on the
+// list would avoid conflicts with status writes, but could modify a recreated object that has the
+// same list. The server accepts no new finalizer on an object that is being deleted. Calls block on
+// one request.
 #pragma once
 
 #include <stop_token>
@@ -29,7 +23,7 @@
 namespace runtime {
 
 struct Finalizers {
-    kube::ObjectKey key;  // of the object
+    kube::ObjectKey key;  // the object that has the finalizers
     std::string resourceVersion;
     std::vector<std::string> names;
 

@@ -8,11 +8,12 @@ namespace runtime {
 
 void configureHeap([[maybe_unused]] int workers) {
 #ifdef __GLIBC__
-    // Most workers only wait for pods, and each arena keeps memory of its own.
+    // Few arenas suffice because most workers only wait for pods, and each arena retains its own
+    // memory.
     constexpr int kMostArenas = 4;
     mallopt(M_ARENA_MAX, std::min(workers, kMostArenas));
-    // This is the default, but glibc raises an unset one with each large block that is freed. The
-    // next page of metrics would then stay in the heap.
+    // Setting the default explicitly stops glibc from raising the threshold whenever a large block
+    // is freed. Otherwise the memory of the next metrics page would stay in the heap.
     constexpr int kLargeBlock = 128 * 1024;
     mallopt(M_MMAP_THRESHOLD, kLargeBlock);
 #endif

@@ -1,18 +1,16 @@
-// Keeps glibc's heap close to what the process uses. With another C library these do nothing.
-//
-//   runtime::configureHeap(options.workers);    // before the first thread starts
-//   runtime::trimHeap();                        // from time to time
-//
-// Thread safety: trimHeap from any thread.
+// Keeps glibc's heap close to the memory actually in use. With another C library, the functions do
+// nothing.
 #pragma once
 
 namespace runtime {
 
-// By default each watch's thread gets an arena, whose free room no other thread can use. A few
-// arenas are enough to keep the workers from waiting for each other.
+// Limits the number of malloc arenas. Call it before the first thread starts. By default each watch
+// thread gets an arena, whose free memory no other thread can use. A few arenas are enough to avoid
+// contention.
 void configureHeap(int workers);
 
-// Gives the free pages that a list or a burst has left back to the kernel.
+// Returns free pages to the kernel, such as those left after a list or a burst of work.
+// Thread-safe.
 void trimHeap();
 
 }  // namespace runtime

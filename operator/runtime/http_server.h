@@ -1,11 +1,10 @@
-// A small HTTP server for probes, metrics and read-only pages (Boost.Beast): bounded headers,
-// bounded body, time-outs, at most 64 connections: a further one ends the one that is idle longest.
+// A small HTTP server for probes, metrics and read-only pages. It limits header size, body size and
+// time. Beyond 64 connections, a new connection closes the one that has been idle longest.
 //
-//   runtime::HttpServer server;
 //   server.handle("/healthz", [](const auto&) { return runtime::ServerResponse{200, "ok"}; });
-//   auto port = server.listen("", 8080);   // every address; port 0: any free one, the answer names it
+//   auto port = server.listen("", 8080);   // "" means all addresses, and port 0 any free port
 //
-// Thread safety: handle before listen; handlers run on the server's thread and must not block.
+// Call handle() before listen(). Handlers run on the server's thread and must not block.
 #pragma once
 
 #include <cstdint>
@@ -35,7 +34,7 @@ struct ServerResponse {
 class HttpServer {
   public:
     HttpServer();
-    ~HttpServer();  // stop()
+    ~HttpServer();  // calls stop()
     HttpServer(const HttpServer&) = delete;
     HttpServer& operator=(const HttpServer&) = delete;
 

@@ -1,4 +1,5 @@
-// Who this process is, from its pod's environment or else from the machine.
+// The name and namespace of this process, from its pod's environment or, outside a pod, from the
+// machine.
 #pragma once
 
 #include <string>
@@ -7,11 +8,12 @@
 
 namespace runtime {
 
-// The pod's namespace, or the kubeconfig's.
+// Returns the pod's namespace or, outside a pod, the kubeconfig's namespace.
 std::string ownNamespace(const kube::ClusterConfig& cluster);
-// The pod's name, or the host's.
+// Returns the pod's name or, outside a pod, the host name.
 std::string ownName();
-// Unique even where two processes share a host name, and after a restart in the same pod.
+// Returns ownName() with a random suffix, which is unique even across restarts and shared host
+// names.
 std::string newIdentity();
 
 }  // namespace runtime

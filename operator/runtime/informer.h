@@ -1,4 +1,4 @@
-// Keeps one Store in step with the API server: lists, watches, relists, backs off; one thread.
+// Keeps a Store in sync with the API server by listing and watching on its own thread.
 //
 //   runtime::Informer pods(client, {.type = kPods, .labelSelector = "scalableapp.dev/app"},
 //                          clock, metrics);
@@ -6,9 +6,9 @@
 //   pods.onChange([&](const runtime::Store::Change& change, bool initial) { ... });
 //   pods.start();
 //
-// An unreachable server is tried again with back-off (0.8 s doubling to 30 s, with jitter) and said
-// once, then again only when it comes back.
-// Thread safety: handlers run on the informer's thread, in order. start/stop from one thread.
+// An unreachable server is retried with back-off (0.8 s doubling to 30 s, with jitter). Only the
+// start and end of an outage are logged. Handlers run in order on the informer's thread, and must
+// be registered before start(). Call start() and stop() from one thread.
 #pragma once
 
 #include <functional>
@@ -27,11 +27,11 @@ class Metrics;
 
 struct InformerOptions {
     kube::ResourceType type;
-    std::string namespace_{};  // empty: all
+    std::string namespace_{};  // empty for all namespaces
     std::string labelSelector{};
     std::string fieldSelector{};
 
-    // "pods", of one namespace "pods/shop".
+    // Returns a name such as "pods", or "pods/shop" for an informer of one namespace.
     std::string name() const { return type.plural + (namespace_.empty() ? "" : "/" + namespace_); }
 };
 
@@ -40,18 +40,19 @@ class Informer {
     // `initial` is true for objects of the first list.
     using Handler = std::function<void(const Store::Change& change, bool initial)>;
 
-    // From the best to the worst.
+    // The informer's health, ordered from best to worst.
     enum class State {
         Current,
-        Failing,  // its last request failed
-        Refused,  // it has lost the permission, and has not been listed since
+        Failing,  // the last request failed
+        Refused,  // permission was lost, and no list has succeeded since
         NotListed,
     };
 
-    // `timer`: one for many informers saves them a thread each; null: its own.
+    // Informers can share one `timer` to save a thread each. If it is null, the informer creates
+    // its own.
     Informer(kube::Client& client, InformerOptions options, const base::Clock& clock,
              Metrics& metrics, std::shared_ptr<Timer> timer = nullptr);
-    ~Informer();  // stops and joins
+    ~Informer();  // stops the thread and joins it
     Informer(const Informer&) = delete;
     Informer& operator=(const Informer&) = delete;
 
@@ -59,14 +60,16 @@ class Informer {
     const Store& store() const;
     const kube::ResourceType& type() const;
     const InformerOptions& options() const;
-    State state() const;  // from any thread
-    // Before start().
+    State state() const;  // thread-safe
+    // Registers a handler for each change of the store.
     void onChange(Handler handler);
-    // Once, when the first list is complete and its handlers have run. Before start().
+    // Registers a callback that runs once, after the first list is complete and its handlers have
+    // run.
     void onSynced(std::function<void()> done);
-    // After each event of the watch, when the store has taken it. Before start().
+    // Registers a callback that runs after the store has processed each watch event.
     void onProgress(std::function<void()> tell);
-    // Outages are then said once for all informers that share it. Before start().
+    // Shares `health` with other informers, so that an outage is logged only once. Call it before
+    // start().
     void share(std::shared_ptr<ServerHealth> health);
     void start();
     void stop();

@@ -1,22 +1,14 @@
-// What an informer does, without a thread: one request a step, what it brings goes into the store
-// and on to the handlers.
+// The logic of an informer, without a thread. Each step performs one list, watch or pause, updates
+// the store and calls the handlers. Informer runs it on a thread, and tests/simulation on a fiber.
 //
-//   runtime::InformerCore core(client, {.type = kPods}, clock, timer, metrics, jitter);
-//   core.onChange(handler);
-//   while (!stop.stop_requested()) {
-//       core.step(stop);    // a list, a watch to its end, or a pause
-//   }
-//
-// Informer runs it on a thread, the simulation in tests/simulation on a fiber: the same code.
-// A watch whose connection leads nowhere says nothing, not even that it is broken. TCP's keepalive
-// finds a peer that is gone (35 s). One that is there and passes nothing on is given up after
+// A broken watch connection may just go silent. TCP keep-alive detects a dead peer in 35 s. A live
+// peer that forwards nothing is abandoned after:
 // - 30 s without a line, until the initial events are complete;
-// - 3 min without a line, where the server has shown that it sends bookmarks from time to time;
-// - otherwise 10 s after the time at which the server was to end the watch: 290 s to 580 s after
-//   its begin.
+// - 3 min without a line, if the server is known to send periodic bookmarks;
+// - otherwise, 10 s past the watch's server-side timeout, which is 290 s to 580 s.
 //
-// Thread safety: step from one thread; the store's readers from any. Blocking: step, until its
-// request has ended or `stop`.
+// Call step() from one thread. It blocks until its request ends or `stop`. Any thread may read the
+// store.
 #pragma once
 
 #include <atomic>
@@ -38,7 +30,7 @@ namespace runtime {
 
 class InformerCore {
   public:
-    // `jitter` answers a number in [0, 1).
+    // `jitter` returns a random number in [0, 1).
     InformerCore(kube::Client& client, InformerOptions options, const base::Clock& clock,
                  Timer& timer, Metrics& metrics, std::function<double()> jitter);
     InformerCore(const InformerCore&) = delete;
@@ -48,7 +40,7 @@ class InformerCore {
     const Store& store() const { return store_; }
     const InformerOptions& options() const { return options_; }
     Informer::State state() const;
-    // The four below before the first step().
+    // Call these four functions before the first step(). Informer documents them.
     void onChange(Informer::Handler handler) { handlers_.push_back(std::move(handler)); }
     void onSynced(std::function<void()> done) { syncedHandlers_.push_back(std::move(done)); }
     void onProgress(std::function<void()> tell) { progressHandlers_.push_back(std::move(tell)); }
@@ -56,24 +48,25 @@ class InformerCore {
 
     void step(const std::stop_token& stop);
 
-    // Brings the values up to date that are only worth computing when somebody looks.
+    // Updates the metrics that are computed only when they are scraped.
     void refreshMetrics();
 
   private:
     using Request =
         std::variant<std::monostate, Watcher::StartList, Watcher::StartWatch, Watcher::Pause>;
-    // An open watch.
+    // The state of an open watch.
     struct Stream {
-        // Not by default: clang, which builds the fuzzers, would not let std::optional make one.
+        // With `= default`, clang (which builds the fuzzers) would not let std::optional construct
+        // a Stream.
         Stream() {}  // NOLINT(modernize-use-equals-default)
         std::stop_source stop{};
-        base::SteadyTime ends{};  // by the server's time limit
+        base::SteadyTime ends{};  // when the server-side timeout expires
         bool listing = false;     // the initial events are not complete
-        int bookmarks = 0;        // beyond the one that completes them
+        int bookmarks = 0;        // bookmarks received after the initial events
         base::SteadyTime givenUpAt{};
-        std::atomic<bool> silent{false};  // it was given up
+        std::atomic<bool> silent{false};  // the watch was abandoned for silence
         Timer::Bell bell{};
-        Timer::Bell reminder{};  // while `listing`
+        Timer::Bell reminder{};  // sends Watcher::Waiting while `listing`
     };
 
     void feed(const Watcher::Input& input);
@@ -111,15 +104,15 @@ class InformerCore {
     const Gauge objects_;
     Store store_;
     Watcher watcher_;
-    std::mutex asking_;  // of watcher_: the reminder comes on the timer's thread
+    std::mutex asking_;  // guards `watcher_`, which the timer's thread also uses
     std::vector<Informer::Handler> handlers_;
     std::vector<std::function<void()>> syncedHandlers_;
     std::vector<std::function<void()>> progressHandlers_;
     std::shared_ptr<ServerHealth> health_ = std::make_shared<ServerHealth>();
     Request request_;
     std::optional<Stream> stream_;
-    bool bookmarked_ = false;  // the server sends bookmarks from time to time
-    std::string trouble_;      // the kind that was said; empty: healthy
+    bool bookmarked_ = false;  // the server is known to send periodic bookmarks
+    std::string trouble_;      // the last logged kind of error, or empty if healthy
     std::atomic<bool> failing_{false};
     std::atomic<bool> refused_{false};
 };

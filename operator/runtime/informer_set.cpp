@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* kNamespaceServed = "controller_namespace_served";
 
-// Whether the informer may see objects of the scope: a plural, or a plural, '/' and a namespace.
+// Returns whether the informer can see objects of `scope`, which is "PLURAL" or "PLURAL/NAMESPACE".
 bool covers(const InformerOptions& informer, const std::string& scope) {
     const size_t slash = scope.find('/');
     return informer.type.plural == scope.substr(0, slash) &&
@@ -54,7 +54,8 @@ std::vector<Informer*> InformerSet::require() {
     return out;
 }
 
-// Without the lock, which the informers' handlers take. Nobody adds one once the controllers have ended.
+// This must not hold the lock, which the informers' handlers take. It is safe because no informer
+// is added after the controllers have stopped.
 void InformerSet::stop() {
     for (const auto& informer : informers_) {
         informer->stop();
@@ -94,7 +95,7 @@ std::map<std::string, Informer::State> InformerSet::states() const {
     return out;
 }
 
-// One that has it is enough: to another of the same kind the write may never come.
+// One informer at that version is enough, because another of the same kind may never see the write.
 bool InformerSet::reached(const std::string& scope, const std::string& version) const {
     const std::lock_guard lock(mutex_);
     bool awaited = false;

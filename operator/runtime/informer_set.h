@@ -1,8 +1,8 @@
-// The informers of one process, and what follows from them together: whether the process is ready,
-// and which namespaces it serves.
+// Owns the informers of a process, and derives from them whether the process is ready and which
+// namespaces it serves. An individually watched namespace is served while all of its kinds are
+// listed and watched.
 //
-// A namespace that is watched by name is served while all of its kinds are listed and watched.
-// Thread safety: add and the const members from any thread; the rest from the main thread.
+// add() and the const members are thread-safe. Call the other members from the main thread.
 #pragma once
 
 #include <chrono>
@@ -23,17 +23,20 @@ class InformerSet {
     explicit InformerSet(Metrics& metrics);
 
     Informer& add(std::unique_ptr<Informer> informer);
-    // Those that were added so far decide readiness and what is served. Returns them.
+    // Makes the informers added so far count towards readiness and served namespaces, and returns
+    // them.
     std::vector<Informer*> require();
     void stop();
 
-    // The kinds without a first list, one a line. A namespace that is complete waits for no other.
+    // Returns the informers that block readiness because they have not synced, one per line. Once
+    // one namespace has synced, other namespaces no longer block it.
     std::string missing() const;
-    // The worst among the kinds that are watched in this namespace by name.
+    // Returns the worst state among the informers that watch this namespace individually.
     Informer::State stateOf(const std::string& namespace_) const;
     // See ControllerOptions::reached.
     bool reached(const std::string& scope, const std::string& version) const;
-    // Logs each namespace once it has not been served for `patience`, and when it is again.
+    // Logs an error when a namespace has not been served for `patience`, and a message when it
+    // recovers.
     void logUnserved(base::SteadyTime now, std::chrono::milliseconds patience);
 
   private:
@@ -47,7 +50,7 @@ class InformerSet {
     Metrics& metrics_;
     mutable std::mutex mutex_;
     std::vector<std::unique_ptr<Informer>> informers_;
-    std::map<std::string, std::vector<const Informer*>> required_;  // by namespace; "": all
+    std::map<std::string, std::vector<const Informer*>> required_;  // by namespace, with "" for all
     std::map<std::string, Unserved> unserved_;
     std::shared_ptr<void> scrape_;
 };

@@ -1,15 +1,11 @@
-// The random part of a pause. Those who decide how long to pause take it as a function, so that a
-// test can say what it is.
-//
-//   LeaderCore core(client, options, clock, alarm, metrics, randomJitter());
+// Random jitter for delays. Callers take it as a function, so that tests can supply fixed values.
 #pragma once
 
 #include <functional>
 
 namespace runtime {
 
-// A function that answers another number from [0, 1) at every call. Not for several threads at
-// once.
+// Returns a function that yields a new random number in [0, 1) on each call. It is not thread-safe.
 std::function<double()> randomJitter();
 
 }  // namespace runtime

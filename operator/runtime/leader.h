@@ -1,23 +1,22 @@
-// Leader election on a coordination.k8s.io Lease: at most one process writes.
+// Leader election on a coordination.k8s.io Lease, so that at most one process writes.
 //
 //   runtime::LeaderElector elector(client, {.lease = {"system", "operator"}, .identity = pod},
 //                                  runtime::bootClock(), metrics);
-//   options.mayWrite = [&] { return elector.holds(); };   // of every other client
+//   options.mayWrite = [&] { return elector.holds(); };   // for every client but the elector's
 //   elector.start(onStarted, onLost);
 //
-// Time is the local clock since the record last changed, never the stamps in it. holds() turns
-// false before another process may take over, whether or not the API server can be reached: that is
-// the gate every mutating request passes. The elector's own client has no such gate.
+// Expiry is measured on the local clock since the Lease last changed, never by its timestamps.
+// holds() becomes false before another process may take over, even if the API server is
+// unreachable, so it guards every mutating request. Losing the lease is final, and the process must
+// restart.
 //
-// That holds where the lease is deleted by hand, too: who has seen a living holder waits until that
-// one's time is over. What remains is a candidate that never saw it, because it started after the
-// deletion: it takes what is free at once, and the two overlap until the holder's next renewal
-// (2 s) finds the other's name, or until its deadline where that cannot be sent.
+// If the Lease is deleted by hand, candidates that saw a live holder still wait for its time to run
+// out. A candidate that starts after the deletion acquires the Lease at once. Both then lead until
+// the old holder's next renewal (2 s) sees the new name, or until its renew deadline if renewals
+// fail.
 //
-// Losing the lease is final: the process exits and starts anew.
-//
-// Thread safety: holds() from any thread. The callbacks run on the elector's thread.
-// Source of the algorithm and the figures: client-go tools/leaderelection (15 s / 10 s / 2 s).
+// holds() is thread-safe. The callbacks run on the elector's thread. The algorithm and its defaults
+// are those of client-go's tools/leaderelection.
 #pragma once
 
 #include <chrono>
@@ -39,8 +38,8 @@ struct LeaderOptions {
     std::chrono::milliseconds renewDeadline{10000};
     std::chrono::milliseconds retryPeriod{2000};
 
-    // What is wrong with the figures, in one line; empty: nothing. Safety needs
-    // leaseDuration > renewDeadline > 1.2 retryPeriod.
+    // Returns a one-line error if the durations are invalid, and otherwise "". Safety requires
+    // leaseDuration > renewDeadline > 1.2 * retryPeriod.
     std::string problem() const;
 };
 
@@ -48,17 +47,19 @@ class LeaderElector {
   public:
     LeaderElector(kube::Client& client, LeaderOptions options, const base::Clock& clock,
                   Metrics& metrics);
-    ~LeaderElector();  // stop(false)
+    ~LeaderElector();  // calls stop(false)
     LeaderElector(const LeaderElector&) = delete;
     LeaderElector& operator=(const LeaderElector&) = delete;
 
     void start(std::function<void()> onStarted, std::function<void()> onLost);
     bool holds() const;
-    // Who holds it as last seen; empty when unknown.
+    // Returns the identity of the last seen holder, or "" if it is unknown.
     std::string holder() const;
-    // False when we hold the lease but have not renewed it for longer than it lasts: unhealthy.
+    // Returns false if this process is the leader but has not renewed the lease within its
+    // duration.
     bool healthy() const;
-    // Joins; `release` gives the lease up at once (only after every writer has been joined).
+    // Joins the thread. `release` also gives up the lease, which is safe only after all writers
+    // have stopped.
     void stop(bool release);
 
   private:

@@ -1,17 +1,9 @@
-// One candidate's conduct in an election, without a thread: one attempt a turn, and how long to
-// wait until the next.
+// The logic of one election candidate, without a thread. Each step makes one attempt to acquire or
+// renew the lease, and returns how long to wait until the next step.
 //
-//   runtime::LeaderCore core(client, options, clock, timer, metrics, jitter);
-//   while (!stop.stop_requested()) {
-//       auto turn = core.step(stop);
-//       if (turn.started) { ... }          // ours from now on
-//       if (turn.lost) { break; }          // and never again
-//       timer.sleep(turn.pause, stop);
-//   }
-//
-// LeaderElector runs it on a thread, the simulation in tests/simulation on a fiber: the same code.
-// Thread safety: step, release and resign from one thread; the rest from any. Blocking: step and
-// release, for bounded time.
+// LeaderElector runs it on a thread, and tests/simulation on a fiber. Call step(), release() and
+// resign() from one thread. The other members are thread-safe. step() and release() block for a
+// bounded time.
 #pragma once
 
 #include <functional>
@@ -29,12 +21,12 @@ namespace runtime {
 class LeaderCore {
   public:
     struct Turn {
-        bool started = false;  // the lease has become ours
-        bool lost = false;     // it was ours: the end
+        bool started = false;  // this step acquired the lease
+        bool lost = false;     // the lease was lost, which is final
         std::chrono::milliseconds pause{};
     };
 
-    // `jitter` answers a number in [0, 1).
+    // `jitter` returns a random number in [0, 1).
     LeaderCore(kube::Client& client, const LeaderOptions& options, const base::Clock& clock,
                Timer& timer, Metrics& metrics, std::function<double()> jitter);
     ~LeaderCore();
@@ -42,9 +34,9 @@ class LeaderCore {
     LeaderCore& operator=(const LeaderCore&) = delete;
 
     Turn step(const std::stop_token& stop);
-    // Gives the lease up if it is ours (only after every writer has been joined).
+    // Releases the lease if this process holds it. Call it only after all writers have stopped.
     void release();
-    // Never ours again from here on.
+    // Permanently stops this candidate from holding the lease.
     void resign();
 
     const Election& election() const { return election_; }

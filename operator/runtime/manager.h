@@ -1,25 +1,25 @@
-// One process: starts its parts in order, stops them in reverse, answers probes and metrics.
+// Runs a controller process: starts its parts in order, stops them in reverse, and serves probes
+// and metrics.
 //
 //   runtime::Manager manager({.cluster = *kube::loadConfig({}), .name = "scalableapp-operator"});
 //   auto& apps = manager.informer({.type = api types...});
 //   auto& controller = manager.controller("scalableapp", {}, reconcile);
 //   apps.onChange([&](auto& change, bool initial) { controller.enqueue(...); });
-//   return manager.run();   // until SIGTERM, SIGINT or the lease is lost; the exit code
+//   return manager.run();   // until SIGTERM, SIGINT or the loss of the lease
 //
-// Start: HTTP (/healthz /readyz /metrics), informers (on followers too: warm standby), all synced,
-// leader election, controllers.
+// The start order is HTTP (/healthz, /readyz, /metrics), informers (also on standbys), waiting for
+// their sync, leader election, and controllers.
 //
-// Stop: controllers, informers, events, release of the lease, HTTP. A reconcile that still runs
-// after 5 s is asked to end. 5 s after the grace the process is cut off with exit code 1. A lost lease,
-// before or in the midst of that, skips the grace: the exit code is 1, after 2 s at most.
+// The stop order is controllers, informers, events, releasing the lease, and HTTP. A reconcile that
+// still runs after 5 s gets a stop request. 5 s after the grace period, the process exits with code
+// 1. Losing the lease at any point skips the grace period, and the exit code is 1 within 2 s.
 //
-// Alive means: the lease, once held, is renewed in time, and no reconcile is hung (controller.h).
+// The process is live if it renews a held lease in time and no reconcile is hung (controller.h). It
+// is ready, also as a standby, once every store has synced. At startup it waits for an unreachable
+// API server, and logs the informers that have not synced after `startTimeout`.
 //
-// Ready means: every store is synced. A follower is ready too. An unreachable API server at start
-// is waited for, not died of; what has no first list after `startTimeout` is named in the log.
-//
-// Signals: the constructor blocks SIGTERM and SIGINT for its thread and all that it starts; make
-// the manager before any other thread.
+// The constructor blocks SIGTERM and SIGINT for its thread and all threads started from it, so
+// create the manager before any other thread.
 #pragma once
 
 #include <chrono>
@@ -42,18 +42,18 @@ namespace runtime {
 
 struct ManagerOptions {
     kube::ClusterConfig cluster;
-    std::string name;  // field manager, reportingController suffix, User-Agent
+    std::string name;  // the field manager, reportingController suffix and User-Agent
     bool leaderElection = true;
-    std::string leaseNamespace;  // empty: the pod's or the kubeconfig's namespace
+    std::string leaseNamespace;  // defaults to the pod's or the kubeconfig's namespace
     std::string listenAddress = "0.0.0.0";
-    uint16_t listenPort = 8080;              // probes and metrics on one port
-    LeaderOptions leader;                    // lease key and identity, where empty, are filled in
-    std::string reportingController;         // in events; empty: `name`
-    std::chrono::milliseconds grace{30000};  // for running work after SIGTERM
-    std::chrono::milliseconds startTimeout{120000};  // until a missing first list is an error
-    std::shared_ptr<kube::Transport> transport;      // null: one to `cluster`
-    // Replaces the process after a lost lease, unless it was also asked to stop. It is called on any
-    // thread, when all work has stopped or has to be cut off. If it returns, the exit code is 1.
+    uint16_t listenPort = 8080;              // serves both probes and metrics
+    LeaderOptions leader;                    // an empty lease key or identity gets a default
+    std::string reportingController;         // the name in events; defaults to `name`
+    std::chrono::milliseconds grace{30000};  // time for running work to end after SIGTERM
+    std::chrono::milliseconds startTimeout{120000};  // then unsynced informers are logged
+    std::shared_ptr<kube::Transport> transport;      // if null, one is created for `cluster`
+    // Replaces the process after a lost lease, unless a stop was also requested. It is called on
+    // any thread, once all work has stopped or must be cut off. If it returns, the exit code is 1.
     std::function<void()> startOver = {};
 };
 
@@ -64,35 +64,37 @@ class Manager {
     Manager(const Manager&) = delete;
     Manager& operator=(const Manager&) = delete;
 
-    // The manager owns what it returns. Before run(), which starts it; whoever makes one later, of
-    // a kind that was not there yet, calls start(). Such a one is no part of being ready.
+    // Creates an informer that the manager owns and run() starts. An informer created later, for a
+    // kind that was installed meanwhile, must be passed to start() and does not affect readiness.
     Informer& informer(const InformerOptions& options);
     void start(Informer& late);
-    // Before run(). Once a namespace's watch has lost its permission, the store is out of date. If
-    // `onRefused` is given, it is then called in place of `reconcile`.
+    // Create controllers before run(). When a namespace's watch loses its permission, its cache is
+    // stale, so `onRefused`, if given, is called in place of `reconcile`.
     using OnRefused = std::function<void(const kube::ObjectKey& key)>;
     Controller& controller(const std::string& name, ControllerOptions options,
                            ReconcileFunction reconcile, OnRefused onRefused = {});
-    // Runs on its own thread while this process leads; must return soon after `stop`.
+    // Runs `task` on its own thread while this process leads. The task must return soon after
+    // `stop`.
     void whileLeading(std::function<void(std::stop_token stop)> task);
-    // Likewise from the first sync until this process leads; never without an election. Its client
-    // is not gated on `lease`, so the task may write only what is safe beside a leader.
+    // A task that runs from the first sync until this process leads, and only with leader election.
+    // Its client can write without holding `lease`, so its writes must be safe alongside a
+    // leader's.
     using StandbyTask = std::function<void(kube::Client& client, const kube::ObjectKey& lease,
                                            const std::stop_token& stop)>;
     void whileStandingBy(StandbyTask task);
 
-    kube::Client& client();  // gated on the lease
-    // Where the process is at home: its pod's namespace, or that of its Lease where one is given.
+    kube::Client& client();  // writes only while this process holds the lease
+    // Returns the Lease's namespace if one is configured, and otherwise the pod's namespace.
     const std::string& homeNamespace() const;
     EventRecorder& events();
     Metrics& metrics();
     HttpServer& http();
     const base::Clock& clock() const;
 
-    // Blocks. Handles SIGTERM and SIGINT. Returns the exit code: 0 asked to stop, 1 failed or lost
-    // the lease, 2 options that cannot work.
+    // Runs until SIGTERM, SIGINT or a failure. Returns the exit code: 0 after a requested stop, 1
+    // after a failure or a lost lease, and 2 for invalid options.
     int run();
-    // As a signal would. From any thread.
+    // Requests a stop, as SIGTERM does. Thread-safe.
     void shutdown();
 
   private:

@@ -1,14 +1,10 @@
-// The process's Prometheus metrics, under the names controller-runtime and client-go use, so that
-// existing dashboards work.
+// The process's Prometheus metrics. They use the names of controller-runtime and client-go, so that
+// existing dashboards work. Thread-safe.
 //
-//   runtime::Metrics metrics;
 //   metrics.count("controller_runtime_reconcile_total",
 //                 {{"controller", "scalableapp"}, {"result", "success"}});
 //   runtime::Counter adds = metrics.counter("workqueue_adds_total", labels);
-//   adds.add();                 // no look-up: for what happens often
-//   std::string page = metrics.text();
-//
-// Thread safety: all members from any thread.
+//   adds.add();                 // a handle avoids the lookup on hot paths
 #pragma once
 
 #include <functional>
@@ -31,8 +27,8 @@ namespace runtime {
 
 class ObjectSeries;
 
-// One value of one metric, found once and then used without a look-up. Valid as long as the Metrics
-// it came from.
+// Counter, Gauge and Histogram are handles to one series, which avoid a lookup on each update. A
+// handle is valid as long as the Metrics that returned it.
 class Counter {
   public:
     Counter() = default;
@@ -76,37 +72,40 @@ class Metrics {
     Metrics(const Metrics&) = delete;
     Metrics& operator=(const Metrics&) = delete;
 
-    // Names beyond those of the runtime, before their first use. `buckets` in seconds, of
-    // histograms only; empty: 5 ms to 60 s.
+    // Registers a metric that the runtime does not define, before its first use. `buckets` are a
+    // histogram's bounds in seconds, and default to a range from 5 ms to 60 s.
     void define(const std::string& name, Kind kind, const std::string& help,
                 std::vector<double> buckets = {});
 
-    // Makes a value visible at 0 before the first event: rate() sees no rise from nothing to one.
+    // Exports a series at 0 before its first event, because rate() misses the step from absent to
+    // 1.
     void create(const std::string& name, const Labels& labels);
 
-    // What is asked for exists from then on, at 0.
+    // These return a handle to a series, and create the series at 0 if it is new.
     Counter counter(const std::string& name, const Labels& labels);
     Gauge gauge(const std::string& name, const Labels& labels);
     Histogram histogram(const std::string& name, const Labels& labels);
 
-    // An unknown name is a defect: debug builds abort, others log it and go on.
+    // These update a series by name. An unknown name is a bug, which aborts debug builds and is
+    // otherwise logged.
     void count(const std::string& name, const Labels& labels, double by = 1);
     void set(const std::string& name, const Labels& labels, double value);
     void observe(const std::string& name, const Labels& labels, double seconds);
 
-    // The metrics that each reconciled object has (object_series.h).
+    // Returns the metrics that each reconciled object has (object_series.h).
     ObjectSeries& ofObjects();
 
-    // rest_client_*: pass as ClientOptions::observe. `host` names the API server in them.
+    // Records a request in the rest_client_* metrics. Use it as ClientOptions::observe.
     void request(const kube::RequestInfo& info);
-    // Makes the series of ordinary answers visible at 0, too.
+    // Sets the `host` label of the rest_client_* metrics, and exports the series of common
+    // responses at 0.
     void setHost(const std::string& host);
 
-    // Calls `refresh` before each text(), for values that are only worth computing when somebody
-    // looks. Ends when the answered handle does; the handle's end waits for a running call.
+    // Calls `refresh` before each text(), for values that are computed only when scraped.
+    // Destroying the returned handle unregisters the callback and waits for a running call.
     std::shared_ptr<void> onScrape(std::function<void()> refresh);
 
-    // The exposition format of GET /metrics.
+    // Returns all metrics in the Prometheus text format, for GET /metrics.
     std::string text() const;
 
   private:

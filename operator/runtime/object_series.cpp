@@ -59,7 +59,8 @@ double& ObjectSeries::valueOf(const kube::ObjectKey& object, const Id& id) {
             return sample.value;
         }
     }
-    // An object's series soon stop growing, so doubling would waste room.
+    // Grow by one, because an object's set of series soon stops growing and doubling would waste
+    // memory.
     samples.reserve(samples.size() + 1);
     return samples.emplace_back(Sample{.id = place, .value = 0}).value;
 }

@@ -1,13 +1,10 @@
-// Metrics that each of thousands of objects has, with the labels `name` and `namespace`.
+// Compact per-object metrics for thousands of objects, with the labels `name` and `namespace`.
 //
 //   metrics.ofObjects().define("scalableapp_ready", "gauge", "1 when ...");
 //   metrics.ofObjects().set(key, {"scalableapp_ready"}, 1);
-//   metrics.ofObjects().add(key, {"scalableapp_cdn_responses_total", "cache", "hit"}, 12);
 //
 // prometheus-cpp keeps a map of labels for each series and copies it at each scrape, which takes
-// about a kilobyte. A series takes 16 bytes here.
-//
-// Thread safety: all members from any thread.
+// about a kilobyte. A series takes 16 bytes here. Thread-safe.
 #pragma once
 
 #include <map>
@@ -21,7 +18,8 @@ namespace runtime {
 
 class ObjectSeries {
   public:
-    // A metric, and the one further label that it may have. A program has a fixed number of these.
+    // A metric's name with an optional extra label and its value. A program uses a bounded number
+    // of Ids.
     struct Id {
         std::string metric;
         std::string label = {};
@@ -29,29 +27,30 @@ class ObjectSeries {
         bool operator==(const Id&) const = default;
     };
 
-    // Only defined metrics are shown. `type` is "gauge" or "counter".
+    // Registers a metric. Only registered metrics are exported. `type` is "gauge" or "counter".
     void define(const std::string& metric, const std::string& type, const std::string& help);
 
     void set(const kube::ObjectKey& object, const Id& id, double value);
     void add(const kube::ObjectKey& object, const Id& id, double by);
     void remove(const kube::ObjectKey& object, const Id& id);
-    // All series of the metric at once, by the value of its label.
+    // Replaces all of the object's series of `metric`. `values` is keyed by the value of the extra
+    // label.
     void replace(const kube::ObjectKey& object, const Id& metric,
                  const std::map<std::string, double>& values);
 
-    // It writes Prometheus's text format.
+    // Appends all series to `page` in the Prometheus text format.
     void appendTo(std::string& page) const;
 
   private:
     struct Sample {
-        size_t id;  // the place in ids_
+        size_t id;  // an index into `ids_`
         double value;
     };
 
     double& valueOf(const kube::ObjectKey& object, const Id& id);
 
     mutable std::mutex mutex_;
-    std::map<std::string, std::string> headers_;  // by metric
+    std::map<std::string, std::string> headers_;  // the HELP and TYPE lines, by metric
     std::vector<Id> ids_;
     std::map<kube::ObjectKey, std::vector<Sample>> samples_;
 };

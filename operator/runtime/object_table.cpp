@@ -15,7 +15,7 @@
 namespace runtime {
 namespace {
 
-// JSON has no such bytes, not even in strings.
+// Placeholders for the two names in an index key. These bytes never occur in JSON, even in strings.
 constexpr char kFirstName = '\1';
 constexpr char kSecondName = '\2';
 
@@ -25,7 +25,8 @@ std::pair<std::string_view, std::string_view> namesIn(std::string_view indexKey)
             slash == std::string_view::npos ? "" : indexKey.substr(slash + 1)};
 }
 
-// Only whole words count: an application named "a" must not change the shape of "metadata".
+// Replaces `name` with the placeholder, but only as a whole word: the name "a" must not alter
+// "metadata".
 std::string withPlaceholder(std::string_view text, std::string_view name, char placeholder) {
     auto endsWord = [&](size_t at) {
         return at >= text.size() || std::isalnum(static_cast<unsigned char>(text[at])) == 0;
@@ -62,13 +63,14 @@ struct Shape {
     kube::PackedText text;
 };
 
-// One object. Its key is only in its text. The same allocation goes on with the length of its delta,
-// as bytes that add up to it and end with one below kLongDelta, and then with the delta.
+// A Row stores one object, whose key is kept only in its text. The Row's allocation continues with
+// the delta's length and then the delta. The length is a sum of bytes that ends with a byte below
+// kLongDelta.
 constexpr uint8_t kLongDelta = 255;
 struct Row {
     kube::Interned indexKey;
     uint32_t keyHash;
-    uint32_t shape;  // two shapes of one fingerprint only make a longer delta
+    uint32_t shape;  // the shape's hash; a collision only makes the delta longer
 
     std::string_view delta() const {
         const char* next = reinterpret_cast<const char*>(this + 1);
@@ -110,7 +112,7 @@ struct ByKeyHash {
 struct ByIndexKey {
     using is_transparent = void;
     using Place = std::pair<uintptr_t, uintptr_t>;
-    // The key alone comes before all of its rows.
+    // A bare index key sorts before all rows that have this key.
     static Place of(const kube::Interned& key) {
         return {reinterpret_cast<uintptr_t>(key.address()), 0};
     }
@@ -135,7 +137,7 @@ IndexFunction labelIndex(std::string label) {
     };
 }
 
-// A B-tree takes 11 bytes for an entry, where std::set takes 48.
+// The table uses B-trees, which take 11 bytes for an entry where std::set takes 48.
 struct ObjectTable::Impl {
     using Rows = absl::btree_multiset<RowPtr, ByKeyHash>;
 
@@ -145,7 +147,8 @@ struct ObjectTable::Impl {
     Rows rows;
     absl::btree_set<const Row*, ByIndexKey> index;
 
-    // Two keys may have one hash, so the unpacked object decides.
+    // Finds the row and object for `key`. Hashes can collide, so each candidate is unpacked and
+    // compared.
     std::pair<Rows::const_iterator, kube::ObjectPtr> find(const kube::ObjectKey& key) const {
         for (auto [it, end] = rows.equal_range(keyHashOf(key)); it != end; ++it) {
             if (auto object = unpack(**it); object->meta().key == key) {
@@ -182,7 +185,8 @@ void ObjectTable::put(const kube::Object& object) {
     }
     auto row = makeRow({.indexKey = indexKey, .keyHash = keyHashOf(meta.key), .shape = fingerprint},
                        kube::deltaOf(shape.text.text(), text));
-    // The old version goes only now: it mostly has the same shape, which would go with it.
+    // The old version is erased last, so that a shape shared with the new version is not freed and
+    // rebuilt.
     erase(meta.key);
     const Row* kept = impl_->rows.insert(std::move(row))->get();
     if (!indexKey.empty()) {

@@ -1,15 +1,9 @@
-// The objects of one kind, packed so that tens of thousands take a few megabytes.
+// Stores the objects of one kind, packed so that tens of thousands take a few megabytes.
 //
-//   runtime::ObjectTable pods(runtime::labelIndex("scalableapp.dev/app"));
-//   pods.put(*pod);
-//   for (const auto& one : pods.byIndex("shop-ns/shop")) { ... }
-//
-// The table keeps the first object of each shape compressed, and every further one as a delta
-// against it (kube/text_delta.h). The names in an object's index key become placeholders before
-// that, so the children of different applications have the same shapes. Nothing is left out: each
-// read unpacks a copy with the very bytes that were put in.
-//
-// Thread safety: as for a plain container.
+// The table compresses the first object of each shape, and stores every later one as a delta
+// against it (kube/text_delta.h). The names in an object's index key are first replaced by
+// placeholders, so the children of different applications share shapes. Packing is lossless, and
+// each read unpacks a copy. Concurrent reads are safe, but a write needs exclusive access.
 #pragma once
 
 #include <functional>
@@ -21,10 +15,11 @@
 
 namespace runtime {
 
-// The index key of an object; empty where it has none.
+// Returns the index key of an object, or an empty string if it has none.
 using IndexFunction = std::function<std::string(const kube::Meta&)>;
 
-// "<namespace>/<value of the label>", none without the label.
+// Returns an index by "<namespace>/<value of the label>". Objects without the label are not
+// indexed.
 IndexFunction labelIndex(std::string label);
 
 class ObjectTable {
@@ -34,18 +29,18 @@ class ObjectTable {
     ObjectTable(const ObjectTable&) = delete;
     ObjectTable& operator=(const ObjectTable&) = delete;
 
-    // It replaces an object of the same key.
+    // Stores the object, replacing any object with the same key.
     void put(const kube::Object& object);
     void erase(const kube::ObjectKey& key);
 
     kube::ObjectPtr get(const kube::ObjectKey& key) const;
-    // These two sort the objects by their keys.
+    // list() and byIndex() return the objects sorted by key.
     std::vector<kube::ObjectPtr> list() const;
     std::vector<kube::ObjectPtr> byIndex(const std::string& key) const;
-    // It unpacks one object at a time, in no particular order.
+    // Visits all objects in no particular order, unpacking one at a time.
     void forEach(const std::function<void(const kube::ObjectPtr&)>& visit) const;
     size_t size() const;
-    // What deltas and compressed shapes take, without the structures around them.
+    // Returns the total size of the deltas and compressed shapes, without container overhead.
     size_t packedBytes() const;
 
   private:

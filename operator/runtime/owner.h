@@ -1,14 +1,5 @@
-// Owner references: who is cleaned up with whom. Made here, because the server takes two kinds that
-// never work: the garbage collector looks for the owner in the child's namespace, does not find it
-// there, and deletes the child.
-//
-//   auto pod = runtime::withController({kRuns, run.key, run.uid}, kPods, podOf(run));
-//   if (!pod) {
-//       return runtime::Outcome::terminal(pod.error().message);
-//   }
-//   client.create(kPods, *pod, stop);
-//
-// Thread safety: functions without state.
+// Builds validated owner references. The API server accepts an owner in another namespace, but the
+// garbage collector looks for it in the child's namespace, finds nothing, and deletes the child.
 #pragma once
 
 #include <string>
@@ -25,10 +16,10 @@ struct Owner {
     std::string uid;
 };
 
-// The intent `child`, controlled by the owner. Errors: an owner in another namespace, a namespaced
-// owner of a cluster-scoped child, an owner without a UID (it was never in a cluster), a child that
-// another controls. The reference does not block the owner's
-// deletion: that takes a permission on the owner's finalizers, and is asked for seldom.
+// Returns `child` with a controller reference to `owner`. Fails if the owner is in another
+// namespace, is namespaced while the child is not, or has no UID, or if the child has another
+// controller. blockOwnerDeletion is not set, because it is rarely needed and requires a permission
+// on the owner's finalizers.
 base::Result<base::Json> withController(const Owner& owner, const kube::ResourceType& childType,
                                         base::Json child);
 

@@ -1,18 +1,15 @@
-// The command line of a controller process: the flags every one of them has, wrong usage told in
-// one line, logging, credentials, and the manager that runs its parts.
+// The shared main function of controller processes. It parses the common flags, sets up logging and
+// credentials, and runs the Manager. Call it once from main(), before starting any other thread.
 //
-//   int main(int argc, char** argv) {
-//       return runtime::runProcess(
-//           argc, argv, {.name = "my-operator", .reportingController = "example.dev/operator"},
-//           [](CLI::App&) {},    // further flags
-//           [](runtime::Manager& manager, const runtime::ProcessOptions& options) {
-//               return std::make_shared<MyParts>(manager, options.namespaces);
-//           });
-//   }
+//   return runtime::runProcess(
+//       argc, argv, {.name = "my-operator", .reportingController = "example.dev/operator"},
+//       [](CLI::App&) {},    // declares further flags
+//       [](runtime::Manager& manager, const runtime::ProcessOptions& options) {
+//           return std::make_shared<MyParts>(manager, options.namespaces);
+//       });
 //
-// After losing the lease, the process executes its program again and becomes a standby.
-// Exit codes: 0 stopped by a signal, 1 failed, 2 wrong usage or unreadable input.
-// Thread safety: called once, from main, before any other thread.
+// After losing the lease, the process executes its program again and becomes a standby. The exit
+// code is 0 after a signal, 1 after a failure, and 2 for a usage error or unreadable input.
 #pragma once
 
 #include <functional>
@@ -29,23 +26,24 @@ namespace runtime {
 class Manager;
 
 struct ProcessInfo {
-    std::string name;                         // also the Lease's
-    std::string about{};                      // --help begins with it
-    std::string more{};                       // and ends with it
-    std::string reportingController{};        // of its events; empty: the name
-    std::string worked{"objects worked on"};  // what --workers counts: "ScalableApps reconciled"
+    std::string name;                         // the name of the program and its Lease
+    std::string about{};                      // the text at the start of --help
+    std::string more{};                       // the text at the end of --help
+    std::string reportingController{};        // the name in events; defaults to `name`
+    std::string worked{"objects worked on"};  // for the help of --workers
 };
 
 struct ProcessOptions {
-    std::vector<std::string> namespaces;  // empty: all
+    std::vector<std::string> namespaces;  // empty for all namespaces
     int workers = 4;
 };
 
-// What `compose` returns lives until the manager has stopped.
+// Builds the parts of the process. The returned object is kept alive until the manager has stopped.
 using Compose =
     std::function<std::shared_ptr<void>(Manager& manager, const ProcessOptions& options)>;
 
-// Returns for --help and wrong usage only: what has run ends the process, with exit code 0 or 1.
+// Returns only for --help and usage errors. Once the manager has run, the process exits with code 0
+// or 1.
 int runProcess(int argc, char** argv, const ProcessInfo& info,
                const std::function<void(CLI::App&)>& declareMore, const Compose& compose);
 

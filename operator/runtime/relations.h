@@ -1,13 +1,12 @@
-// Which keys a change concerns: the lines between kinds of objects and the controller of one of
-// them.
+// Maps an informer's changes to the keys that a controller must reconcile.
 //
 //   relate(shops, controller, runtime::itself());
 //   relate(deployments, controller, runtime::controllingOwner("Shop"));
 //   relate(pods, controller, shopOfPod, {.firstList = false, .burst = 100ms});
 //
-// Both the old and the new state of an object are asked: a child that changes hands concerns both
-// owners. Keys of the first list yield to what changes meanwhile (kStartupPriority).
-// Thread safety: before the informer starts; the controller must outlive it.
+// Both the old and the new state of an object are mapped, so a child that changes owners enqueues
+// both. Keys from the first list get kStartupPriority. Call relate() before the informer starts.
+// The controller must outlive the informer.
 #pragma once
 
 #include <chrono>
@@ -21,29 +20,29 @@
 
 namespace runtime {
 
-// The keys that an object concerns.
+// Returns the keys to reconcile when an object changes.
 using Mapper = std::function<std::vector<kube::ObjectKey>(const kube::Meta& object)>;
 
-// The object's own key.
+// Maps an object to its own key.
 Mapper itself();
-// The controlling owner of that kind, in the object's namespace. By name, whatever its UID: what a
-// predecessor left stands in the way of the fixed names of its successor, which has to hear when it
-// goes.
+// Maps an object to its controlling owner of this kind, in the same namespace. The owner's UID is
+// ignored, because a recreated owner must learn when its predecessor's children are gone and their
+// names are free.
 Mapper controllingOwner(std::string kind);
 
 struct RelationOptions {
-    // False: the first list concerns nobody, because what it would concern is listed as well.
+    // If false, the first list enqueues nothing. Use it when the mapped objects are listed anyway.
     bool firstList = true;
-    // A look at the end of a burst of changes sees what ten looks would.
+    // The delay before a key is reconciled, so that a burst of changes causes only one reconcile.
     std::chrono::milliseconds burst{0};
-    // Whether a change of an object is one at all to whom it concerns. Empty: each is.
+    // Returns whether an update needs a reconcile. If unset, every update does.
     std::function<bool(const kube::Object& before, const kube::Object& after)> matters{};
 };
 
 void relate(Informer& informer, Controller& controller, Mapper mapper,
             const RelationOptions& options = {});
 
-// The same for whoever hands out changes in another way.
+// Like relate(), but returns the handler, for callers that deliver changes without an Informer.
 Informer::Handler relation(
     Mapper mapper, const RelationOptions& options,
     std::function<void(const kube::ObjectKey& key, std::chrono::milliseconds pause, int priority)>

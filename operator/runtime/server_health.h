@@ -1,13 +1,7 @@
-// Whether the API server answers, as all watches of a process see it together: an outage is one
-// line in the log and its end another, however many watches there are. Each has a name of its own.
-//
-//   runtime::ServerHealth health;
-//   health.failed("pods", error);      // the first to fail says so
-//   health.answered("pods");           // the last to recover says so
-//   auto waiting = health.onAnswer([&] { source.request_stop(); });   // who pauses is woken
-//
-// A pause that grew during an outage would go on after its end: the first to get an answer wakes
-// all others. Thread safety: all members from any thread.
+// Tracks the API server's health across all watches of a process, so that an outage logs one line
+// when the first watch fails and one when the last recovers. Any response also wakes the watches
+// that are backing off, so they do not keep waiting after the outage. `who` is a watch's unique
+// name. Thread-safe.
 #pragma once
 
 #include <functional>
@@ -24,11 +18,11 @@ class ServerHealth {
   public:
     void failed(const std::string& who, const kube::ApiError& error);
     void answered(const std::string& who);
-    // Somebody else had an answer, whatever it said.
+    // Reports that a request other than a watch got a response, with any status.
     void reached();
 
-    // Calls `wake` at each answer until the handle ends; the handle's end waits for a running call.
-    // `wake` must not block, nor call back.
+    // Calls `wake` on each response until the handle is destroyed, which waits for a running call.
+    // `wake` must not block or call this object.
     [[nodiscard]] std::shared_ptr<void> onAnswer(std::function<void()> wake);
 
   private:

@@ -1,13 +1,8 @@
-// The cache of one kind of object: what the watch has seen so far, for readers.
+// The cache of one kind of object, which an informer fills from its watch.
 //
-//   runtime::Store pods;
-//   pods.setIndex(runtime::labelIndex("scalableapp.dev/app"));
-//   for (const auto& pod : pods.byIndex("shop-ns/shop")) { ... }
-//
-// A relist swaps the whole content at once: readers never see it half done, and the old content
-// stays readable meanwhile. Each read unpacks immutable copies (object_table.h).
-//
-// Thread safety: readers from any thread; one writer (the informer).
+// A relist swaps the whole content atomically, and the old content stays readable until then. Each
+// read unpacks immutable copies (object_table.h). Any thread may read, but only the informer may
+// write.
 #pragma once
 
 #include <functional>
@@ -24,15 +19,17 @@ namespace runtime {
 class Store {
   public:
     struct Change {
-        kube::ObjectPtr before;  // null: added
-        kube::ObjectPtr after;   // null: removed
-        // False for a delivery that told nothing new: before and after are the same object.
+        kube::ObjectPtr before;  // null if the object was added
+        kube::ObjectPtr after;   // null if the object was removed
+        // Returns false for an event that changed nothing, in which `before` and `after` are the
+        // same object.
         bool changed() const { return before != after; }
     };
 
-    // Before the first object arrives.
+    // Sets the index function. Call it before the first object arrives.
     void setIndex(IndexFunction function);
-    // The index that a table for replace() needs. It follows setIndex, and lives as long as the store.
+    // Returns the index function for a table passed to replace(). It forwards to the function from
+    // setIndex(), and is valid as long as the store.
     IndexFunction index() const;
 
     kube::ObjectPtr get(const kube::ObjectKey& key) const;
@@ -44,22 +41,21 @@ class Store {
     // The newest resourceVersion the watch has reached, bookmarks included.
     std::string resourceVersion() const;
 
-    // --- the writer's side
-    // The same or an older version of what has that name (a repeated or late delivery, be it of a
-    // predecessor) changes nothing.
+    // The remaining functions are for the writer. upsert() stores an object, but ignores a repeated
+    // or late event whose version is not newer than the stored object of that name.
     Change upsert(kube::ObjectPtr object);
-    // Nothing happens when a newer object of that name is here already.
+    // Removes the object, unless the stored object of that name is newer than `resourceVersion`.
     Change erase(const kube::ObjectKey& key, const std::string& resourceVersion);
-    // Replaces everything; then tells what differed, deletions as {before, null}. An object that was
-    // deleted and made anew meanwhile is two changes, as it would be on the watch.
+    // Replaces all objects, then calls `tell` for each difference. An object that was deleted and
+    // recreated meanwhile is reported as two changes, as a watch would report it.
     void replace(std::shared_ptr<ObjectTable> objects, const std::string& resourceVersion,
                  const std::function<void(const Change&)>& tell);
-    void advance(const std::string& resourceVersion);  // a bookmark
+    void advance(const std::string& resourceVersion);  // records a bookmark's version
 
   private:
     void raise(const std::string& resourceVersion);
 
-    mutable std::shared_mutex mutex_;  // the one writer reads without it
+    mutable std::shared_mutex mutex_;  // the single writer reads without locking
     IndexFunction index_;
     std::shared_ptr<ObjectTable> objects_ = std::make_shared<ObjectTable>(index());
     std::string resourceVersion_;

@@ -1,10 +1,9 @@
-// A stop token that is also set when a time has passed.
+// A stop token that is triggered by a timeout as well as by a parent token. Each TimeLimit runs a
+// thread, so use it only for infrequent requests.
 //
 //   const runtime::TimeLimit limit(5s, stop);
 //   auto answer = client.get(type, key, limit.token());
 //   if (!answer && limit.passed()) { ... }
-//
-// It has a thread while it lives, so it is for requests that are rare.
 #pragma once
 
 #include <atomic>

@@ -7,7 +7,8 @@
 namespace runtime {
 namespace {
 
-// The library's rules may begin and end where a clock with more digits overflows.
+// Clamps a time from the date library, whose rules can reach beyond the range of a nanosecond
+// clock.
 base::WallTime withinReach(date::sys_seconds time) {
     constexpr auto kReach = base::TimeZone::kReach;
     return base::WallTime(
@@ -29,7 +30,7 @@ std::optional<base::TimeZone> findTimeZone(const std::string& name) {
             return base::TimeZone::Rule{withinReach(info.begin), withinReach(info.end),
                                         info.offset};
         });
-        zone.at({});  // the library reads the file now, and may throw
+        zone.at({});  // forces the library to read the zone file, which may throw
         return zone;
     } catch (const std::exception&) {
         return std::nullopt;

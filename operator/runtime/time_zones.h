@@ -1,9 +1,5 @@
-// Finds a time zone by its IANA name, in the system's database (package tzdata). Without that
-// database only UTC is known.
-//
-//   auto zone = runtime::findTimeZone("Europe/Berlin");    // empty: there is no such zone
-//
-// Thread safety: any thread. Blocking: reads files when a zone is first used.
+// Finds a time zone by its IANA name, such as "Europe/Berlin", in the system's tzdata. Without
+// tzdata, only UTC is known. Thread-safe. The first use of a zone reads files.
 #pragma once
 
 #include <optional>
@@ -13,7 +9,8 @@
 
 namespace runtime {
 
-// An empty name means UTC. "Local" is unknown, because it would depend on the machine.
+// Returns nullopt for an unknown zone. "" means UTC. "Local" is rejected, as it depends on the
+// machine.
 std::optional<base::TimeZone> findTimeZone(const std::string& name);
 
 }  // namespace runtime

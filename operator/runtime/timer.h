@@ -1,12 +1,10 @@
-// What code that waits needs of time: a call at a given moment, a pause that can be broken off.
-// Threads take it from an Alarm; a simulation, which has none, brings its own.
+// An interface for timed callbacks and interruptible sleeps. Alarm implements it with a thread, and
+// the simulation tests have their own implementation. Thread-safe.
 //
 //   auto bell = timer.at(clock.steady() + 10s, [&] { source.request_stop(); });
-//   auto reminder = timer.every(10s, [&] { warn(); });
-//   timer.sleep(800ms, stop);
-//   // the bell's end calls it off, and waits for a call that is just running
 //
-// Thread safety: all members from any thread. Blocking: sleep, and the end of a bell.
+// A Bell is the handle of a callback. Destroying it cancels the callback and waits for a running
+// call.
 #pragma once
 
 #include <chrono>
@@ -23,12 +21,12 @@ class Timer {
     using Bell = std::shared_ptr<void>;
 
     virtual ~Timer() = default;
-    // A bell must not end inside its own function.
+    // Calls `ring` at `time`. The returned handle must not be destroyed from within `ring`.
     [[nodiscard]] virtual Bell at(base::SteadyTime time, std::function<void()> ring) = 0;
-    // Again and again, the first time after one interval.
+    // Calls `ring` repeatedly, starting after one interval.
     [[nodiscard]] virtual Bell every(std::chrono::milliseconds interval,
                                      std::function<void()> ring) = 0;
-    // Returns early when asked to stop.
+    // Sleeps for `pause`, or until a stop is requested.
     virtual void sleep(std::chrono::milliseconds pause, const std::stop_token& stop) = 0;
 };
 

@@ -1,7 +1,7 @@
-// Where the main thread sleeps: until another thread rings, or a signal asks the process to end.
+// Lets the main thread sleep until another thread wakes it or a termination signal arrives.
 //
 // The constructor blocks SIGTERM and SIGINT for its thread and for all threads that it starts.
-// Thread safety: ring from any thread; the rest from the thread that made it.
+// ring() is thread-safe. Call the other members from the constructing thread.
 #pragma once
 
 #include <chrono>
@@ -16,9 +16,10 @@ class Wakeup {
     Wakeup(const Wakeup&) = delete;
     Wakeup& operator=(const Wakeup&) = delete;
 
-    // Ends the current sleep, or the next one.
+    // Ends the current sleep() or, if there is none, the next one.
     void ring() const;
-    // A negative `limit` is none. True: a signal has arrived.
+    // Sleeps for at most `limit`, or indefinitely if it is negative. Returns true if a signal
+    // arrived.
     bool sleep(std::chrono::milliseconds limit) const;
 
   private:

@@ -1,26 +1,22 @@
-// The list-and-watch protocol as a pure state machine: no socket, no clock, no thread.
+// The list-and-watch protocol as a pure state machine, without sockets, clocks or threads.
 //
-//   runtime::Watcher watcher(runtime::Scope{.labelSelector = "app=shop"}, jitter);
 //   auto outputs = watcher.next(runtime::Watcher::Begin{}, now);  // -> StartWatch
 //   outputs = watcher.next(runtime::Watcher::Line{line}, now);    // -> Upsert, Erase, Replace, ...
 //   outputs = watcher.next(runtime::Watcher::Ended{}, now);       // -> StartWatch or Pause, ...
 //
-// The driver does what the outputs say, in order, and feeds back what came of it; while a streamed
-// list is on its way also that time goes by (Waiting). Begin, Page,
-// ListFailed, Ended and Paused are each answered with exactly one of StartList, StartWatch and
-// Pause.
+// The caller performs the outputs in order and feeds the results back as inputs. Begin, Page,
+// ListFailed, Ended and Paused each produce exactly one of StartList, StartWatch and Pause.
 //
-// The protocol: a streamed list first (WatchList: initial events, then a bookmark that ends them),
-// a paged list where the server has none; then one watch after the other, each from where the last
-// one ended. 410 begins anew, after a pause where that happened a short while ago too; every other
-// failure backs off (0.8 s doubling to 30 s, jittered, anew after two minutes without trouble).
-// Where the server was not reached or has too much to do, the watch goes on from the last version.
-// Any other answer may be about that version (an event in the history that cannot be decoded, an
-// old version that an aggregated server calls a bad request) and come again for ever, while the
-// store grows stale: it begins anew, a server error after a few tries. How long a watch lasts is
-// jittered too (290 s to twice that): those that began together do not end together.
+// The watcher starts with a streamed list (WatchList), or a paged list if the server lacks that
+// feature. Each watch then resumes where the last one ended, and lasts a random 290 s to 580 s, so
+// that watches do not all end together. A 410 causes a relist, after a pause if another 410 was
+// recent. Any other failure backs off (0.8 s doubling to 30 s with jitter, reset after two minutes
+// without failures).
 //
-// Source of protocol and figures: client-go tools/cache/reflector.go.
+// If the server was unreachable or overloaded, the watch resumes from the last version. Any other
+// error may be caused by that version, such as an undecodable event or an aggregated server that
+// rejects old versions, and could repeat forever. It causes a relist, for a 5xx after a few tries.
+// The protocol and figures are those of client-go's tools/cache/reflector.go.
 #pragma once
 
 #include <chrono>
@@ -37,17 +33,17 @@
 
 namespace runtime {
 
-// Which objects of a kind.
+// Selects the objects of a kind to watch.
 struct Scope {
-    std::string namespace_{};  // empty: all
+    std::string namespace_{};  // empty for all namespaces
     std::string labelSelector{};
     std::string fieldSelector{};
 };
 
-// Growing pauses; each is between one and two times the step.
+// Exponential back-off with jitter. Each delay is between one and two times the current step.
 class Backoff {
   public:
-    // `random` is in [0, 1).
+    // Returns the next delay. `random` is in [0, 1).
     std::chrono::milliseconds next(base::SteadyTime now, double random);
 
   private:
@@ -57,7 +53,7 @@ class Backoff {
 
 class Watcher {
   public:
-    // --- inputs
+    // The inputs of the state machine.
     struct Begin {};
     struct Paused {};  // the pause is over
     struct Page {
@@ -69,15 +65,15 @@ class Watcher {
     struct Line {
         std::string_view text;
     };
-    struct Waiting {};  // a streamed list is not complete yet: said every kWaiting until Replace
-    struct Ended {      // the watch is over, however it ended
+    struct Waiting {};  // sent every kWaiting while a streamed list is incomplete
+    struct Ended {      // the watch has ended, with or without an error
         std::optional<kube::ApiError> error;
         std::chrono::milliseconds lasted{};
     };
     using Input = std::variant<Begin, Paused, Page, ListFailed, Line, Waiting, Ended>;
     static constexpr std::chrono::seconds kWaiting{10};
 
-    // --- outputs
+    // The outputs of the state machine.
     struct StartList {
         kube::ListOptions options;
     };
@@ -87,7 +83,7 @@ class Watcher {
     struct Pause {
         std::chrono::milliseconds duration{};
     };
-    struct StopWatch {};  // end the stream that delivered this line; then say Ended
+    struct StopWatch {};  // the caller must end the current watch, then send Ended
     struct Upsert {
         kube::ObjectPtr object;
     };
@@ -102,28 +98,29 @@ class Watcher {
     struct Advance {
         std::string resourceVersion;
     };
-    struct Trouble {  // for the log: what stands between us and the objects
+    struct Trouble {  // an error that blocks listing or watching, to be logged
         kube::ApiError error;
     };
     struct Healthy {};  // the server has answered
-    struct Notice {     // odd, but dealt with
+    struct Notice {     // a handled anomaly, to be logged
         std::string message;
     };
     using Output = std::variant<StartList, StartWatch, Pause, StopWatch, Upsert, Erase, Replace,
                                 Advance, Trouble, Healthy, Notice>;
     using Outputs = std::vector<Output>;
 
-    // `jitter` answers a number in [0, 1). Lists go into tables with that `index`.
+    // `jitter` returns a random number in [0, 1). `index` is used for the tables that hold listed
+    // objects.
     Watcher(Scope scope, std::function<double()> jitter, IndexFunction index = {});
 
     Outputs next(const Input& input, base::SteadyTime now);
 
   private:
-    // --- states
+    // The states of the state machine.
     struct Empty {
         bool streaming = true;  // the next attempt is a streamed list
     };
-    struct Streaming {  // a streamed list is on its way
+    struct Streaming {  // a streamed list is being received
         std::shared_ptr<ObjectTable> objects;
         bool failed = false;
     };
@@ -139,7 +136,7 @@ class Watcher {
         std::string resourceVersion;
         bool sawEvent = false;
         std::optional<kube::ApiError>
-            failure;  // an error event; what to do once the stream is over
+            failure;  // an error event, which is handled when the stream ends
     };
     using State = std::variant<Empty, Streaming, Listing, Listed, Watching>;
 
@@ -169,13 +166,14 @@ class Watcher {
     Backoff backoff_;
     IndexFunction index_;
     State state_;
-    bool streamedLists_ = true;                  // false once the server said it has none
-    std::optional<base::SteadyTime> expiredAt_;  // when a version was last too old
+    bool streamedLists_ = true;                  // false if the server does not support WatchList
+    std::optional<base::SteadyTime> expiredAt_;  // when the last 410 was received
     std::string erredAt_;                        // the version of the last server error
-    int serverErrors_ = 0;                       // at that version
+    int serverErrors_ = 0;                       // the number of server errors at `erredAt_`
 };
 
-// The two fields of a watch event: views into `line`. Nothing when it is no such object.
+// The two fields of a watch event, as views into its line. splitEvent() returns nullopt for an
+// invalid line.
 struct RawEvent {
     std::string_view type;
     std::string_view object;

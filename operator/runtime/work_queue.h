@@ -1,17 +1,15 @@
-// The keys that wait to be reconciled: each at most once, never two workers on one, none lost.
+// The queue of keys to reconcile. A key is queued at most once and has at most one worker at a
+// time.
 //
-//   runtime::WorkQueue queue(clock);
 //   queue.add({"shop-ns", "shop"});
-//   if (auto lease = queue.get()) {      // blocks; empty after shutdown
+//   if (auto lease = queue.get()) {      // blocks, and returns nullopt after shutdown
 //       work(lease->key());
-//   }                                    // the lease's end says done
+//   }                                    // destroying the lease marks the key as done
 //
-// Semantics (controller-runtime's priority queue): higher priority first, first in first out within
-// one; adding a waiting key again keeps the higher priority and the earlier time; a key added while
-// it is worked on runs once more afterwards; a delayed key gets its place in the line when it is
-// due. Unlike there, namespaces take turns (fair_line.h).
-//
-// Thread safety: all members from any thread. Blocking: get() only.
+// As in controller-runtime's priority queue, keys are ordered by priority and then by arrival.
+// Adding a queued key again keeps the higher priority and the earlier time. A key added while in
+// progress runs once more afterwards. A delayed key joins the order when it is due. Unlike in
+// controller-runtime, namespaces take turns (fair_line.h). Thread-safe. Only get() blocks.
 #pragma once
 
 #include <chrono>
@@ -30,7 +28,7 @@ namespace runtime {
 
 class WorkQueue {
   public:
-    // The right to work on one key until this object ends.
+    // The exclusive right to work on one key, until this object is destroyed.
     class Lease {
       public:
         Lease(Lease&& other) noexcept;
@@ -40,7 +38,7 @@ class WorkQueue {
 
         const kube::ObjectKey& key() const { return key_; }
         int priority() const { return priority_; }
-        // How long the key stood ready before it was taken.
+        // Returns how long the key was ready before a worker took it.
         std::chrono::duration<double> waited() const { return waited_; }
 
       private:
@@ -53,48 +51,49 @@ class WorkQueue {
         std::chrono::duration<double> waited_;
     };
 
-    // The last eighth of `workers` is kept for namespaces that have none, so that one whose
-    // reconciles hang cannot take them all. A namespace is slow for ten minutes after a lease of
-    // 10 s. It then gets none of that eighth, and a second worker only while half of all are free.
+    // An eighth of `workers` is reserved for namespaces with no running key, so that one
+    // namespace's hanging reconciles cannot take all workers. A namespace that held a lease for 10
+    // s counts as slow for ten minutes. It then gets no reserved worker, and a second worker only
+    // while half of all workers are free.
     explicit WorkQueue(const base::Clock& clock, size_t workers = 0)
         : clock_(clock), workers_(workers) {}
     WorkQueue(const WorkQueue&) = delete;
     WorkQueue& operator=(const WorkQueue&) = delete;
 
-    // True when the key was not in the queue before.
+    // Adds a key. Returns true if it was not already in the queue.
     bool add(const kube::ObjectKey& key, int priority = 0);
     bool addAfter(const kube::ObjectKey& key, std::chrono::milliseconds pause, int priority = 0);
 
-    // A delayed key is due now. One that is ready, worked on or unknown stays what it is.
+    // Makes a delayed key due now. A key that is ready, in progress or unknown is not affected.
     void hasten(const kube::ObjectKey& key);
 
     std::optional<Lease> get();
     std::optional<Lease> tryGet();
-    // Ends every get(); adds are ignored from here on.
+    // Makes every get() return, and ignores later adds.
     void shutdown();
-    // Makes waiting threads read the clock again: for clocks that jump (tests).
+    // Makes waiting threads reread the clock. Tests call this after they advance a fake clock.
     void wake();
 
-    // True when tryGet() would answer a key now, apart from the workers that are kept back.
+    // Returns whether tryGet() would return a key now, disregarding the reserved workers.
     bool ready() const;
-    // When the next delayed key is due, if one waits.
+    // Returns when the next delayed key is due, or nullopt if there is none.
     std::optional<base::SteadyTime> nextDue() const;
-    // Ready keys by priority, those included that are being worked on and will run again.
+    // Returns the number of ready keys by priority, including keys in progress that will run again.
     std::map<int, size_t> depth() const;
 
     struct Working {
         size_t count = 0;
         std::chrono::duration<double> sum{};
         std::chrono::duration<double> longest{};
-        kube::ObjectKey oldest{};  // that one's
+        kube::ObjectKey oldest{};  // the key that has been in progress longest
     };
     Working working() const;
 
   private:
     struct Item {
         int priority = 0;
-        uint64_t place = 0;                   // in the line of its priority; 0 while it waits
-        std::optional<base::SteadyTime> due;  // set while it waits
+        uint64_t place = 0;                   // the arrival order; 0 while delayed
+        std::optional<base::SteadyTime> due;  // set while the key is delayed
         base::SteadyTime readyAt{};
     };
 
@@ -115,12 +114,12 @@ class WorkQueue {
     mutable std::mutex mutex_;
     std::condition_variable changed_;
     std::map<kube::ObjectKey, Item> items_;
-    FairLine ready_;  // without keys that are being worked on
+    FairLine ready_;  // excludes keys that are in progress
     std::set<std::pair<base::SteadyTime, kube::ObjectKey>> waiting_;
     std::map<kube::ObjectKey, base::SteadyTime> working_;
     std::map<std::string, base::SteadyTime> slowUntil_;  // by namespace
-    std::map<int, size_t> depth_;  // of items with a place: no walk through them to be told
-    std::optional<base::SteadyTime> alarm_;  // when the first thread that sleeps for a time wakes
+    std::map<int, size_t> depth_;  // ready items by priority, so that depth() needs no scan
+    std::optional<base::SteadyTime> alarm_;  // the earliest wake-up time of a sleeping thread
     uint64_t lastPlace_ = 0;
     bool closed_ = false;
 };
