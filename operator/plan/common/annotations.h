@@ -1,9 +1,5 @@
-// What pods that are there already are told, each by itself: an annotation, which their downward
-// volume makes a file of.
-//
-//   plan::annotatePods(observed, kEdgeTier, kEpochAnnotation, epoch, intents);
-//
-// Thread safety: pure functions.
+// Passes values to running pods without a restart. The operator annotates each pod, and a downward
+// API volume presents the annotation as a file.
 #pragma once
 
 #include <string>
@@ -12,15 +8,15 @@
 
 namespace plan {
 
-// What the annotation of an object says; "" where it has none.
+// Returns the value of the object's annotation, or "" if the annotation is missing.
 std::string annotationOf(const base::Json& object, const std::string& annotation);
 
-// Makes the annotation of that very object say so.
+// Returns a patch that sets the annotation on exactly this object, identified by its UID.
 AnnotationPatch annotationPatch(const base::Json& object, const std::string& annotation,
                                 const std::string& value);
 
-// Adds a note for every pod of the tier that says otherwise and stays. A missing annotation says
-// "".
+// Adds an annotation patch for each pod of the tier that has another value and is not terminating.
+// A missing annotation counts as "".
 void annotatePods(const Observed& observed, const std::string& tier, const std::string& annotation,
                   const std::string& value, TierIntents& out);
 

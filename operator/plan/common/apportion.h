@@ -1,9 +1,9 @@
-// A number of pods, split over zones by weight.
+// Splits a number of pods over zones by weight.
 //
 //   plan::shares(6, {100, 100, 50});    // {2, 3, 1}: they add up to 6
 //
-// Given out one by one (Webster's method, the first to each zone): one pod more changes one zone's
-// share by one, so that scaling never moves pods between zones. Thread safety: pure function.
+// Each zone gets one pod first, and the rest are assigned one by one with Webster's method. One
+// more pod changes only one zone's share, so scaling never moves pods between zones.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace plan {
 
-// A zone of weight 0 gets none; with fewer pods than zones the heaviest come first.
+// A zone of weight 0 gets no pod. With fewer pods than zones, the heaviest zones get them.
 std::vector<int64_t> shares(int64_t count, const std::vector<int64_t>& weights);
 
 }  // namespace plan

@@ -1,8 +1,5 @@
-// The children of an app, as the planner sees them.
-//
-//   for (const base::Json* child : plan::childrenOf(observed, "web")) { ... }
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// Looks up an application's children, the objects that carry its label. The returned pointers refer
+// into `observed`.
 #pragma once
 
 #include <string>
@@ -17,7 +14,7 @@ std::string tierOf(const base::Json& child);
 
 std::vector<const base::Json*> childrenOf(const Observed& observed, const std::string& tier);
 
-// Null: there is none, or it is on its way out.
+// Returns the child with this kind and name, or null if it is missing or being deleted.
 const base::Json* findChild(const Observed& observed, const std::string& kind,
                             const std::string& name);
 

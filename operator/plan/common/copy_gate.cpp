@@ -12,7 +12,8 @@ namespace plan {
 
 using base::Json;
 
-// Shards need their pooler, and a region that follows must not create a database of its own.
+// Unless they are streamed or masked, copies with shards or regions have no gate. Shards need their
+// pooler, and a standby region must not create a database of its own.
 bool isGated(const api::ScalableApp& app) {
     return app.copy && app.database &&
            (app.copy->streamed || !app.copy->mask.empty() || !(app.database->sharding || app.geo));
@@ -22,8 +23,8 @@ std::string isolationName(const api::ScalableApp& app) {
     return app.name + "-isolation";
 }
 
-// The status of a copy from before 0.9 has a step and no `isolation`. If the status was lost, such a
-// copy has web pods and no policy.
+// The status of a copy from before 0.9 has `step` but no `isolation`. If the status was lost, such
+// a copy is recognized by having web pods and no isolation policy.
 bool isIsolated(const api::ScalableApp& app, const Observed& observed) {
     if (app.copy->isolated) {
         return *app.copy->isolated;

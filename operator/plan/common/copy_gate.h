@@ -1,10 +1,9 @@
-// Which tiers a copy (`spec.copy`) may have: none before or after its life, and only its servers until
-// its data is loaded and masked and its isolation is proven.
+// Decides which tiers a copy of an application (`spec.copy`) may run. A copy runs only its servers
+// until its data is loaded and masked and its isolation is proven. It runs nothing after it has
+// expired.
 //
-//   if (plan::gateOf(app, observed) == plan::CopyGate::Closed) { ... admit only the mask ... }
-//
-// The evidence is an annotation on the database's PVCs. It outlasts the status, and goes with the
-// data that it is about. Thread safety: pure functions.
+// An annotation on the database's PVCs records the progress. It survives a lost status, and is
+// deleted together with the data that it describes.
 #pragma once
 
 #include <array>
@@ -20,17 +19,19 @@ namespace plan {
 
 inline constexpr const char* kCopyTier = "copy";
 
-// On a PVC. The plugin sets the first value, and the operator the others.
+// The PVC annotation with the copy's progress. The plugin sets "Loaded", and the operator sets the
+// other values.
 inline constexpr const char* kCopyAnnotation = "scalableapp.dev/copy";
 inline constexpr const char* kCopyLoaded = "Loaded";
-inline constexpr const char* kCopyReleased = "Released";  // without a mask
+inline constexpr const char* kCopyReleased = "Released";  // released without a mask
 inline constexpr const char* kCopyMasked = "Masked";
 
-// On a PVC: a time until which the data is not released. The plugin uses it to start watching the
-// migration's locks first, and it lapses if the plugin is killed.
+// The PVC annotation with a time until which the data is not released. The plugin uses the delay to
+// start watching the migration's locks. The hold expires even if the plugin is killed.
 inline constexpr const char* kCopyHoldAnnotation = "scalableapp.dev/copy-hold";
 
-// On a NetworkPolicy, with the value "true": the egress that it allows to copies is intended.
+// With the value "true", this annotation of a NetworkPolicy confirms that the policy is meant to
+// allow egress from copies.
 inline constexpr const char* kOpensCopiesAnnotation = "scalableapp.dev/opens-copies";
 
 // The tiers whose pods run the application's own code.
@@ -41,36 +42,38 @@ inline constexpr std::array<const char*, 7> kIsolatedTiers{
 inline constexpr const char* kIsolationEnforced = "Enforced";
 
 enum class CopyGate : std::uint8_t {
-    Open,  // also for an application that is no copy
+    Open,  // also for an application that is not a copy
     Closed,
-    Unisolated,    // it would be open, but nothing of it runs yet and its isolation is not proven
-    VolumesExist,  // of an earlier application that was no copy
+    Unisolated,    // nothing runs yet, because the isolation is not proven
+    VolumesExist,  // the PVCs belong to an earlier application that was not a copy
     Expired,
 };
 
 CopyGate gateOf(const api::ScalableApp& app, const Observed& observed);
 
-// Whether the copy's gate is closed at first.
+// Whether the copy starts with a closed gate, and so runs only its servers until its data is ready.
 bool isGated(const api::ScalableApp& app);
 
-// The name of the NetworkPolicy of the copy's programs.
+// Returns the name of the NetworkPolicy that isolates the copy's programs.
 std::string isolationName(const api::ScalableApp& app);
 
-// Whether the copy gets that policy. Without `copy.isolated`, only a copy from before 0.9 does not.
+// Whether the copy gets the isolation policy. If `copy.isolated` is unset, every copy gets it
+// except those from before 0.9.
 bool isIsolated(const api::ScalableApp& app, const Observed& observed);
 
-// Empty: it never expires.
+// Returns when the copy expires, or nothing if it never expires.
 std::optional<base::WallTime> expiryOf(const api::ScalableApp& app);
 
-// Of all tiers, without those being deleted.
+// Returns the PVCs of all tiers, except those that are being deleted.
 std::vector<const base::Json*> claimsOfCopy(const Observed& observed);
 
-// The PVCs are older than the application, and were never those of a copy.
+// Whether the PVCs are older than the application and never belonged to a copy.
 bool hasForeignClaims(const api::ScalableApp& app, const Observed& observed);
 
 bool gateAdmits(CopyGate gate, const Tier& tier);
 
-// Removes from the spec what would give the data to others while the gate is not open.
+// Unless the gate is open, removes the parts of the spec that would expose the data, such as
+// backups, workers and jobs.
 void limitToGate(CopyGate gate, api::ScalableApp& app);
 
 }  // namespace plan

@@ -1,11 +1,6 @@
-// The key that an application's edges and load balancers have in common. By it a load balancer
-// knows that an edge asks, whose word on the visitor's address counts. Addresses of pods would not
-// do: some networks put others in their place, and names tell of a new edge too late.
-//
-//   container["env"] = Json::array({plan::edgeKeyVariable(app)});
-//   bool keyed = plan::haveEdgeKey(base::arrayAt(pod, "/spec/containers"));
-//
-// Thread safety: pure functions.
+// The secret key that an application's CDN edges share with its load balancers. A load balancer
+// trusts the visitor's address in a request only if the key shows that an edge sent it. Pod
+// addresses would not work: some networks rewrite them, and DNS reports a new edge too late.
 #pragma once
 
 #include <string>
@@ -15,15 +10,16 @@
 
 namespace plan {
 
-// Of the containers of both tiers; edges send what it holds as the header X-Edge-Key.
+// The environment variable with the key in both tiers. Edges send its value in the header
+// X-Edge-Key.
 inline constexpr const char* kEdgeKeyVariable = "EDGE_KEY";
 
-// The name of the Secret.
+// Returns the name of the Secret with the key.
 std::string edgeKeyName(const api::ScalableApp& app);
 
 base::Json edgeKeyVariable(const api::ScalableApp& app);
 
-// Whether one of these containers has it.
+// Whether one of these containers has the key's environment variable.
 bool haveEdgeKey(const base::Json& containers);
 
 }  // namespace plan

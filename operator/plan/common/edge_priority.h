@@ -3,8 +3,8 @@
 
 namespace plan {
 
-// Edges fetch for their cache without cookies, which would rank with the crawlers. They mark health
-// checks and refreshes of cached responses.
+// The header with which edges mark health checks and cache refreshes as urgent. These requests have
+// no cookies, so the load balancer would otherwise rank them with crawlers.
 inline constexpr const char* kEdgePriorityHeader = "X-Edge-First";
 
 }  // namespace plan

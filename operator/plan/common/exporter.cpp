@@ -10,7 +10,7 @@ std::string newestBundleImage(const Observed& observed) {
     return image.empty() ? "scalableapp-patroni:" + base::version() : image;
 }
 
-// It has no probe: a pod must not leave its Service for lack of metrics.
+// The exporter has no probe, because a pod must not leave its Service when only its metrics fail.
 base::Json exporterContainer(const std::string& server, const std::string& image,
                              const ExporterAccess& access) {
     base::Json out{

@@ -1,10 +1,4 @@
 // The sidecar that exports a server's metrics to Prometheus (operator/patroni/exporter.py).
-//
-//   if (app.monitoring.exporters) {
-//       containers.push_back(plan::exporterContainer("redis", image, {.env = login}));
-//   }
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -19,21 +13,22 @@ namespace plan {
 inline constexpr int64_t kExporterPort = 9187;
 inline constexpr const char* kExporterContainer = "exporter";
 
-// The image of operator/patroni that belongs to this operator.
+// Returns the bundle image (built from operator/patroni) that belongs to this operator version.
 std::string newestBundleImage(const Observed& observed);
 
 // How the exporter reaches its server.
 struct ExporterAccess {
     base::Json env = base::Json::array();
-    std::string volume = {};  // that holds the server's Unix socket; empty: none
-    std::string path = {};    // where the server mounts it
+    std::string volume = {};  // the volume with the server's Unix socket, if any
+    std::string path = {};    // the mount path of that volume
 };
 
-// `server`: "postgres", "pgbouncer" or "redis".
+// Returns the exporter's container. `server` is "postgres", "pgbouncer" or "redis".
 base::Json exporterContainer(const std::string& server, const std::string& image,
                              const ExporterAccess& access);
 
-// Adds the setting to the inputs of a kept template, so that a change of it restarts the pods.
+// Adds `monitoring.exporters` to the inputs of a pod template (stateful/kept_template.h), so that
+// changing the field restarts the pods.
 void addExporterInput(const api::ScalableApp& app, base::Json& inputs);
 
 }  // namespace plan

@@ -1,9 +1,6 @@
-// Early warnings of stores that fill. A warning begins at a threshold and ends ten points below it,
-// so that a level which hovers there does not rewrite the status.
-//
-//   plan::warnOfFill(app, {{.warning = {"CacheAlmostFull", text}, .percent = 83}}, state.warnings);
-//
-// Thread safety: pure functions.
+// Early warnings about volumes, caches and queues that fill up. A warning begins at a threshold and
+// ends ten percentage points below it, so that a level near the threshold does not keep rewriting
+// the status.
 #pragma once
 
 #include <cstdint>
@@ -17,20 +14,23 @@
 namespace plan {
 
 struct Fill {
-    // The message identifies the warning in the last status, so it must have no measured number.
+    // The message identifies the warning in the previous status, so it must not contain a
+    // measurement.
     Warning warning;
-    std::optional<int64_t> percent;  // empty: the server does not answer, and a warning stays
+    // Empty if the server does not answer. An existing warning then stays.
+    std::optional<int64_t> percent;
     int64_t warnAt = kNearlyFullPercent;
 };
 
-// Adds at most one warning, because the status has room for few. One that stands is preferred.
+// Adds at most one warning, because the status has room for few. An existing warning is preferred.
 void warnOfFill(const api::ScalableApp& app, const std::vector<Fill>& fills,
                 std::vector<Warning>& out);
 
-// For the digest of a poll. It changes where a warning with the usual threshold begins or ends.
+// Returns text for a poll's digest. The text changes at the levels at which a warning with the
+// default threshold begins or ends.
 std::string fillDigest(std::optional<int64_t> percent);
 
-// From 0 to 100, whatever a pod has reported. Without any room, that is 100.
+// Returns `used` as a percentage of `room`, clamped to 0 to 100. Without any room it returns 100.
 int64_t percentUsed(int64_t used, int64_t room);
 
 }  // namespace plan

@@ -1,10 +1,8 @@
-// Blanks in a text that the product itself has, filled in.
+// Replaces placeholders in the operator's own text templates.
 //
-//   fillIn(command, "$POD", "shop-web-x2");
 //   filled("listen {{port}};", {{"port", "8080"}})     // "listen 8080;"
 //
-// What people write never goes into an embedded file this way: it would have to be quoted for the
-// language of the file. Thread safety: pure functions.
+// Never insert user input into an embedded file this way, because the values are not quoted.
 #pragma once
 
 #include <string>
@@ -14,15 +12,14 @@
 
 namespace plan {
 
-// Puts `value` wherever `mark` stands.
+// Replaces every occurrence of `mark` in `text` with `value`.
 void fillIn(std::string& text, const std::string& mark, const std::string& value);
 
-// A file that the build embeds (embedded.h) and that needs constants of the code.
+// Returns an embedded file (embedded.h) with each {{name}} replaced by its value.
 std::string filled(std::string_view file,
                    const std::vector<std::pair<std::string, std::string>>& values);
 
-// Without the lines that are comments: for files that explain themselves, while their text in a pod
-// has to stay the same.
+// Returns the file without its comment lines, so that editing a comment changes no pod template.
 std::string withoutComments(std::string_view file);
 
 }  // namespace plan

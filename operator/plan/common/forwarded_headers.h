@@ -5,20 +5,20 @@
 
 namespace plan {
 
-// The outermost load balancer or edge decides these.
+// The headers whose values the outermost load balancer or edge decides.
 inline constexpr std::array kDecidedHeaders{"x-real-ip", "x-forwarded-for", "x-forwarded-host",
                                             "x-forwarded-proto"};
 
-// These are removed if the spec says what is in front. Each is passed on unchecked by some Ingress
-// controllers, so a visitor may have written it.
+// The headers that are removed if the spec describes the proxies in front. Some Ingress controllers
+// pass them on unchecked, so a visitor may have forged them.
 inline constexpr std::array kClaimedHeaders{
     "forwarded", "forwarded-for", "x-forwarded",
-    // address
+    // Headers with the visitor's address.
     "client-ip", "x-client-ip", "true-client-ip", "x-cluster-client-ip", "cf-connecting-ip",
     "fastly-client-ip", "x-original-forwarded-for",
-    // host
+    // Headers with the host, port or path prefix.
     "x-host", "x-original-host", "x-forwarded-server", "x-forwarded-port", "x-forwarded-prefix",
-    // scheme
+    // Headers with the scheme.
     "x-forwarded-scheme", "x-forwarded-protocol", "x-forwarded-ssl", "x-scheme", "x-url-scheme",
     "front-end-https", "cf-visitor"};
 

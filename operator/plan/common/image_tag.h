@@ -1,8 +1,6 @@
-// What the name of an image says about the program in it.
+// Reads the program and its version from the name of an image.
 //
-//   plan::imageTagOf("images.example/redis:7.4.12-alpine");   // {"redis", {7, 4, 12}, "7.4.12-alpine"}
-//
-// Thread safety: pure functions.
+//   plan::imageTagOf("redis:7.4.12-alpine");   // {"redis", {7, 4, 12}, "7.4.12-alpine"}
 #pragma once
 
 #include <cstdint>
@@ -12,7 +10,7 @@
 
 namespace plan {
 
-// Empty: not known.
+// The numbers of a version. The list is empty if the version is unknown.
 using Version = std::vector<int64_t>;
 
 struct ImageTag {
@@ -21,10 +19,10 @@ struct ImageTag {
     std::string text;
 };
 
-// The numbers with which the text begins: {3, 4, 7} for "3.4.7-1".
+// Returns the numbers at the start of the text, such as {3, 4, 7} for "3.4.7-1".
 Version versionIn(std::string_view text);
 
-// The first two numbers, as in "3.4". Empty if there are fewer.
+// Returns the first two numbers, as in "3.4", or an empty string if the version has fewer.
 std::string seriesText(const Version& version);
 
 ImageTag imageTagOf(std::string_view image);

@@ -1,10 +1,5 @@
-// What a Job and its pods say, for the migration and for the runs of scheduled jobs.
-//
-//   for (const auto* job : plan::jobsOf(observed, "migration")) {
-//       if (plan::isUnderWay(*job, observed)) { ... deleting it would kill a program ... }
-//   }
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// Reads the state of Jobs and their pods, for migrations and scheduled jobs. The returned pointers
+// refer into the arguments.
 #pragma once
 
 #include <optional>
@@ -17,39 +12,42 @@
 
 namespace plan {
 
-// The newest first, without those that are being deleted.
+// Returns the tier's Jobs, newest first, except those that are being deleted.
 std::vector<const base::Json*> jobsOf(const Observed& observed, const std::string& tier);
 
-// The newest first, without evicted pods: the Job replaces those.
+// Returns the Job's pods, newest first. Evicted pods are left out, because the Job replaces them.
 std::vector<const base::Json*> podsOfJob(const base::Json& job, const Observed& observed);
 
-// `how`: "Complete" or "Failed". Null: it has not.
+// Returns the Job's condition of the type `how` ("Complete" or "Failed"), or null unless it is
+// True.
 const base::Json* endedAs(const base::Json& job, const char* how);
 
 bool isFinished(const base::Json& job);
-// The pod has not reached the phase Succeeded or Failed.
+// Whether the pod has not reached the phase Succeeded or Failed.
 bool isActivePod(const base::Json& pod);
-// It is active, and not past its grace period. A pod on a lost node stays listed after that.
+// Whether the pod is active and not past its termination grace period. A pod on a lost node stays
+// listed after that period.
 bool mayRun(const base::Json& pod, base::WallTime now);
-// An active pod, or a Deployment, ReplicaSet, Job or CronJob that has one or may start one.
+// Whether the object is an active pod, or a Deployment, ReplicaSet, Job or CronJob that has pods or
+// may start one.
 bool runsOrMayStartPods(const base::Json& object);
 
-// Why the program of an unfinished Job has not started. Empty once it has.
+// Returns why the program of an unfinished Job has not started, or nothing once it has started.
 std::optional<Cause> whyNotStarted(const base::Json& job, const Observed& observed);
 
-// The Job's program runs, or nothing keeps it from starting at any moment.
+// Whether the Job's program is running or can start at any moment.
 bool isUnderWay(const base::Json& job, const Observed& observed);
 
-// The status of the container that failed; null if none did. Sidecars end with an error because the
-// program has ended, so `initContainers` is only for a Job that has failed.
+// Returns the status of the container that failed, or null if none did. Set `initContainers` only
+// for a failed Job, because sidecars also exit with an error when the main program ends.
 const base::Json* failedContainer(const std::vector<const base::Json*>& pods, bool initContainers);
 
-// "exit code 3 of container task"; empty if no pod is left that tells.
+// Returns a text like "exit code 3 of container task", or "" if no remaining pod shows a failure.
 std::string exitOf(const std::vector<const base::Json*>& pods);
 
 bool ranOutOfTime(const base::Json& job, const std::vector<const base::Json*>& pods);
 
-// Of the container that failed, with credentials masked (log_excerpt.h).
+// Returns the last log lines of the failed container, with credentials masked (log_excerpt.h).
 std::vector<std::string> lastLogLines(const api::ScalableApp& app,
                                       const std::vector<const base::Json*>& pods);
 

@@ -1,10 +1,5 @@
-// Workloads whose number of pods follows the load and not the spec: another number leaves the
-// application as settled as it was.
-//
-//   plan::markLoadCount(deployment);                  // the intent; its count is a plan::Scale
-//   if (!plan::hasLoadCount(*observed)) { ... the spec's count has to be there ... }
-//
-// Thread safety: pure functions.
+// Marks workloads whose replica count follows the load instead of the spec. A change of such a
+// count does not make the application unsettled.
 #pragma once
 
 #include "base/json.h"

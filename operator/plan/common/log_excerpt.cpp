@@ -32,8 +32,8 @@ bool isAlphanumeric(char c) {
 
 // The variables that a program gets from Secrets.
 struct SecretVariables {
-    std::vector<std::string> names;  // in lower case
-    // It gets all keys of a Secret, whose names the operator cannot read.
+    std::vector<std::string> names;  // the variables' names in lower case
+    // Whether the program gets all keys of a Secret. The operator cannot read their names.
     bool hasUnknownNames = false;
 
     void add(const std::vector<api::EnvVar>& env, const std::vector<api::EnvSource>& sources) {
@@ -77,7 +77,8 @@ SecretVariables secretVariablesOf(const api::ScalableApp& app) {
     return out;
 }
 
-// The operator's own Secrets are below /bindings. Their passwords are masked by their form.
+// Whether the mount is one of the user's own Secrets. The operator's Secrets are mounted under
+// /bindings, and their passwords are masked because they look random.
 bool mountsUsersSecret(const base::Json& pod, const base::Json& mount) {
     const auto isMountedSecret = [&](const base::Json& volume) {
         return base::viewAt(volume, "/name") == base::viewAt(mount, "/name") &&
@@ -107,8 +108,8 @@ SecretVariables secretVariablesOfPod(const base::Json& pod) {
     return out;
 }
 
-// Log levels, the fields of structured logs, the parts of PostgreSQL's messages, shells and error
-// codes, after which the cause follows.
+// Whether `name` is a word that usually precedes an error message: a log level, a field of a
+// structured log, a label in PostgreSQL's messages, a shell or an error code.
 bool introducesMessage(std::string_view name) {
     constexpr std::array kWords{
         "context",      "critical",   "debug",      "detail",    "error",    "exception",
@@ -131,7 +132,8 @@ bool isPlainLogField(std::string_view name, std::string_view after) {
     static const std::regex kField(
         R"re(level["']?[=:] ?"?(trace|debug|info|warn|warning|error|fatal|panic)"?([ ,}].*)?|)re"
         R"(time["']?[=:] ?"?\d{4}-\d\d-\d\dt[\d:.z+-]+"?([ ,}].*)?|sqlstate=\w{5}( .*)?)");
-    constexpr size_t kLongestField = 64;  // std::regex recurses for each character
+    // The text is cut to this length, because std::regex recurses for each character.
+    constexpr size_t kLongestField = 64;
     return std::regex_match(
         base::lowerCase(std::string(name).append(after.substr(0, kLongestField))), kField);
 }
@@ -146,7 +148,7 @@ bool looksLikeMapEntry(std::string_view before, std::string_view after) {
 }
 
 // Whether `name` may be a key of a Secret. `before` and `after` are the rest of its line. A key may
-// have any case, so only what is known to be something else is exempt.
+// be in any letter case, so only names that are known to be something else are exempt.
 bool mayBeKey(std::string_view before, std::string_view name, std::string_view after) {
     if (introducesMessage(name) && isPlainLogField(name, after)) {
         return false;
@@ -167,7 +169,7 @@ bool mayBeKey(std::string_view before, std::string_view name, std::string_view a
     return !isScopeOrUrl && !isTimeOrAddress && (isEntry || !namesError(name));
 }
 
-// Returns the mask for the rest of a line, with the system's error that it reports.
+// Returns the mask for the rest of a line. A common system error in that text stays readable.
 std::string maskOf(std::string_view lowerRest) {
     for (const char* error :
          {"no such file or directory", "not found", "permission denied", "connection refused",
@@ -179,7 +181,8 @@ std::string maskOf(std::string_view lowerRest) {
     return kMask;
 }
 
-// `NAME=value`, `name: value`, `"name" => value`. Nothing says where the value ends.
+// Masks the values of secret names in `NAME=value`, `name: value` and `"name" => value`. The whole
+// rest of the line is masked, because the end of a value cannot be recognized.
 std::string withoutNamedValues(const std::string& line, const SecretVariables& secrets) {
     const auto isOfName = [](char c) { return isAlphanumeric(c) || c == '_' || c == '-'; };
     const auto lower = base::lowerCase(line);
@@ -210,7 +213,8 @@ std::string withoutNamedValues(const std::string& line, const SecretVariables& s
     return line;
 }
 
-// A line of a PEM key, whose slashes would split it into words that are too short to be masked.
+// Whether the line looks like part of a PEM key. Slashes split such a line into words that are too
+// short to be masked one by one.
 bool isBase64Line(const std::string& line) {
     constexpr size_t kShortestLine = 60;
     const auto text = std::string_view(line).substr(line.find_first_not_of(' '));

@@ -10,7 +10,7 @@ namespace {
 
 using base::Json;
 
-// The Deployments of all zones have the same bindings. Null: there is none.
+// Returns any web Deployment, or null. The Deployments of all zones have the same bindings.
 const Json* anyWebDeployment(const Observed& observed) {
     for (const auto* child : childrenOf(observed, kWebTier)) {
         if (base::viewAt(*child, "/kind") == "Deployment") {

@@ -1,9 +1,6 @@
-// What the children show of an application that has lost its status, because it was restored from a
-// backup of the Kubernetes objects or created again. Tiers use it in Tier::recover.
-//
-//   if (plan::hasLostStatus(app, observed)) { bound = plan::boundDatabaseSecret(observed) == name; }
-//
-// Thread safety: pure functions.
+// Recovers facts from the children of an application that has lost its status, because it was
+// restored from a backup of the Kubernetes objects or created again. Tiers use this in
+// Tier::recover.
 #pragma once
 
 #include <string>
@@ -14,17 +11,17 @@
 
 namespace plan {
 
-// It has web pods, but no plan is recorded. True for one reconcile, so what a tier recovers then
-// has to go into its status.
+// Whether the application has a web Deployment although its status records no plan. This is true
+// for only one reconcile, so a tier has to write what it recovers into its status.
 bool hasLostStatus(const api::ScalableApp& app, const Observed& observed);
 
-// Whether one of the objects is older than the resource, and so belonged to an earlier one.
+// Whether one of the objects is older than the ScalableApp, and so belonged to an earlier one.
 bool anyPredates(const std::vector<const base::Json*>& objects, const api::ScalableApp& app);
 
-// The Secret that the web pods' template mounts as /bindings/database; empty: none.
+// Returns the Secret that the web pods' template mounts as /bindings/database, or "" if none.
 std::string boundDatabaseSecret(const Observed& observed);
 
-// The plain value of a variable in that template; empty: it has none.
+// Returns the literal value of a variable in the web pods' template, or "" if it has none.
 std::string boundValue(const Observed& observed, const std::string& variable);
 
 }  // namespace plan

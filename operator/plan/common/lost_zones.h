@@ -1,13 +1,10 @@
-// Zones that have lost every pod while the others are whole: what they lack is shared among the
-// others for as long as that lasts.
+// Finds zones that have lost all their web pods while the other zones are healthy. The other zones
+// take over the lost zone's share of the pods until it is back.
 //
-//   LostZones lost = plan::lostZones(app, webGroups(app), children, observed.now);
-//   lost.returning.at("z1");    // with how many pods it has to come back
-//
-// A zone is lost when it had its pods (a rollout or a start is none of this), has had no ready one
-// for half a minute, and every zone that is not in the same state is whole. That is remembered on
-// its Deployment until it is back with as many pods as its share of those that serve then: what the
-// others gave out in its place goes only when it is there. Thread safety: pure functions.
+// A zone counts as lost if it had its pods (so not in a rollout or a first start), has had no ready
+// pod for half a minute, and every zone that is not in the same state has all its pods. An
+// annotation on its Deployment records the loss until the zone has its share of the serving pods
+// again. Only then do the other zones give up their extra pods.
 #pragma once
 
 #include <chrono>
@@ -21,17 +18,18 @@
 namespace plan {
 
 struct LostZones {
-    // By name of the zone: the pods with which it takes its share back.
+    // For each lost zone, by name, the number of pods that it needs to take its share back.
     std::map<std::string, int64_t> returning;
-    // When time alone may make a zone a lost one.
+    // When to reconcile again, because a zone may count as lost by then.
     std::optional<std::chrono::milliseconds> requeueAfter;
 };
 
 inline constexpr const char* kLostAnnotation = "scalableapp.dev/zone-lost";
-// Its value on a Deployment that could not be applied. No later apply removes it.
+// The value of kLostAnnotation when it is patched onto a Deployment that could not be applied. A
+// later apply does not remove it.
 inline constexpr const char* kLostByPatch = "held";
 
-// `groups`: those of a spec of which no zone is lost.
+// `groups` are the web groups that the spec gives when no zone is lost.
 LostZones lostZones(const api::ScalableApp& app, const std::vector<WebGroup>& groups,
                     const std::vector<const base::Json*>& children, base::WallTime now);
 

@@ -24,8 +24,9 @@ std::vector<const Json*> activePodsOfTier(const Observed& observed, const char* 
     return out;
 }
 
-// The pods may be seen late. If maintenance was just ended and begun again, only their Deployment
-// shows that some without the page are on their way.
+// Whether the load balancers' Deployment has only pods with the maintenance page. The pod watch can
+// lag: if maintenance was just ended and begun again, only the Deployment shows that pods without
+// the page are starting.
 bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& observed) {
     const auto* before = api::findCondition(app.conditions, "InMaintenance");
     const bool wasInForce = before != nullptr && before->status == api::kTrue;
@@ -36,8 +37,9 @@ bool balancersHaveOnlyThePage(const api::ScalableApp& app, const Observed& obser
     });
 }
 
-// A terminating balancer of the earlier configuration still forwards on the connections that it has,
-// and so does an edge that is being removed.
+// Whether every visitor gets the maintenance page. A terminating load balancer with the earlier
+// configuration still forwards requests on its open connections, and so does an edge that is being
+// removed.
 bool visitorsGetThePage(const api::ScalableApp& app, const Observed& observed) {
     const auto pods = activePodsOfTier(observed, "loadBalancer");
     return innerEntryOf(app, observed) == "loadBalancer" && !leadsTo(app, observed, "web") &&

@@ -1,8 +1,4 @@
-// What the tiers share about `spec.maintenance`.
-//
-//   if (const auto waits = plan::maintenanceWaitsFor(app, observed); !waits.empty()) { ... }
-//
-// Thread safety: pure functions.
+// Helpers for `spec.maintenance` that several tiers use.
 #pragma once
 
 #include <string>
@@ -13,17 +9,18 @@
 
 namespace plan {
 
-// On the load balancer's pods: the HTML that they send in place of the application's responses.
+// The load balancer pods' annotation with the HTML that replaces the application's responses.
 inline constexpr const char* kMaintenancePageAnnotation = "scalableapp.dev/maintenance.html";
 
-// The same HTML, which they send only while `web.rollout: Recreate` interrupts the application.
+// The annotation with the same HTML, which the load balancers send only while `web.rollout:
+// Recreate` interrupts the application.
 inline constexpr const char* kInterruptionPageAnnotation = "scalableapp.dev/interruption.html";
 
 bool servesMaintenancePage(const base::Json& pod);
-// Now, or when it is told of an interruption.
+// Whether the pod serves the maintenance page now, or has a page ready for an interruption.
 bool canServeMaintenancePage(const base::Json& pod);
 
-// What still works although `maintenance.enabled` is set: "2 worker pods to stop". Empty: nothing.
+// Returns what maintenance mode still waits for, such as "2 worker pods to stop", or "" if nothing.
 std::string maintenanceWaitsFor(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -1,7 +1,5 @@
-// Reads memory limits, which decide how many clients a server has room for. The result is empty if
-// there is none.
-//
-// Thread safety: pure functions.
+// Reads memory limits, which decide how many clients a server has room for. The functions return
+// nothing if there is no limit.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +13,7 @@ namespace plan {
 
 inline constexpr int64_t kNearlyFullPercent = 80;
 
-// The number of clients from which the status warns.
+// Returns the number of clients at which the status starts to warn.
 constexpr int64_t nearlyFullAt(int64_t room) {
     return room * kNearlyFullPercent / 100;
 }
@@ -28,7 +26,7 @@ inline std::optional<int64_t> resourcesMemoryMiB(const base::Json& resources) {
     return static_cast<int64_t>((limit->nanos() / 1'000'000'000) >> 20);
 }
 
-// `pod` may be a pod template.
+// Returns the memory limit of the named container. `pod` may also be a pod template.
 inline std::optional<int64_t> containerMemoryMiB(const base::Json& pod, std::string_view name) {
     for (const auto& container : base::arrayAt(pod, "/spec/containers")) {
         if (base::viewAt(container, "/name") == name && container.contains("resources")) {

@@ -1,8 +1,4 @@
-// Joins what was planned for the parts of a tier, such as the clusters of a sharded database.
-//
-//   plan::mergeIntents(plan::clusterIntents(db, observed), out);
-//
-// Thread safety: pure functions.
+// Merges the intents of a tier's parts, such as the clusters of a sharded database.
 #pragma once
 
 #include <iterator>
@@ -17,10 +13,11 @@ void append(std::vector<Item> from, std::vector<Item>& to) {
     to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
 }
 
-// Records that a part is left out. The first problem is the one that is reported.
+// Records that a part of the tier cannot be built. Only the first problem is reported.
 void refusePart(Cause problem, TierIntents& out);
 
-// A part that has a `problem` adds only its Secrets, and does not stop the others.
+// Adds `part` to `out`. A part with a `problem` adds only its Secrets, and does not block the
+// others.
 void mergeIntents(TierIntents part, TierIntents& out);
 
 }  // namespace plan

@@ -1,9 +1,4 @@
-// Names and labels that every child carries: part of the contract with users.
-//
-//   Json labels = plan::labelsFor(app, "web");
-//   Json object = plan::childOf(app, "v1", "Service", app.name, "web");
-//
-// Thread safety: pure functions.
+// The names and labels of an application's children. They are part of the contract with users.
 #pragma once
 
 #include <string>
@@ -16,24 +11,28 @@ namespace plan {
 inline constexpr const char* kBalancerTier = "loadBalancer";
 inline constexpr const char* kJobsTier = "jobs";
 
-// Wherever children are made or found by their tier, "TIER/SET" stands for those of one set.
+// A `tier` argument of the form "TIER/SET" means the children of one set in that tier. These
+// functions return the two parts.
 std::string tierIn(const std::string& tier);
-std::string setIn(const std::string& tier);  // empty: the whole tier
+std::string setIn(const std::string& tier);  // empty if `tier` names no set
 
 base::Json labelsFor(const api::ScalableApp& app, const std::string& tier);
-// What selects the pods of a tier: never changes, a Deployment's selector cannot.
+// Returns the selector of a tier's pods. It must never change, because a Deployment's selector is
+// immutable.
 base::Json selectorFor(const api::ScalableApp& app, const std::string& tier);
 
-// Some admission policies refuse a Service whose selector another one has. Every pod of a tier has had
-// these labels since the first release and no patch can change them, so the selector keeps its pods.
+// distinctSelector() adds one of these labels to a selector, because some admission policies refuse
+// two Services with the same selector. Every pod of a tier has always had these labels, and no
+// patch can change them, so the selector still matches the same pods.
 enum class SelectorMark { Component, Instance, PartOf };
 base::Json distinctSelector(base::Json selector, SelectorMark mark);
 
-// Identity, labels and owner reference; the caller adds what the object is about.
+// Returns a new child object with only its kind, name, labels and owner reference.
 base::Json childOf(const api::ScalableApp& app, const std::string& apiVersion,
                    const std::string& kind, const std::string& name, const std::string& tier);
 
-// For HAProxy and nginx, whose resolvers use no search list.
+// Returns the fully qualified name of a Service. HAProxy's and nginx's resolvers use no search
+// list.
 std::string qualifiedHostOf(const api::ScalableApp& app, const std::string& service);
 
 }  // namespace plan

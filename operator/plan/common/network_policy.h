@@ -1,9 +1,5 @@
-// Who may reach the pods of a tier: NetworkPolicies, for clusters whose network enforces them.
-//
-//   out.objects.push_back(plan::closedTo(app, "shop-pg", "database", {.application = {5432}}, environment));
-//   out.objects.push_back(plan::openOnly(app, "shop-edge", "cdn", {{.ports = {8080}}}));
-//
-// The kubelet's probes come from the node, which they do not keep out. Thread safety: pure functions.
+// Builds the NetworkPolicies that limit who may reach a tier's pods. They do not block the
+// kubelet's probes, which come from the node.
 #pragma once
 
 #include <cstdint>
@@ -17,35 +13,36 @@
 namespace plan {
 
 struct Opening {
-    std::vector<int64_t> ports = {};  // none: all
-    base::Json from = nullptr;        // peers as in a NetworkPolicy; null: whoever comes
+    std::vector<int64_t> ports = {};  // empty: all ports
+    base::Json from = nullptr;        // NetworkPolicy peers; null: any source
 };
 
-// Closes what no opening names.
+// Returns a NetworkPolicy that denies all ingress to the tier except the given openings.
 base::Json openOnly(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                     const std::vector<Opening>& openings);
 
-// As peers: pods of the app's namespace with these labels.
+// Returns NetworkPolicy peers for the pods with these labels in the application's namespace.
 base::Json podsWith(const base::Json& labels);
 
-// As peers: the operator's pods. An empty namespace is not known: they may be anywhere.
+// Returns NetworkPolicy peers for the operator's pods. An empty namespace matches any namespace.
 base::Json operatorPods(const std::string& operatorNamespace);
 
-// Their namespace, where this policy lets them in; else empty.
+// Returns the namespace from which this policy admits the operator, or "" if it names none.
 std::string operatorNamespaceIn(const base::Json& policy);
 
 struct AllowedPorts {
-    std::vector<int64_t> application;   // for pods that run the application's own programs
-    std::vector<int64_t> operator_;     // for the operator
-    std::vector<int64_t> metrics = {};  // for Environment::scrapers, beside the exporter's
+    std::vector<int64_t> application;  // for pods that run the application's own programs
+    std::vector<int64_t> operator_;    // for the operator
+    // The ports that Environment::scrapers may reach, in addition to the exporter's port.
+    std::vector<int64_t> metrics = {};
     std::vector<Opening> further = {};
 };
 
-// Closes the tier's pods to all but each other, and whom the ports say.
+// Returns a NetworkPolicy that admits only the tier's own pods and the clients listed in `ports`.
 base::Json closedTo(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                     const AllowedPorts& ports, const Environment& environment);
 
-// Environment::scrapers of the operator that made these children.
+// Reads Environment::scrapers back from the NetworkPolicies that the operator has created.
 base::Json scrapersSeen(const std::vector<base::Json>& children);
 
 }  // namespace plan

@@ -1,5 +1,5 @@
-// Proxies that reach no server although web pods are ready. Their pods stay ready, to send static and
-// stale responses, so only the status can show it. Thread safety: pure functions.
+// Reports proxies that reach no server although web pods are ready. The proxies stay ready, so that
+// they can send static and stale responses, and only the status can show the problem.
 #pragma once
 
 #include <chrono>
@@ -9,7 +9,7 @@
 
 namespace plan {
 
-// Longer than DNS and health checks need to find a pod that has become ready.
+// This delay is longer than DNS and health checks need to find a pod that has become ready.
 inline constexpr std::chrono::seconds kNoServersAfter{30};
 
 inline constexpr Remedy kNoServersRemedy{
@@ -17,8 +17,8 @@ inline constexpr Remedy kNoServersRemedy{
     "check the NetworkPolicies (docs/platforms.md#default-deny) and the chart value clusterDomain; "
     "proxies get a corrected domain with `restart --tier`"};
 
-// For a tier whose proxies have had no server for kNoServersAfter. It sets the cause once a web pod
-// has been ready for that long.
+// Sets the cause NoServers once a web pod has been ready for kNoServersAfter. Call it for a tier
+// whose proxies have had no server for that long.
 void reportNoServers(const Observed& observed, const std::string& detail, TierState& out);
 
 }  // namespace plan

@@ -1,8 +1,4 @@
-// The parts of a JSON patch to an object that the operator has observed.
-//
-//   plan::patchOf(deployment, {plan::podAnnotationOperation(deployment, key, value)});
-//
-// Thread safety: pure functions.
+// Builds JSON patches for objects that the operator has observed.
 #pragma once
 
 #include <string>
@@ -13,10 +9,10 @@
 
 namespace plan {
 
-// Fails the patch unless the value at `path` is the UID of `object`.
+// Returns an operation that fails the patch unless the value at `path` is the UID of `object`.
 base::Json uidTest(const std::string& path, const base::Json& object);
 
-// It first tests the UID, so it never changes a later object of the same name.
+// Returns a patch that first tests the UID, so it never changes a later object of the same name.
 Patch patchOf(const base::Json& object, const std::vector<base::Json>& operations);
 
 // Sets an annotation of a Deployment's pod template, which starts a rollout.

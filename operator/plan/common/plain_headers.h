@@ -4,8 +4,7 @@
 
 namespace plan {
 
-// What browsers and proxies add by themselves, and what names no account. The names are in lower
-// case.
+// Headers that browsers and proxies add automatically and that identify no account, in lower case.
 inline constexpr const char* kPlainHeaders[] = {"accept",
                                                 "accept-encoding",
                                                 "accept-language",
@@ -28,8 +27,8 @@ inline constexpr const char* kPlainHeaders[] = {"accept",
                                                 "x-real-ip",
                                                 "x-request-id"};
 
-// These headers are part of every cache key. Responses have the way in as part of their links, and
-// stores send CORS headers only if there is an Origin.
+// The headers that are part of every cache key. Links in a response depend on the forwarded host
+// and scheme, and object stores send CORS headers only if the request has an Origin.
 inline constexpr const char* kWayInHeaders[] = {
     "x-forwarded-host", "x-forwarded-proto",  "x-forwarded-scheme",
     "x-forwarded-port", "x-forwarded-prefix", "x-forwarded-ssl",

@@ -1,10 +1,4 @@
 // Helpers for sending one poll to several pods, and for reading their answers.
-//
-//   PodRequest epoch{.id = "cdn/epoch", .port = 8405, .path = "/epoch"};
-//   std::vector<PodRequest> polls = plan::pollEach(pods, epoch);      // "cdn/epoch/POD"
-//   for (const auto& [pod, answer] : plan::answersTo(observed, "cdn/epoch")) { ... }
-//
-// Thread safety: pure functions; answers are those of `observed`.
 #pragma once
 
 #include <chrono>
@@ -18,21 +12,22 @@
 
 namespace plan {
 
-// Skips pods without an address.
+// Returns a copy of `poll` with the id "ID/POD" for each pod that has an address.
 std::vector<PodRequest> pollEach(const std::vector<const base::Json*>& pods,
                                  const PodRequest& poll);
 
-// If `polls` has the id already, that poll gets the shorter interval and both digests.
+// Adds a poll. If `polls` already has its id, that poll gets the shorter interval and both digests.
 void addPoll(std::vector<PodRequest>& polls, PodRequest poll);
 
-// The digest of a poll whose body does not matter.
+// The digest function for a poll whose response body does not matter.
 std::string ignoreBody(const PodAnswer& answer);
 
-// By pod. Pods that did not answer in time are missing.
+// Returns the answers to a poll by pod name, as pointers into `observed`. Pods that did not answer
+// in time are missing.
 std::map<std::string, const PodAnswer*> answersTo(const Observed& observed,
                                                   const std::string& poll);
 
-// The number of pods that have not answered for at least `time`.
+// Returns the number of pods that have not answered the poll for at least `time`.
 size_t silentFor(std::chrono::seconds time, const Observed& observed, const std::string& poll);
 
 }  // namespace plan

@@ -8,8 +8,9 @@
 namespace plan {
 namespace {
 
-// A usual number of clients of each kind, and the memory that one of them can take. Between two
-// passes, a slow client also fills a Unix socket with 230 KiB.
+// The usual number of a proxy's connections, streams and requests, and the memory that each one can
+// take. If requests pass through the proxy twice, a slow client also fills a Unix socket with 230
+// KiB.
 struct ProxyBudget {
     int64_t baseMiB = 0;
     int64_t connections = 0;
@@ -22,7 +23,8 @@ struct ProxyBudget {
 
 ProxyLimits limitsWithin(int64_t memoryMiB, const ProxyBudget& budget) {
     constexpr int64_t kFewestRequests = 100;
-    // Beyond this, a proxy runs out of CPU and ports first, and nginx counts only to 65,535.
+    // The limits grow with the memory by at most this factor. Beyond it, a proxy runs out of CPU
+    // and ports first, and nginx counts only to 65,535.
     constexpr int64_t kLargestScale = 6;
     constexpr int64_t kStepMiB = 64;
     const int64_t neededKiB = budget.connections * budget.connectionKiB +

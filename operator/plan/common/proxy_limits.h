@@ -1,11 +1,8 @@
-// How many clients one load balancer or edge admits, derived from its memory limit.
+// Derives from its memory limit how many clients one load balancer or edge admits.
 //
-//   const plan::ProxyLimits limits = plan::balancerLimits(app);
-//   if (limits.memoryMiB < limits.safeMiB) { ... }
-//
-// A request can fill several buffers, so the limit on requests always fits the memory. The limits on
-// connections and streams have a floor that holds with any memory.
-// tests/bench/capacity measures the costs. Thread safety: pure functions.
+// A request can fill several buffers, so the limit on requests always fits the memory. The limits
+// on connections and streams have a minimum that applies even with little memory.
+// tests/bench/capacity measures the costs.
 #pragma once
 
 #include <cstdint>
@@ -22,14 +19,15 @@ inline constexpr const char* kBalancerContainer = "haproxy";
 inline constexpr const char* kEdgeContainer = "nginx";
 
 struct ProxyLimits {
-    int64_t connections = 0;  // of clients, idle or not
+    int64_t connections = 0;  // client connections, idle or not
     int64_t streams = 0;      // WebSockets and event streams
     int64_t requests = 0;     // other requests in flight
     int64_t memoryMiB = 0;
-    int64_t safeMiB = 0;  // the smallest memory limit that holds everything that it admits
+    int64_t safeMiB = 0;  // the smallest memory limit that holds all admitted clients
 };
 
-// `twoPasses`: requests go through the proxy twice, as with a retry's backoff or several origins.
+// `twoPasses` is true if requests go through the proxy twice, as they do with a retry backoff or
+// with several origins.
 ProxyLimits balancerLimits(int64_t memoryMiB, bool twoPasses);
 ProxyLimits edgeLimits(int64_t memoryMiB, bool twoPasses);
 
@@ -46,7 +44,8 @@ struct ProxyMemoryRisk {
     std::string remedy;
 };
 
-// One for each of the two tiers that admits more than its memory holds.
+// Returns a risk for the load balancers and for the edges if they admit more than their memory
+// holds.
 std::vector<ProxyMemoryRisk> proxyMemoryRisks(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -10,7 +10,8 @@ namespace plan {
 namespace {
 
 int64_t usageFigure(const base::Json& report, const char* pointer) {
-    constexpr int64_t kLargest = int64_t{1} << 48;  // sums and percentages cannot overflow
+    // The cap keeps sums and percentages from overflowing.
+    constexpr int64_t kLargest = int64_t{1} << 48;
     return std::clamp<int64_t>(base::intAt(report, pointer).value_or(0), 0, kLargest);
 }
 
@@ -116,7 +117,8 @@ void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, Ti
         if (proxyRefusedLately(observed, pod)) {
             finding = pod + " refuses requests, because it has reached";
             limits = usage;
-            // No answer changes when the refusals are no longer recent.
+            // Reconcile again to clear the warning, because no poll result changes when the
+            // refusals stop being recent.
             sooner(out.requeueAfter, std::chrono::seconds(10));
             break;
         }

@@ -1,9 +1,4 @@
-// How full a load balancer or an edge is, as it reports on its admin port.
-//
-//   auto polls = plan::proxyUsagePolls(pods, "cdn", 8405);
-//   plan::warnOfFullProxies(observed, {.tier = "cdn", ...}, state);
-//
-// Thread safety: pure functions.
+// Reads the usage figures that a load balancer or an edge reports on its admin port.
 #pragma once
 
 #include <chrono>
@@ -22,14 +17,14 @@ inline constexpr const char* kProxyUsagePath = "/usage";
 inline constexpr const char* kBalancerNearlyFull = "BalancerNearlyFull";
 inline constexpr const char* kEdgeNearlyFull = "EdgeNearlyFull";
 
-// A site that gets no further request for so long no longer counts as hanging.
+// A site no longer counts as hanging after this long without another request.
 inline constexpr std::chrono::milliseconds kHungRequestsKept = std::chrono::minutes(10);
 
-// A request that has hung and failed weighs so much, and one that its client only left weighs 1.
+// The weight of a request that hung and then failed. A request that its client abandoned weighs 1.
 inline constexpr int64_t kWeightOfHungFailure = 5;
 
-// The requests that have waited in vain since one load balancer last got an answer. The times are
-// ages, so that the clocks of the nodes need not agree.
+// The requests that have hung since a load balancer last got a response from a web pod. The times
+// are ages, so that the clocks of the nodes need not agree.
 struct HungRequests {
     int64_t weight = 0;
     std::chrono::milliseconds sinceFirstArrival{};
@@ -37,26 +32,27 @@ struct HungRequests {
     std::chrono::milliseconds sinceLastEnd{};
 };
 
-// A visitor has waited in vain since the last answer, and so have the load balancer's own requests
-// for the home page.
+// Evidence that the home page hangs: since the last response, a visitor's request has hung, and so
+// have the load balancer's own checks of the home page.
 struct HungHomePage {
-    int64_t checks = 0;  // the last of which may have only just been sent
+    int64_t checks = 0;  // the number of checks; the last may have only just been sent
     std::chrono::milliseconds sinceVisitor{};
     std::chrono::milliseconds sinceLastCheck{};
 };
 
-// A request is one of the first three, unless its client left early.
+// Counts of requests by outcome. Each request counts as answered, failed or a probe, unless its
+// client disconnected early.
 struct RequestOutcomes {
     int64_t answered = 0;
     int64_t failed = 0;
     int64_t probes = 0;
-    int64_t leftLate = 0;  // of the abandoned ones: while the web pods were not overloaded
+    int64_t leftLate = 0;  // abandoned requests while the web pods were not overloaded
     int64_t bucketAnswered = 0;
     int64_t bucketFailed = 0;
-    std::chrono::milliseconds sinceAnswer{};  // of a web pod
+    std::chrono::milliseconds sinceAnswer{};  // since a web pod last responded
     std::optional<HungRequests> hung = {};
     std::optional<HungHomePage> hungHome = {};
-    std::chrono::milliseconds sinceHomeServed{};  // to such a check, with 2xx
+    std::chrono::milliseconds sinceHomeServed{};  // since a home page check last got 2xx
 };
 
 struct ProxyUsage {
@@ -64,20 +60,20 @@ struct ProxyUsage {
     int64_t maxConnections = 0;
     int64_t maxStreams = 0;
     int64_t maxRequests = 0;
-    bool nearlyFull = false;  // at any of the three limits
-    // Only load balancers report these counts, which start with the process.
+    bool nearlyFull = false;  // near any of the three limits above
+    // Only load balancers report the following counts, which start at zero with the process.
     int64_t refused = 0;    // requests beyond `maxRequests`
-    int64_t abandoned = 0;  // by visitors after a long wait
+    int64_t abandoned = 0;  // requests that visitors gave up after a long wait
     int64_t shed = 0;       // responses with 503 or 504 while the web pods were overloaded
-    int64_t timed = 0;      // compared with `monitoring.slowMilliseconds`
-    int64_t slow = 0;       // of the timed ones
-    int64_t replaced = 0;   // by a static response with a status below 500
+    int64_t timed = 0;      // responses compared with `monitoring.slowMilliseconds`
+    int64_t slow = 0;       // timed responses that were slower than that threshold
+    int64_t replaced = 0;   // responses replaced by a static one with a status below 500
     std::optional<RequestOutcomes> outcomes = {};
-    bool interrupted = false;  // it sends the maintenance page for `web.rollout: Recreate`
-    std::string version = {};  // of an edge's nginx
+    bool interrupted = false;  // the proxy sends the maintenance page for `web.rollout: Recreate`
+    std::string version = {};  // the nginx version of an edge
 };
 
-// Empty: the text is not such a report.
+// Parses a proxy's usage report. Returns nothing if `body` is not such a report.
 std::optional<ProxyUsage> proxyUsageIn(const std::string& body);
 
 std::vector<PodRequest> proxyUsagePolls(const std::vector<const base::Json*>& pods,
@@ -92,10 +88,11 @@ struct FullProxyWords {
     const char* replicasField;
 };
 
-// Warns if a pod is nearly full, or if its count `refused` has grown lately.
+// Warns if a proxy pod is nearly full or has recently refused requests.
 void warnOfFullProxies(const Observed& observed, const FullProxyWords& words, TierState& out);
 
-// For a StatusMetric: 1 while the status has that warning, otherwise no series.
+// Returns the series of a StatusMetric: 1 while the status has a warning with this reason, and
+// otherwise none.
 std::map<std::string, double> fullProxySeries(const base::Json& status, const char* reason);
 
 }  // namespace plan

@@ -25,7 +25,8 @@ std::string rateLimitName(const std::vector<api::RateLimit>& limits, size_t inde
     return "`resilience.rateLimits[" + std::to_string(index) + "]` (" + limits[index].path + ")";
 }
 
-// Empty: the limit is in force.
+// Describes how an earlier rate limit takes requests from the one at `index`. Returns "" if none
+// does.
 std::string shadowOver(const std::vector<api::RateLimit>& limits, size_t index) {
     const auto& limit = limits[index];
     auto left = methodSetOf(limit);

@@ -70,7 +70,8 @@ std::optional<api::ScalableApp> limitedToRegion(const api::ScalableApp& app) {
 
 std::string purgeOfRegions(const api::ScalableApp& app) {
     const auto& region = app.remembered.region;
-    // The edges are purged again after the flush, which may be too late for the requests' hold.
+    // `flushedTerm` is included so that the edges are purged again after Redis is flushed. The
+    // flush may end after requests are no longer held back.
     return region.peerPurge +
            (region.forcedTerm == 0 ? "" : std::format("/{}", region.forcedTerm)) +
            (region.takeoverTerm == 0

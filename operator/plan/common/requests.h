@@ -1,8 +1,4 @@
 // The warning about pods of the application that request neither CPU nor memory.
-//
-//   plan::warnOfMissingRequests(observed, kWebTier, "web.resources", state);
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -11,7 +7,7 @@
 
 namespace plan {
 
-// Judged by the pods, because a LimitRange may give them requests that the spec lacks.
+// Checks the running pods instead of the spec, because a LimitRange may have given them requests.
 void warnOfMissingRequests(const Observed& observed, const std::string& tier,
                            const std::string& field, TierState& out);
 

@@ -1,10 +1,4 @@
-// When to look again, where several know a time of their own: the first of them.
-//
-//   std::optional<std::chrono::milliseconds> requeueAfter;
-//   plan::sooner(requeueAfter, deadline - now);
-//   plan::sooner(requeueAfter, resize.requeueAfter);   // nothing, if that has none
-//
-// Thread safety: pure.
+// Helpers for choosing the delay until the next reconcile.
 #pragma once
 
 #include <algorithm>
@@ -15,6 +9,7 @@
 
 namespace plan {
 
+// Lowers `time` to `other`, if `other` is set and shorter. An unset `time` takes `other`.
 inline void sooner(std::optional<std::chrono::milliseconds>& time,
                    const std::optional<std::chrono::milliseconds>& other) {
     if (other) {
@@ -22,7 +17,8 @@ inline void sooner(std::optional<std::chrono::milliseconds>& time,
     }
 }
 
-// A little after that moment: one that is met to the microsecond would have to be met twice.
+// Returns the delay until just after `moment`. A reconcile at exactly that moment could still see
+// it as in the future, and would have to be repeated.
 inline std::chrono::milliseconds untilAfter(base::WallTime moment, base::WallTime now) {
     return std::chrono::ceil<std::chrono::milliseconds>(moment - now) +
            std::chrono::milliseconds(100);

@@ -1,8 +1,4 @@
-// What the tiers made of Deployments tell of themselves in the same words.
-//
-//   std::string doing = plan::unfinished(workload, wanted, available, least);   // "RollingOut"
-//
-// Thread safety: pure functions.
+// Rollout checks and status texts that all tiers with Deployments share.
 #pragma once
 
 #include <cstdint>
@@ -15,31 +11,33 @@
 
 namespace plan {
 
-// 0 where there is no object or no such count.
+// Returns the integer at the JSON pointer, or 0 if the object or the field is missing.
 int64_t countAt(const base::Json* object, const char* pointer);
 
-// Its controller has seen the present spec, and no pod has an older template.
+// Whether the Deployment's controller has seen the current spec, and no pod has an older template.
 bool hasOnlyCurrentPods(const base::Json& deployment);
 
-// The same, and at least `pods` are available.
+// Whether the Deployment has only current pods, and at least `pods` of them are available.
 bool hasRolledOutTo(const base::Json& deployment, int64_t pods);
 
-// It has only current pods, and one is available or has been. Pods that fail later do not undo that.
+// Whether the Deployment has only current pods, and at least one is or has been available. Pods
+// that fail later do not change the result.
 bool hasEndedRollout(const base::Json& deployment);
 
-// "2 of 3 pods ready"; while pods move: "3 of 3 pods ready, 1 more for now".
+// Returns a text like "2 of 3 pods ready", or "3 of 3 pods ready, 1 more for now" with extra pods.
 std::string countOf(int64_t ready, int64_t wanted);
 
-// What is left to do, in CamelCase; empty: nothing.
+// Returns the workload's remaining work as a reason such as "RollingOut", or "" if it is finished.
 std::string unfinished(const Workload& workload, int64_t wanted, int64_t available, int64_t least);
 
 std::vector<const base::Json*> readyPodsOf(const std::vector<const base::Json*>& children);
 
-// A node or a zone that all of them are in.
+// Returns a single point of failure if all the ready pods are on one node or in one zone.
 std::vector<SinglePoint> sharedPlaces(const char* tier,
                                       const std::vector<const base::Json*>& readyPods);
 
-// The hop of a tier that works while its condition is True. Empty when the status lacks the tier.
+// Returns the hop of a tier that works while its condition is True, or nothing if the status lacks
+// the condition.
 std::optional<Hop> hopByCondition(const HopEvidence& seen, const char* tier, const char* condition);
 
 }  // namespace plan

@@ -1,4 +1,4 @@
-// Where visitors reach the application's own bucket. Thread safety: pure functions.
+// The URL path at which visitors reach the application's own bucket.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace plan {
 
-// Empty: nowhere, because the bucket is external or no load balancer routes to it.
+// Returns "" if the bucket is external or no load balancer routes to it.
 inline std::string servedBucketPath(const api::ScalableApp& app) {
     return app.bucket && app.bucket->isOwn() && app.hasLoadBalancerTier() ? app.bucket->path : "";
 }

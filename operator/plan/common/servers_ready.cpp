@@ -11,7 +11,8 @@ bool serversAreReady(const api::ScalableApp& app, const Observed& observed) {
         if (tier.bindings == nullptr || !tier.wanted(app)) {
             return true;
         }
-        // During a hold, the servers are configured for both releases.
+        // While a release is held back, the servers are configured for both the serving and the
+        // held release.
         const auto state = tier.state(app.serving(), observed);
         return (state.serving || state.backpressure) && !state.preparing;
     });

@@ -1,6 +1,5 @@
-// The series of HAProxy and nginx on which the proxies' tests run, and the warning for any other.
-//
-// Thread safety: pure functions.
+// The HAProxy and nginx release series that the proxies are tested with, and the warning for
+// others.
 #pragma once
 
 #include <array>
@@ -14,15 +13,16 @@
 
 namespace plan {
 
-// Oldest first. tests/plan/CMakeLists.txt reads these two lines, and has a test for each series.
+// Both lists are sorted oldest first. tests/plan/CMakeLists.txt reads these two lines, and defines
+// a test for each series.
 inline constexpr std::array<std::string_view, 4> kHaproxySeries{"2.6", "3.0", "3.2", "3.4"};
 inline constexpr std::array<std::string_view, 3> kNginxSeries{"1.22", "1.26", "1.30"};
 
-// The version that a proxy has reported, or else the one in the tag of its image, if that is an
-// image of `program`.
+// Returns the version that a proxy has reported. Without a report, it returns the version in the
+// image tag if the image is one of `program`.
 Version proxyVersion(const base::Json& pod, std::string_view program, std::string_view reported);
 
-// Empty for a tested series, and for a version that is not known.
+// Returns a warning for an untested series, and nothing for a tested or unknown one.
 std::optional<Warning> untestedSeriesWarning(const std::string& tier, const std::string& program,
                                              const Version& version,
                                              std::span<const std::string_view> tested);

@@ -1,10 +1,5 @@
-// How long a request may take on its way through the proxies, as the spec has it: who asks waits no
-// shorter than who is asked, and a proxy that ends lets what it has come to its end.
-//
-//   plan::podSeconds(app.resilience);            // 60, or `timeoutSeconds`
-//   plan::shutdownSeconds(answerSeconds(...));   // what a proxy has for it
-//
-// Thread safety: pure functions.
+// Derives the proxies' timeouts from the spec. Each proxy waits at least as long as the proxy
+// behind it, and a terminating proxy has time to finish its requests.
 #pragma once
 
 #include <cstdint>
@@ -13,20 +8,20 @@
 
 namespace plan {
 
-// A web pod's time for its answer, and a request's for a pod.
+// Returns how long a web pod may take to respond, and how long a request may wait for a free pod.
 int64_t podSeconds(const api::Resilience& resilience);
 
-// After that the load balancer has answered, if only to say that no pod did.
+// Returns the time within which the load balancer responds, if only with an error.
 int64_t answerSeconds(const api::Resilience& resilience);
 
-// What an edge gives an origin: no less than the load balancer, if there is one, gives itself.
+// Returns how long an edge waits for an origin. This is at least the load balancer's own timeout.
 int64_t originSeconds(const api::ScalableApp& app);
 
-// What a proxy that no longer gets new requests has for those that it still has, the longest of
-// which takes that long.
+// Returns how long a terminating proxy may take to finish its open requests. `longest` is the
+// timeout of the slowest request.
 int64_t shutdownSeconds(int64_t longest);
 
-// Of its pod: from being told to go until it is ended by force.
+// Returns the `terminationGracePeriodSeconds` of a proxy's pod.
 int64_t proxyGraceSeconds(const api::ScalableApp& app, int64_t longest);
 
 }  // namespace plan

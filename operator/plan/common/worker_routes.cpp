@@ -16,7 +16,7 @@ namespace {
 
 using base::Json;
 
-// Of a balancer's pod, or of the template of its Deployment.
+// Returns the routes recorded on a load balancer's pod, or on the template of its Deployment.
 std::vector<WorkerRoute> routesOfBalancer(const Json& child) {
     const auto* pod = base::at(child, "/spec/template");
     const auto text = annotationOf(pod == nullptr ? child : *pod, kRoutesAnnotation);
@@ -39,14 +39,16 @@ std::vector<WorkerRoute> routesInSpec(const api::ScalableApp& app) {
                 {.worker = worker.name, .host = worker.http->host, .path = worker.http->path});
         }
     }
-    // In descending order, a host precedes no host, and a path precedes its prefixes.
+    // In descending order, a route with a host precedes one without, and a path precedes its
+    // prefixes.
     std::ranges::sort(out, [](const WorkerRoute& a, const WorkerRoute& b) {
         return std::tie(a.host, a.path) > std::tie(b.host, b.path);
     });
     return out;
 }
 
-// A worker with no replicas would hold back the other routes forever.
+// Whether a worker's Deployment is ready for its route. A worker with zero replicas counts as
+// ready, because it would otherwise hold back the other routes forever.
 bool canTakeRoute(const Json* deployment) {
     return deployment != nullptr && isOfHttpWorker(*deployment) &&
            hasOnlyCurrentPods(*deployment) &&
@@ -76,7 +78,8 @@ bool isOfHttpWorker(const Json& child) {
 
 std::vector<WorkerRoute> routesToWorkers(const api::ScalableApp& app, const Observed& observed) {
     auto wanted = routesInSpec(app);
-    // A new application has no visitors whom an early route could fail.
+    // A new application gets its routes at once, because it has no visitors whose requests could
+    // fail.
     if (wanted.empty() || observed.assumeServing || firstDeploymentOf(observed, "web") == nullptr) {
         return wanted;
     }
