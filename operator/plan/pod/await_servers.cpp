@@ -20,7 +20,8 @@ struct ShellImage {
     std::vector<std::string> pullSecrets;
 };
 
-// The application's image may have no shell. Those of the servers do, and Redis's is the smallest.
+// Returns a server's image for running a shell script, because the application's image may have no
+// shell. Redis's image is preferred as the smallest.
 std::optional<ShellImage> shellImageOf(const api::ScalableApp& app) {
     const auto of = [](const auto& tier) {
         return ShellImage{tier->image, tier->overrides.imagePullSecrets};
@@ -59,7 +60,8 @@ void awaitServers(const api::ScalableApp& app, Json& pod) {
     if (!app.platform.openShift) {
         container["securityContext"]["runAsUser"] = kNobody;
     }
-    // With the task's own resources it adds nothing to the pod's, and passes the same quota.
+    // The init container gets the task's own resources, so it does not raise the pod's total and
+    // satisfies the same quota.
     if (const auto* resources = base::at(pod, "/spec/containers/0/resources")) {
         container["resources"] = *resources;
     }

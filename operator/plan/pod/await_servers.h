@@ -1,8 +1,4 @@
-// Lets a task's pod wait until the NetworkPolicies of the application's servers admit it.
-//
-//   plan::awaitServers(app, pod);   // before the overrides are applied
-//
-// Thread safety: a pure function.
+// Makes a task's pod wait until the NetworkPolicies of the application's servers admit it.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -12,10 +8,11 @@ namespace plan {
 
 inline constexpr const char* kAwaitContainer = "await-servers";
 
-// Adds an init container, unless the operator runs no server for the application.
+// Adds the init container that waits, unless the operator runs no server for the application. Call
+// it before the overrides are applied.
 void awaitServers(const api::ScalableApp& app, base::Json& pod);
 
-// Adds the pull secrets of that container's image.
+// Adds the pull secrets for the image of the waiting init container.
 void addServerPullSecrets(const api::ScalableApp& app, api::Overrides& overrides);
 
 }  // namespace plan

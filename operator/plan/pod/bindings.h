@@ -1,10 +1,9 @@
-// What the tiers publish to the application's own programs, as its pods get it: one Secret a tier,
-// mounted under /bindings/<type> (the Service Binding specification) and given as environment.
+// Gives the application's pods the addresses and logins of its servers. Each tier has one Secret,
+// which is mounted under /bindings/<type> (the Service Binding specification) and passed as
+// environment variables.
 //
-//   plan::bind(app, pod);    // the template of web pods, workers and jobs; before overrides
-//
-// A variable that the container has already is the user's and stays. A tier that comes or goes
-// changes the template, so that the pods get its binding by a rollout. Thread safety: pure.
+// A variable that the user has already set is kept. Adding or removing a tier changes the pod
+// template, so a rollout delivers the new bindings.
 #pragma once
 
 #include <set>
@@ -15,16 +14,19 @@
 
 namespace plan {
 
-// Into the first container of the template. `direct`: past any pooler.
+// Adds the bindings to the first container of the template. With `direct`, they bypass any pooler.
+// Call it before the overrides are applied.
 void bind(const api::ScalableApp& app, base::Json& podTemplate, bool direct = false);
 
-// Points the user's own references to a pooler's Secret at the server's. Call it after overrides.
+// Redirects the user's own references to a pooler's Secret to the server's Secret. Call it after
+// the overrides are applied.
 void bypassPoolers(const api::ScalableApp& app, base::Json& podTemplate);
 
-// In the variables and volumes of all containers.
+// Replaces references to the Secret `from` with `to` in the variables and volumes of all
+// containers.
 void replaceSecret(base::Json& podTemplate, const std::string& from, const std::string& to);
 
-// The Secrets that it reads as variables or files.
+// Returns the Secrets that the pod template reads as variables or files.
 std::set<std::string> secretsOf(const base::Json& podTemplate);
 
 }  // namespace plan

@@ -1,11 +1,9 @@
-// The Secrets and ConfigMaps that pods run with: a program reads most of them once, so that a changed
-// one reaches it by new pods.
+// Restarts pods when a Secret or ConfigMap that they use changes, because most programs read these
+// only at startup.
 //
-//   plan::followConfig(app, plan::configOf(app.web.env, app.web.parts), deployment, observed, out);
-//
-// Which versions its pods run with is written on the Deployment itself. What was never written there
-// starts nothing: neither a newer operator nor one that may look at more restarts a pod. Thread
-// safety: pure functions.
+// An annotation on the Deployment records the versions that its pods run with. An object without a
+// recorded version causes no rollout, so neither a newer operator nor wider permissions restart a
+// pod.
 #pragma once
 
 #include <set>
@@ -17,16 +15,18 @@
 
 namespace plan {
 
-// On a Deployment and, once something has changed, on its pods: "ConfigMap/shop=12 Secret/keys=7".
+// The annotation with the recorded versions, such as "ConfigMap/shop=12 Secret/keys=7". It is on
+// the Deployment, and after a change also on its pods.
 inline constexpr const char* kConfigAnnotation = "scalableapp.dev/config";
 
-// By kind and name: "ConfigMap/shop". What the operator makes itself is none of it: it never changes.
+// Returns the Secrets and ConfigMaps that these settings use, in the form "ConfigMap/shop". The
+// operator's own Secrets are not included, because they never change.
 std::set<std::string> configOf(const std::vector<api::EnvVar>& env, const api::PodParts& parts);
-// Of all Deployments that follow it.
+// Returns the Secrets and ConfigMaps of all Deployments that restart when one changes.
 std::set<std::string> configOf(const api::ScalableApp& app);
 
-// Follows what `spec.env` and `spec.envFrom` refer to, beside `uses`. Call it after adding the
-// Deployment's intent to `out`.
+// Makes the Deployment follow the objects in `uses`, and those that `spec.env` and `spec.envFrom`
+// refer to. Call it after adding the Deployment's intent to `out`.
 void followConfig(const api::ScalableApp& app, const std::set<std::string>& uses,
                   const base::Json* deployment, const Observed& observed, TierIntents& out);
 

@@ -1,8 +1,4 @@
-// The environment of a container, as the spec has it.
-//
-//   container["env"] = plan::environmentOf(app.web.env);
-//
-// Thread safety: pure functions.
+// Converts the spec's environment variables and shared settings into container fields.
 #pragma once
 
 #include <vector>
@@ -15,14 +11,15 @@ namespace plan {
 base::Json environmentOf(const std::vector<api::EnvVar>& variables);
 base::Json environmentSourcesOf(const std::vector<api::EnvSource>& sources);
 
-// Both lists with each name once, where `own` wins. Values of `own` can refer to `shared` by $(NAME).
+// Merges two lists of variables. For a name in both, `own` wins. Values in `own` can refer to
+// `shared` as $(NAME).
 base::Json mergedEnvironment(base::Json shared, const base::Json& own);
 
-// The fields that apply to every process, for a template whose first container is the
+// Adds the spec's fields that apply to every process to a template whose first container is the
 // application's. Call it before bind() and addParts().
 void addSharedSettings(const api::ScalableApp& app, base::Json& podTemplate);
 
-// Only `runAsUser`, `fsGroup` and `allowRoot`.
+// Applies only `runAsUser`, `fsGroup` and `allowRoot` from the spec to the template.
 void setUser(const api::ScalableApp& app, base::Json& podTemplate);
 
 }  // namespace plan

@@ -1,11 +1,7 @@
-// What a spec puts beside the application's own container, as a pod template has it: `envFrom`,
-// `volumes`, `initContainers` and `sidecars`.
+// Adds `envFrom`, `volumes`, `initContainers` and `sidecars` from the spec to a pod template.
 //
-//   plan::bind(app, pod);
-//   plan::addParts(app.web.parts, pod);    // after it: containers without an image get the same
-//
-// Sidecars are init containers that go on (restartPolicy Always): they are there before the
-// application and end after it, and a Job does not wait for them. Thread safety: pure function.
+// Sidecars are init containers with restartPolicy Always. They start before the application and
+// stop after it, and a Job does not wait for them.
 #pragma once
 
 #include "api/containers.h"
@@ -13,10 +9,11 @@
 
 namespace plan {
 
-// The first container of the template is the application's.
+// The first container of the template must be the application's. Call it after bind(), so that
+// containers without their own image get the same bindings.
 void addParts(const api::PodParts& parts, base::Json& podTemplate);
 
-// {"requests": ..., "limits": ...}, as far as they are given.
+// Returns a container's `resources` with only the requests and limits that are given.
 base::Json resourcesJson(const api::Resources& resources);
 
 }  // namespace plan

@@ -1,12 +1,5 @@
-// What containers may use, and how that changes without a restart.
-//
-//   std::string problem = plan::resizeProblem(*seenTemplate, *wantedTemplate);   // "": none
-//   if (!plan::hasResources(pod, wantedTemplate)) {
-//       send(plan::podResize(pod, wantedTemplate));      // to the pod's `resize` subresource
-//   }
-//
-// A template is {"metadata": ..., "spec": {"containers": ...}}, and so are a pod and the template
-// of a ReplicaSet. Thread safety: pure functions.
+// Compares container resources, and changes them in place without a restart. A template argument
+// may also be a pod, because both have `metadata` and `spec.containers`.
 #pragma once
 
 #include <string>
@@ -15,30 +8,33 @@
 
 namespace plan {
 
-// On a web Deployment: digestWithoutResources() of its template.
+// The annotation of a web Deployment with digestWithoutResources() of its template.
 inline constexpr const char* kDigestAnnotation = "scalableapp.dev/template-digest";
 
-// Of everything in a template but its containers' requests and limits: templates of one digest
-// differ in nothing else.
+// Returns a hash of a template without its containers' requests and limits. Templates with the same
+// hash differ only in those.
 std::string digestWithoutResources(const base::Json& podTemplate);
-// Of its containers' requests and limits.
+// Returns a hash of the requests and limits of the template's containers.
 std::string digestOfResources(const base::Json& podTemplate);
 
 base::Json withoutResources(base::Json podTemplate);
-// With the requests and limits of `from` in place of its own, container by container.
+// Returns `podTemplate` with the requests and limits of the matching containers in `from`.
 base::Json withResourcesOf(base::Json podTemplate, const base::Json& from);
 
-// The same requests and limits as they are written: what makes two templates equal.
+// Whether two templates have literally the same requests and limits, as equal templates must.
 bool sameResources(const base::Json& a, const base::Json& b);
 
-// Whether the pod was told to have what its template asks for, and whether it has it.
+// Whether the template's resources are in the pod's spec (hasResources), and whether the pod's
+// status shows them in effect (usesResources).
 bool hasResources(const base::Json& pod, const base::Json& podTemplate);
 bool usesResources(const base::Json& pod, const base::Json& podTemplate);
 
-// Why the step from one template to the other restarts containers; empty: it does not.
+// Returns why changing the resources from one template to the other restarts containers, or "" if
+// it does not.
 std::string resizeProblem(const base::Json& from, const base::Json& to);
 
-// JSON patches: of a pod's `resize`, and of a ReplicaSet. Each tests what it is meant for.
+// These return JSON patches for a pod's `resize` subresource and for a ReplicaSet. Each patch tests
+// that it reaches the intended object.
 base::Json podResize(const base::Json& pod, const base::Json& podTemplate);
 base::Json replicaSetResize(const base::Json& replicaSet, const base::Json& podTemplate);
 

@@ -1,11 +1,4 @@
-// What the pods of several tiers have in common, and what a person puts onto them beyond the fields
-// of a tier.
-//
-//   Json pod = plan::proxyPod({.labels = labels, .selector = selector, .user = 99, ...});
-//   auto pod = plan::withOverrides(std::move(template_), app.web.overrides, labels);
-//   if (!pod) { ... pod.error().message names the field and what is wrong with it }
-//
-// Thread safety: pure functions.
+// The parts of pod templates that several tiers share, and the user's `overrides` on top of them.
 #pragma once
 
 #include <cstdint>
@@ -22,19 +15,21 @@ namespace plan {
 inline constexpr const char* kZoneDomain = "topology.kubernetes.io/zone";
 inline constexpr const char* kNodeDomain = "kubernetes.io/hostname";
 
-// Over each of these domains, softly: a pod in a full zone is better than no pod. Every revision by
-// itself: what is about to go leaves no gap.
+// Returns soft topology spread constraints over these domains, because a pod in a crowded zone is
+// better than no pod. Each revision is spread separately, so that removing the old pods leaves no
+// gap.
 base::Json spreadOver(const std::vector<const char*>& domains, const base::Json& selector);
 
-// On nodes of these zones only.
+// Returns a node affinity that allows only the nodes of these zones.
 base::Json zoneAffinity(const std::vector<std::string>& zones);
 
-// An annotation of the pod as a file of a downward volume: how configuration and scripts reach pods.
+// Returns a downward API volume item that presents a pod's annotation as a file. Configuration and
+// scripts reach pods this way.
 base::Json annotationFile(const std::string& path, const std::string& annotation);
 
-// The securityContext of a container of PodSecurity `restricted`, beside that of its pod.
+// Returns the container `securityContext` that the Pod Security level `restricted` requires.
 base::Json restrictedContainer();
-// The same with a root file system that nobody writes to: for programs of the operator's choice.
+// Returns restrictedContainer() with a read-only root file system, for the operator's own programs.
 base::Json lockedContainer();
 
 struct ProxyPod {
@@ -46,32 +41,35 @@ struct ProxyPod {
     base::Json volumes;
 };
 
-// The template of pods that hand requests on: without any right, over zones and nodes, and with
-// time to finish what they have.
+// Returns the pod template of a proxy. The pods are unprivileged, are spread over zones and nodes,
+// and get time to finish their requests when they terminate.
 base::Json proxyPod(ProxyPod pod);
 
-// Of a path of the proxy's own.
+// Returns an HTTP probe of a path on the pod's admin port.
 base::Json adminProbe(const char* path, int64_t timeout, int64_t period, int64_t failures);
 
-// On the serving port if `loadBalancer.healthPath` is set, because GKE derives its health check from
-// such a probe only.
+// Returns a proxy's readiness probe. It uses the serving port if `loadBalancer.healthPath` is set,
+// because GKE derives its health check only from a probe of that port.
 base::Json proxyReadiness(const api::ScalableApp& app, const char* adminPath);
 
-// As patient as with a web pod: a proxy that has too much to do would do nothing while it restarts.
+// Returns a proxy's liveness probe. It is as tolerant as a web pod's, because restarting an
+// overloaded proxy would only remove capacity.
 base::Json proxyLiveness();
 
-// Of a tier whose `overrides.podTemplatePatch` does not apply; `part`: of the tier, as a worker.
+// Returns the cause for an `overrides.podTemplatePatch` that cannot be applied. `part` names the
+// part of the tier, such as a worker.
 Cause invalidPatch(const std::string& problem, const std::string& part = "");
 
-// `labels` are the operator's own: neither an override nor the patch changes them.
+// Applies the user's overrides to a template. Neither they nor their patch can change `labels`, the
+// operator's own labels. An error names the field and its problem.
 base::Result<base::Json> withOverrides(base::Json podTemplate, const api::Overrides& overrides,
                                        const base::Json& labels);
 
-// Fills in from `other` what a pod needs to be scheduled and to get its image.
+// Returns `own` with its missing scheduling and image pull settings filled in from `other`.
 api::Overrides withPlacementOf(api::Overrides own, const api::Overrides& other);
 
-// Of a proxy's container. What is not given is a choice of ours, unless it would stand against what
-// is: a limit is a request as well.
+// Returns the resources of a proxy's container, with defaults for the missing values. A resource
+// with a given limit gets no default request, because Kubernetes uses the limit as the request.
 base::Json proxyResources(const api::Resources& given);
 
 }  // namespace plan

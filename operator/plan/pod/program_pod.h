@@ -1,11 +1,6 @@
-// Pods that run the application's own programs beside the web tier: workers, jobs, migrations.
-// They are made to fit where the web pods fit, with the same bindings.
-//
-//   auto pod = plan::programPod(app, {.labels = labels, .container = container, .parts = parts});
-//   auto task = plan::taskPod(app, {.tier = "jobs", .command = {"bin/report"}});   // runs to its end
-//   if (!pod) { ... pod.error().message names the field and what is wrong with it }
-//
-// Thread safety: pure functions.
+// The pod templates of workers, jobs and migrations, which run the application's own programs. They
+// can be scheduled wherever the web pods can, and have the same bindings. An error names the field
+// and its problem.
 #pragma once
 
 #include <cstdint>
@@ -22,27 +17,28 @@ struct ProgramPod {
     base::Json labels;
     base::Json container;
     const api::PodParts& parts;
-    base::Json further;  // of the pod's spec
+    base::Json further;  // extra fields of the pod's spec
     api::Overrides overrides = {};
-    bool direct = false;  // connects past any pooler
+    bool direct = false;  // bypass any pooler
     bool awaitsServers = false;
-    bool withoutBindings = false;  // and without the variables that all programs share
+    bool withoutBindings = false;  // omit the bindings and the shared variables
 };
 base::Result<base::Json> programPod(const api::ScalableApp& app, ProgramPod pod);
 
 struct Task {
     std::string tier;
-    std::string role = {};             // a label; may be empty
+    std::string role = {};             // the value of the role label; may be empty
     std::vector<std::string> command;  // empty: the image's entrypoint
     std::vector<std::string> args = {};
     int64_t timeoutSeconds = 0;  // 0: no deadline
     api::TaskSettings settings = {};
-    // If the program fails, the kubelet puts the end of its log into the pod's status.
+    // Whether the kubelet copies the end of the log into the pod's status if the program fails.
     bool keepEndOfLog = false;
-    bool direct = false;  // connects past any pooler
+    bool direct = false;  // bypass any pooler
 };
-// With the image, environment, volumes and resources of the web tier. The time is the pod's own, not
-// that of a Job, which would take its log away with it.
+// Returns the template of a pod that runs to completion, with the image, environment, volumes and
+// resources of the web tier. The deadline is set on the pod, because a Job's deadline would delete
+// the pod and its log.
 base::Result<base::Json> taskPod(const api::ScalableApp& app, const Task& task);
 
 }  // namespace plan

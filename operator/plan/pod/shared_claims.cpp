@@ -45,7 +45,8 @@ void joinVolumesOfOneClaim(Json& podTemplate) {
         const auto name = base::textAt(volume, "/name");
         const auto& names = namesByClaim[base::textAt(volume, "/persistentVolumeClaim/claimName")];
         if (names.size() > 1) {
-            // The other folders may need to write.
+            // `readOnly` moves from the volume to its mounts, because the PVC's other mounts may
+            // need to write.
             redirectMounts(spec, name, names.front(),
                            base::boolAt(volume, "/persistentVolumeClaim/readOnly") == true);
             volume["persistentVolumeClaim"].erase("readOnly");

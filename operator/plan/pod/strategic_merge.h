@@ -1,12 +1,9 @@
-// A patch of a pod template, applied as `kubectl patch` does it: a strategic merge.
+// Applies a strategic merge patch to a pod template, as `kubectl patch` does.
 //
-//   auto done = plan::strategicMerge(pod, patch);   // pod: {"metadata": ..., "spec": ...}
-//   if (!done) { ... done.error().message }
-//
-// Maps are merged, null takes a field away. Lists whose items have a key (containers, volumes, env,
-// ...) are merged item by item: the key finds the item, a new one is added, `"$patch": "delete"`
-// takes it away; `"$patch": "replace"` in a map replaces the map. Every other list is replaced as a
-// whole. Thread safety: pure functions.
+// Maps are merged, and null removes a field. Lists whose items have a key (containers, volumes, env
+// and so on) are merged item by item: an item with a new key is added, and `"$patch": "delete"`
+// removes one. `"$patch": "replace"` in a map replaces the map. Every other list is replaced as a
+// whole.
 #pragma once
 
 #include "base/json.h"
@@ -14,11 +11,12 @@
 
 namespace plan {
 
-// Error: an item without its key, or a directive that there is not. `object` is then unusable.
+// Returns an error for a list item without its key or for an unknown directive. `object` is
+// unusable after an error.
 base::Status strategicMerge(base::Json& object, const base::Json& patch);
 
-// The patch that makes `to` of `from`, but for the order of items. It has a null only where a value
-// that is no map goes.
+// Returns the patch that turns `from` into `to`, apart from the order of list items. The patch uses
+// null only to remove a value that is not a map.
 base::Json strategicDifference(const base::Json& from, const base::Json& to);
 
 }  // namespace plan

@@ -15,7 +15,8 @@ bool clusterAssignsUserId(const api::ScalableApp& app, const SetView& set) {
     if (running != nullptr) {
         return hasAssignedUserId(*running);
     }
-    // The pods outlive a StatefulSet that is replaced.
+    // Without a StatefulSet the existing pods decide, because they outlive one that is being
+    // replaced.
     return set.pods.empty() ? app.platform.openShift : hasAssignedUserId(*set.pods.front());
 }
 

@@ -1,8 +1,4 @@
-// Who chooses the user ID of a server, a proxy or a task: the operator, or OpenShift's admission.
-//
-//   plan::adaptUserIds(app, pod, view);   // before the overrides, whose `runAsUser` holds
-//
-// Thread safety: pure functions.
+// Decides whether the operator or OpenShift's admission chooses the user ID of a pod.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -11,8 +7,9 @@
 
 namespace plan {
 
-// Removes user, group and `fsGroup` from the template if the cluster assigns them. A set that exists
-// keeps its choice, because its data has an owner.
+// Removes the user, the group and `fsGroup` from the template if the cluster assigns them. An
+// existing set keeps its choice, because its data already has an owner. Call it before the
+// overrides, whose `runAsUser` must stay.
 void adaptUserIds(const api::ScalableApp& app, base::Json& podTemplate, const SetView& set = {});
 
 bool hasAssignedUserId(const base::Json& podTemplate);

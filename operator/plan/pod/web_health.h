@@ -1,10 +1,6 @@
-// How a web pod is asked whether it serves: as its readiness probe asks, `web.overrides` included.
-// Whoever stands before the pods asks the same, or it may take all of them for dead while
-// Kubernetes takes them for ready.
-//
-//   auto check = plan::healthCheckOf(app);   // {.path = "/healthz", .headers = {{"Host", ...}}}
-//
-// Thread safety: pure functions.
+// The health check of a web pod, derived from its readiness probe including `web.overrides`.
+// Proxies must use the same check, or they might consider all pods dead while Kubernetes considers
+// them ready.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +12,11 @@
 namespace plan {
 
 struct HealthCheck {
-    // Empty: the probe asks by other means than plain HTTP. To take a connection is enough then; for
-    // the rest there is Kubernetes, which leads nobody to a pod that is not ready.
+    // The HTTP path. It is empty if the probe does not use plain HTTP. A TCP connection is then
+    // enough, because Kubernetes sends no traffic to a pod that is not ready.
     std::string path;
     std::vector<api::NameValue> headers;
-    int64_t port = 0;  // 0: that of requests
+    int64_t port = 0;  // 0: the port that serves requests
 };
 
 HealthCheck healthCheckOf(const api::ScalableApp& app);

@@ -1,8 +1,4 @@
-// The pods of the web tier: what runs in them, where, and what selects them.
-//
-//   auto pod = plan::webTemplate(app, "z1");   // bound to the zone; "" : wherever there is room
-//
-// Thread safety: pure functions.
+// The pod template, labels and selector of the web tier.
 #pragma once
 
 #include <string>
@@ -16,16 +12,18 @@ namespace plan {
 
 inline constexpr const char* kWebTier = "web";
 inline constexpr const char* kWebContainer = "web";
-inline constexpr const char* kWebPort = "http";  // by name: during a change each pod has its own
+// Services refer to the port by name, because old and new pods may use different numbers.
+inline constexpr const char* kWebPort = "http";
 inline constexpr const char* kDefaultCpuRequest = "100m";
 
-// The autoscaler measures use against the request: without one it could not work.
+// Whether the web pods need a CPU request, because the autoscaler measures usage against it.
 bool needsCpuRequest(const api::ScalableApp& app);
 
 base::Json webLabels(const api::ScalableApp& app, const std::string& zone);
 base::Json webSelector(const api::ScalableApp& app, const std::string& zone);
 
-// Error: `overrides.podTemplatePatch` does not apply.
+// Returns the web pods' template for a zone, or for any zone if `zone` is empty. Returns an error
+// if `overrides.podTemplatePatch` cannot be applied.
 base::Result<base::Json> webTemplate(const api::ScalableApp& app, const std::string& zone);
 
 }  // namespace plan
