@@ -34,8 +34,8 @@ bool hasTemplateOf(const base::Json& pod, const base::Json& set) {
                base::viewAt(set, "/spec/template/spec/containers/0/image");
 }
 
-// A webhook may have replaced a pod's image with its digest, so the template's name counts first.
-// Empty: not known.
+// Returns the image that a member runs, or "" if it is unknown. The template's image name is
+// preferred, because a webhook may have replaced the pod's with a digest.
 std::string imageOfMember(const base::Json& pod, const Observed& observed) {
     const auto name = base::textAt(pod, "/metadata/name");
     const auto* set = findChild(observed, "StatefulSet", name.substr(0, name.rfind('-')));
@@ -46,7 +46,7 @@ std::string imageOfMember(const base::Json& pod, const Observed& observed) {
     return imageTagOf(image).version.empty() ? "" : image;
 }
 
-// By the name of the member's PVC, whether it has one or not.
+// Returns the image of each ready member, keyed by the name that its PVC has or would have.
 std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed,
                                                         const std::string& tier) {
     std::map<std::string, std::string> out;
@@ -58,7 +58,8 @@ std::map<std::string, std::string> imagesOfReadyMembers(const Observed& observed
     return out;
 }
 
-// Newest first. Only a first member's PVC counts: others may be left from long before a scale-down.
+// Returns the images that the tier's data was used with, newest first. Of the members that are not
+// ready, only a first member's PVC counts, because others may be left from an old scale-down.
 std::vector<std::string> dataImagesOf(const Observed& observed, const std::string& tier) {
     auto images = imagesOfReadyMembers(observed, tier);
     for (const auto* claim : volumesOf(observed, tier)) {
@@ -89,8 +90,9 @@ std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string
                                      const std::string& wanted, const ImageStep& stepTo,
                                      bool hasData) {
     auto data = dataImagesOf(observed, tier);
-    // No member has been ready since an operator before 0.8 ran. An image that the spec named may be
-    // the very mistake that is being taken back.
+    // Without a record, no member has been ready since an operator before 0.8, so the template's
+    // default image counts. An image from the spec does not, because it may be the mistake that is
+    // being reverted.
     if (const auto* set = firstStatefulSetOf(observed, tier);
         data.empty() && hasData && set != nullptr && !hasNamedImage(*set)) {
         data.push_back(imageInputOf(*set));
@@ -106,7 +108,8 @@ std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string
     if (step.empty()) {
         return std::nullopt;
     }
-    // The template's image restarts nothing, and lets a rollout that has begun go on.
+    // The template's image is preferred, because it restarts nothing and lets a running rollout
+    // continue.
     const auto present = templateImageOf(observed, tier);
     const bool presentFits = !present.empty() && firstStepTo(present).empty();
     return KeptImage{.image = presentFits ? present : data.front(), .step = std::move(step)};

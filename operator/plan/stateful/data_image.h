@@ -1,9 +1,6 @@
-// Keeps a default image that cannot use a tier's stored data away from its servers. The evidence is
-// the image on which a member was ready, because a pod template may name one that never started.
-//
-//   auto kept = plan::imageToKeep(observed, "cache", app.cache->image, stepToDefaultRedis);
-//
-// Thread safety: pure functions.
+// Keeps servers from getting a new default image that cannot use their stored data. The data's
+// image is the one on which a member was last ready, because a pod template may name one that never
+// started.
 #pragma once
 
 #include <functional>
@@ -15,20 +12,21 @@
 
 namespace plan {
 
-// What the user has to do before `image` can use the data of `dataImage`. Empty: nothing.
+// Returns what the user has to do before `image` can use the data of `dataImage`, or "" if nothing.
 using ImageStep =
     std::function<std::string(const std::string& dataImage, const std::string& image)>;
 
-// Empty: `wanted` fits the data, or the tier has none. `hasData`: the tier knows in another way that
-// its members have run.
+// Returns the image to keep instead of `wanted`, or nothing if `wanted` fits the data or there is
+// no data. Set `hasData` if the tier has other evidence that its members have run.
 std::optional<KeptImage> imageToKeep(const Observed& observed, const std::string& tier,
                                      const std::string& wanted, const ImageStep& stepTo,
                                      bool hasData = false);
 
-// The image of the tier's StatefulSet, with its tag also beside a digest. Empty: there is none.
+// Returns the image of the tier's StatefulSet, or "" if there is none. The name keeps its tag even
+// if it also has a digest.
 std::string templateImageOf(const Observed& observed, const std::string& tier);
 
-// Writes the image of each ready member on its PVC, which outlives the tier and the application.
+// Returns patches that record each ready member's image on its PVC, which outlives the application.
 std::vector<AnnotationPatch> dataImageAnnotations(const Observed& observed,
                                                   const std::string& tier);
 

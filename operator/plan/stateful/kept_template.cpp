@@ -13,14 +13,16 @@ namespace {
 
 using base::Json;
 
-// On the workload: hashes of the inputs and of the template as the operator rendered it. The second
-// begins with "RELEASE/", because 0.8 preserves that value after a rollback, and drops unknown ones.
+// The workload's annotations with the hashes of the inputs and of the rendered template. The
+// template hash begins with "RELEASE/", because after a rollback 0.8 preserves this annotation but
+// would drop a separate one.
 constexpr const char* kInputsHash = "scalableapp.dev/template-inputs";
 constexpr const char* kTemplateHash = "scalableapp.dev/template-hash";
 constexpr const char* kPending = "scalableapp.dev/restart-pending";
-// On the workload: the spec chose its image, so a return to the default is a change of the spec.
+// This annotation of a workload records that the spec named its image. A return to the default
+// image then counts as a change of the spec.
 constexpr const char* kNamedImage = "scalableapp.dev/named-image";
-// On the template: the request that it answers.
+// This annotation of a pod template holds the last restart request that was carried out.
 constexpr const char* kRestartedAt = "scalableapp.dev/restarted-at";
 
 Json withoutEmpty(const Json& value) {
@@ -62,7 +64,7 @@ std::string answeredRequest(const Json& workload) {
 }
 
 struct RecordedTemplate {
-    std::string release;  // empty: 0.8 or an earlier release wrote the record
+    std::string release;  // empty if 0.8 or an earlier release wrote the record
     std::string hash;
 };
 
@@ -76,8 +78,8 @@ RecordedTemplate recordedTemplate(const Json& workload) {
 
 struct ImageInput {
     const char* name;
-    const char* container;   // null: the first
-    const char* annotation;  // has the input where the template has another text, as with a digest
+    const char* container;   // null: the first container
+    const char* annotation;  // records the input if the template differs, as with a digest
 };
 
 constexpr std::array<ImageInput, 2> kImageInputs{
@@ -109,7 +111,8 @@ void recordImageInputs(Json& set, const Json& inputs) {
     }
 }
 
-// The inputs as they would be if the operator's default images were still those of `running`.
+// Returns the inputs as they would be if the operator's default images were still those of
+// `running`.
 Json withRunningDefaults(Json inputs, const Json& running, bool imageIsDefault) {
     for (const auto& input : kImageInputs) {
         const bool isDefault =
@@ -191,7 +194,8 @@ Json withKeptTemplate(Json set, const Json* running, const Json& inputs,
         return set;
     }
     const auto releaseBefore = templateRelease(*running);
-    // A stopped pooler may still name a bundle that its members no longer have.
+    // A stopped workload gets the new template if it is too old to manage, or if it is a pooler,
+    // which may name a bundle that the database's members no longer have.
     if (isScaledToZero(*running) &&
         (!isManageableRelease(releaseBefore) || base::viewAt(set, "/kind") == "Deployment")) {
         return set;
@@ -230,8 +234,8 @@ std::string templateRelease(const Json& workload) {
             return recorded;
         }
     }
-    // 0.8 records no release, but marks each template that it has kept from an earlier one. Every
-    // operator but the first records the inputs.
+    // Release 0.8 records no version, but marks each template that it has kept from an earlier
+    // release as pending. Only the very first release recorded no inputs.
     const bool lacksInputs = !annotationOf(workload, kHashAnnotation).empty() &&
                              annotationOf(workload, kInputsHash).empty();
     return restartPending(workload) || lacksInputs ? "" : "0.8.0";

@@ -1,13 +1,8 @@
-// Keeps the pod template of running servers and poolers across operator upgrades. A new limit, probe
-// or script of the operator must not restart every database in the cluster at once. So a workload
-// gets the current template only when the spec changes its pods, or when a restart is requested: by
-// `kubectl scalableapp restart --tier`, or for a safety fix (safety_restart.h).
-//
-//   Json inputs = plan::templateInputs(queue.image, queue.resources, queue.overrides);
-//   inputs["replicas"] = queue.replicas;   // the brokers' list of peers depends on it
-//   Json set = plan::statefulSet(app, members, view, {..., .inputs = inputs});
-//
-// Thread safety: pure functions.
+// Keeps the pod template of running servers and poolers across operator upgrades. A new limit,
+// probe or script of the operator must not restart every database in the cluster at once. So a
+// workload gets the current template only when its inputs (the spec's values that shape its pods)
+// change, or when a restart is requested: by `kubectl scalableapp restart --tier`, or for a safety
+// fix (safety_restart.h).
 #pragma once
 
 #include <string>
@@ -26,11 +21,12 @@ inline constexpr const char* kRestartRequested = "scalableapp.dev/restart-reques
 // The annotation of the database's pods with the version of the operator that chose their bundle.
 inline constexpr const char* kBundleAnnotation = "scalableapp.dev/bundle-of";
 
-// The release from which this one upgrades.
+// The oldest operator release from which this release can upgrade.
 inline constexpr const char* kPreviousRelease = "0.8";
 
-// Empty values do not count, so a later release can add an input that is empty by default. For a
-// field with another default, add the input only when the value differs from that default.
+// Returns the inputs that all kept templates share. Empty values do not count, so a later release
+// can add an input that is empty by default. For a field with another default, add the input only
+// when its value differs from that default.
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
@@ -38,26 +34,27 @@ base::Json templateInputs(const std::string& image, const api::Resources& resour
 bool namesImage(const base::Json& spec, const std::string& tier);
 bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);
 
-// In the inputs, beside "image". If true, a new image is a change of the operator, and waits too.
+// The key of the input that marks "image" as a default. A new default image comes from the operator
+// instead of the spec, so it also waits for a restart.
 inline constexpr const char* kImageIsDefault = "imageIsDefault";
 
-// The value for a data tier. Null while it runs on from an earlier release, which the spec says
-// nothing about: then the workload's own mark holds.
+// Returns the value of kImageIsDefault for a data tier. It is null for a tier that runs only for an
+// earlier release and is no longer in the spec. The workload's own annotation then decides.
 base::Json imageIsDefaultInput(const api::ScalableApp& app, const std::string& tier,
                                bool imageIsDefault);
 
 base::Json pairsAsInput(const std::vector<api::NameValue>& pairs);
 
-// `set` with the template of `running` instead of its own, unless `inputs` changed or a restart was
-// requested. The server has to be the first container of the template. `release` is the version whose
-// programs the template of `set` runs.
+// Returns `set` with the template of `running` instead of its own, unless `inputs` changed or a
+// restart was requested. The server has to be the template's first container. `release` is the
+// operator version whose programs the template of `set` runs.
 base::Json withKeptTemplate(base::Json set, const base::Json* running, const base::Json& inputs,
                             const std::string& release = base::version());
 
 // Returns `workload` with the latest restart request of `running` on its pod template.
 base::Json withRequestedRestart(base::Json workload, const base::Json* running);
 
-// The image of the first container as it was given, with its tag also beside a digest.
+// Returns the first container's image as it was given, with its tag even if it also has a digest.
 std::string imageInputOf(const base::Json& set);
 
 // Whether the spec chose the image of that workload.
@@ -66,7 +63,7 @@ bool hasNamedImage(const base::Json& set);
 // True for a workload whose template is older than the one that the operator would give it.
 bool restartPending(const base::Json& set);
 
-// The version of the operator that rendered the workload's template. Empty: 0.7 or an earlier one.
+// Returns the operator version that rendered the workload's template, or "" for 0.7 and earlier.
 std::string templateRelease(const base::Json& workload);
 
 // Whether an operator before `release` rendered the workload's template.
@@ -78,7 +75,7 @@ bool isManageableRelease(const std::string& release);
 // Whether the workload has no pods and asks for none.
 bool isScaledToZero(const base::Json& workload);
 
-// The command that ends a pending restart.
+// Returns the command that carries out the tier's pending restart.
 std::string restartAdvice(const api::ScalableApp& app, const std::string& tier);
 
 }  // namespace plan

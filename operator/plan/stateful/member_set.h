@@ -1,11 +1,6 @@
-// A replicated set of servers: a database cluster, a Redis set or the brokers. A tier describes each
-// of its sets with a MemberSet, and observes, grows and rolls it through the functions here.
-//
-//   MemberSet set = plan::databaseSet(db);
-//   SetView view = plan::observeSet(set, observed);
-//   const Json* pod = plan::nextOutdated(view, {.healthy = true, .rank = primaryLast});
-//
-// Thread safety: pure functions; a view refers to `observed`.
+// A replicated set of servers: a database cluster, a Redis set or the brokers. A tier describes
+// each of its sets with a MemberSet, and observes and updates it with the functions here. A SetView
+// points into `observed`.
 #pragma once
 
 #include <cstdint>
@@ -20,40 +15,44 @@ namespace plan {
 
 struct MemberSet {
     std::string tier;
-    std::string id;          // unique within the tier: "main", "sessions"
-    std::string name;        // of the StatefulSet; its pods are NAME-0, NAME-1, ...
+    std::string id;          // unique within the tier, such as "main" or "sessions"
+    std::string name;        // the StatefulSet's name; its pods are NAME-0, NAME-1, ...
     std::string binding;     // the Secret with the application's login
     int64_t size = 0;        // the number of members that the spec asks for
     int64_t storageGiB = 0;  // 0: the members have no PVCs
     std::string storageClass = {};
-    // Added to the tier's selector. A selector is immutable, so a released set cannot get more.
+    // Labels that are added to the tier's selector. Selectors are immutable, so a released kind of
+    // set cannot get more labels.
     base::Json labels = base::Json::object();
 };
 
 struct SetView {
-    const base::Json* statefulSet = nullptr;  // null: missing or being deleted
-    std::vector<const base::Json*> pods;      // including terminating ones
-    std::vector<const base::Json*> claims;    // without those being deleted
+    const base::Json* statefulSet = nullptr;  // null if it is missing or being deleted
+    std::vector<const base::Json*> pods;      // the members, including terminating ones
+    std::vector<const base::Json*> claims;    // the members' PVCs, except those being deleted
 };
 
-// Finds members by the names that a StatefulSet gives them: PVCs have no owner, and pods lose theirs
-// with `--cascade=orphan`. Other pods and PVCs of the tier are no members.
+// Finds a set's pods and PVCs by the names that its StatefulSet gives them. Owner references would
+// not work: PVCs have none, and pods lose theirs with `--cascade=orphan`.
 SetView observeSet(const MemberSet& set, const Observed& observed);
 
-// Members with an older pod template. Empty until the StatefulSet controller has seen the new one.
+// Returns the members with an older pod template, or none until the StatefulSet controller has seen
+// the new template.
 std::vector<const base::Json*> outdatedMembers(const SetView& view);
 
 struct ReplaceOrder {
     bool healthy = false;  // all members are in sync, so the set can lose one
-    std::function<int(const base::Json& pod)> rank;  // the lowest goes first
-    // A broken member may need the new template to recover, so it does not wait for `healthy`.
+    std::function<int(const base::Json& pod)> rank;  // the lowest rank is replaced first
+    // Whether a member can be replaced without waiting for `healthy`. A broken member may need the
+    // new template to recover.
     std::function<bool(const base::Json& pod)> losesNothing;
 };
 
-// The member to delete next, so that it gets the current template. Null: none, or not now.
+// Returns the member to delete next so that it gets the current template, or null if none may go
+// now.
 const base::Json* nextOutdated(const SetView& view, const ReplaceOrder& order);
 
-// The item of `status.sets`. `primary` is empty while the set has none.
+// Returns the set's item for `status.sets`. `primary` is empty while the set has no primary.
 base::Json setStatus(const MemberSet& set, const SetView& view, const std::string& primary);
 
 }  // namespace plan

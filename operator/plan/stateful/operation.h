@@ -6,8 +6,8 @@
 //   if (progress.mayAct) { ... send the step's command, which must be safe to repeat ... }
 //   plan::report(progress, now, state);
 //
-// A step is written to the status before it acts. A set has one operation at a time, and keeps the
-// last one until the next begins. Thread safety: pure functions.
+// A step is written to the status before it is carried out. A set has one operation at a time, and
+// keeps the last one until the next begins.
 #pragma once
 
 #include <map>
@@ -25,8 +25,8 @@ inline constexpr const char* kSucceeded = "Succeeded";
 inline constexpr const char* kFailed = "Failed";
 
 struct Operation {
-    std::string kind;  // "Switchover"
-    std::string set;   // MemberSet::name
+    std::string kind;  // such as "Switchover"
+    std::string set;   // the MemberSet::name of the affected set
     std::string step;
     std::string message;
     base::WallTime startedAt;
@@ -39,8 +39,8 @@ struct Operation {
 };
 
 struct Progress {
-    std::optional<Operation> operation;  // to be recorded
-    bool mayAct = false;                 // its step is already in the status
+    std::optional<Operation> operation;  // the state to record in the status
+    bool mayAct = false;                 // the step is already in the stored status
     bool justEnded = false;
 
     bool running() const { return operation && operation->running(); }
@@ -48,12 +48,12 @@ struct Progress {
 
 std::optional<Operation> recordedOperation(const api::ScalableApp& app, const std::string& set);
 
-// `next` is what the operation's own logic makes of `recorded`. It fails here if it is past its
-// deadline.
+// Combines the `recorded` state with `next`, the state that the operation's own logic derived from
+// it. An operation that is past its deadline fails here.
 Progress advance(const std::optional<Operation>& recorded, std::optional<Operation> next,
                  base::WallTime now);
 
-// Adds the status item, an event when the operation ends, and the requeue for its deadline.
+// Adds the operation to the status, with an event when it ends and a requeue for its deadline.
 void report(const Progress& progress, base::WallTime now, TierState& out);
 
 // Work that the set's pods carry out and record themselves, such as a move of a shard.
@@ -64,8 +64,8 @@ struct ObservedWork {
     std::string message;
 };
 
-// Adds a status item while the work goes on. It has no deadline. Its `set` is "SET/kind", so that it
-// does not replace the set's own operation, and no earlier operator tries to resume it.
+// Adds the work to `status.operations`, without a deadline. The item's `set` is "SET/kind", so that
+// it does not replace the set's own operation, and an older operator does not try to resume it.
 void reportObserved(const api::ScalableApp& app, const ObservedWork& work, base::WallTime now,
                     TierState& out);
 

@@ -14,7 +14,8 @@ using base::Json;
 constexpr const char* kWhenDeleted = "/spec/persistentVolumeClaimRetentionPolicy/whenDeleted";
 constexpr const char* kWhenScaled = "/spec/persistentVolumeClaimRetentionPolicy/whenScaled";
 
-// Where a PVC names the StatefulSet as its owner.
+// Returns the JSON pointer of the PVC's owner reference to the StatefulSet, or nothing if it has
+// none.
 std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
     if (base::viewAt(claim, "/kind") != "PersistentVolumeClaim") {
         return std::nullopt;
@@ -33,7 +34,7 @@ std::optional<std::string> ownerEntryIn(const Json& claim, const Json& set) {
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set,
                                     const Observed& observed) {
     std::vector<Patch> out;
-    // A Redis set that comes back from a backup may have this policy.
+    // A Redis StatefulSet that was restored from a backup may have `whenScaled: Delete`.
     if (base::viewAt(set, kWhenScaled) == "Delete") {
         const Json retain{{"op", "replace"}, {"path", kWhenScaled}, {"value", "Retain"}};
         out.push_back(patchOf(set, {retain}));
@@ -46,7 +47,8 @@ std::vector<Patch> retentionPatches(const api::ScalableApp& app, const Json& set
         const Json retain{{"op", "replace"}, {"path", kWhenDeleted}, {"value", "Retain"}};
         out.push_back(patchOf(set, {retain}));
     }
-    // The StatefulSet controller releases only the PVCs that have a pod.
+    // The owner references are removed here, because the StatefulSet controller releases only the
+    // PVCs that have a pod.
     for (const auto& child : observed.children) {
         if (const auto entry = ownerEntryIn(child, set)) {
             const Json release{{"op", "remove"}, {"path", *entry}};
@@ -71,7 +73,7 @@ std::vector<std::string> claimsDeletedAt(int64_t replicas, const Json& set,
                                          const Observed& observed) {
     std::vector<std::string> out;
     const int64_t present = base::intAt(set, "/spec/replicas").value_or(0);
-    // The other tiers keep the PVCs of the members that they remove.
+    // Only the cache tier deletes the PVCs of the members that it removes.
     for (int64_t i = replicas; i < present && tierOf(set) == "cache"; ++i) {
         auto name = base::textAt(set, "/spec/volumeClaimTemplates/0/metadata/name") + "-" +
                     base::textAt(set, "/metadata/name") + "-" + std::to_string(i);

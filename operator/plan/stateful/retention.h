@@ -1,10 +1,6 @@
-// Which PVCs Kubernetes deletes with a StatefulSet. It goes by the live object, so `deletionPolicy:
-// Retain` has to reach a StatefulSet that is no longer applied before that one is deleted.
-//
-//   auto patches = plan::retentionPatches(app, statefulSet, observed);
-//   if (patches.empty()) { ... it may be deleted ... }
-//
-// Thread safety: pure functions.
+// Controls which PVCs Kubernetes deletes with a StatefulSet. Kubernetes uses the live object's
+// policy, so a StatefulSet that is no longer applied has to be patched for `deletionPolicy: Retain`
+// before it is deleted.
 #pragma once
 
 #include <cstdint>
@@ -17,15 +13,16 @@
 
 namespace plan {
 
-// Empty if deleting the StatefulSet does what `deletionPolicy` says, or keeps more.
+// Returns the patches that must be applied before the StatefulSet is deleted. There are none if the
+// deletion would keep at least what `deletionPolicy` asks for.
 std::vector<Patch> retentionPatches(const api::ScalableApp& app, const base::Json& set,
                                     const Observed& observed);
 
-// The names of the PVCs that go when the operator deletes the StatefulSet.
+// Returns the names of the PVCs that are deleted when the operator deletes the StatefulSet.
 std::vector<std::string> claimsDeletedWith(const api::ScalableApp& app, const base::Json& set,
                                            const Observed& observed);
 
-// The names of those that go when it is scaled to `replicas`.
+// Returns the names of the PVCs that are deleted when the StatefulSet is scaled to `replicas`.
 std::vector<std::string> claimsDeletedAt(int64_t replicas, const base::Json& set,
                                          const Observed& observed);
 

@@ -12,7 +12,8 @@ namespace {
 constexpr const char* kEvictableVolumes =
     "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
-// By name, because a volume from `overrides` may hold something that its user wants to keep.
+// Lists the operator's own emptyDir volumes. They are matched by name, because a volume from
+// `overrides` may hold data that the user wants to keep.
 std::string scratchVolumesOf(const base::Json& pod) {
     std::string out;
     for (const auto& volume : base::arrayAt(pod, "/spec/volumes")) {
@@ -42,7 +43,8 @@ std::vector<AnnotationPatch> scratchVolumeAnnotations(const Observed& observed) 
         }
         const auto scratch = scratchVolumesOf(pod);
         const auto wanted = base::intAt(*set, "/spec/replicas") > 1 ? scratch : "";
-        // Any other value is a user's or a webhook's.
+        // A value that the operator did not write belongs to a user or a webhook, and is left
+        // alone.
         const auto present = annotationOf(pod, kEvictableVolumes);
         if (present != wanted && (present.empty() || present == scratch)) {
             out.push_back(annotationPatch(pod, kEvictableVolumes, wanted));

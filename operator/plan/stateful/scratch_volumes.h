@@ -1,8 +1,6 @@
-// cluster-autoscaler keeps the node of a pod that has an emptyDir on disk, unless an annotation lists
-// the volume as safe to lose. It goes on the pods instead of their template, so it reaches running
-// members and follows the size of their set without a restart.
-//
-// Thread safety: pure functions.
+// cluster-autoscaler keeps the node of a pod that has an emptyDir on disk, unless an annotation
+// lists the volume as safe to lose. The operator annotates the pods instead of their template, so
+// that the annotation reaches running members and follows the size of their set without a restart.
 #pragma once
 
 #include <vector>
@@ -11,8 +9,8 @@
 
 namespace plan {
 
-// For the members of all StatefulSets. The only member of a set keeps its node, because its eviction
-// is an outage.
+// Returns the annotation patches for the members of all StatefulSets. A set's only member gets no
+// annotation and keeps its node, because its eviction would be an outage.
 std::vector<AnnotationPatch> scratchVolumeAnnotations(const Observed& observed);
 
 }  // namespace plan

@@ -1,13 +1,9 @@
-// Secrets of an app's data tiers: made once, by an operator that may not read them.
+// The Secrets of an application's data tiers. The operator creates them once, and may not read
+// them.
 //
-//   if (plan::secretMayBeMissing(observed, "StatefulSet", "shop-pg", "shop-database")) {
-//       out.secrets.push_back(plan::secretOf(app, "shop-database", "database", {
-//           {"username", "app"}, {"password", "${password:database}"}}));
-//   }
-//
-// The passwords are derived from the operator's key, the app's namespace and name, and the purpose:
-// one that was deleted comes back as it was, and fits the data that stayed. One that was rotated comes
-// back with a new password (plan/rotated_logins.h). Thread safety: pure.
+// A value may contain "${password:PURPOSE}". Passwords are derived from the operator's key, the
+// application's namespace and name, and the purpose. So a deleted Secret comes back unchanged, and
+// still fits the data. A rotated one comes back with a new password (plan/rotated_logins.h).
 #pragma once
 
 #include <map>
@@ -18,16 +14,18 @@
 
 namespace plan {
 
-// A workload is made after the Secrets that its pods need: while there is one they were made. When
-// one has been deleted since, a pod that starts says so.
+// Whether the Secret may have to be created: its workload does not exist yet, or a pod is waiting
+// for the Secret. A workload is created only after its Secrets.
 bool secretMayBeMissing(const Observed& observed, const std::string& workloadKind,
                         const std::string& workload, const std::string& secret);
 
-// Annotations for an object without an owner. Argo CD would take it for one of its own that has left
-// Git, because of its label `app.kubernetes.io/instance`.
+// Returns the annotations that keep Argo CD from pruning an object without an owner. Because of its
+// label `app.kubernetes.io/instance`, Argo CD would treat it as an object that was removed from
+// Git.
 base::Json pruneProtection();
 
-// Stays with the data when the app goes: it has no owner.
+// Returns a Secret without an owner, so that it stays with the data when the application is
+// deleted.
 SecretIntent secretOf(const api::ScalableApp& app, const std::string& name, const std::string& tier,
                       const std::map<std::string, std::string>& values);
 

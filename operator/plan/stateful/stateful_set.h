@@ -1,10 +1,8 @@
 // The StatefulSet and the PodDisruptionBudget of a MemberSet.
 //
-//   Json object = plan::statefulSet(app, set, view, {.replicas = 3, .pod = pod, .inputs = inputs});
-//
-// Members start in parallel: in order, one that cannot start would keep the others down after a loss
-// of all. The operator replaces them itself, because only the tier knows which member may go when.
-// Thread safety: pure functions.
+// Members start in parallel. With an ordered start after a total outage, one broken member would
+// keep the others down. The operator replaces members itself, because only the tier knows a safe
+// order.
 #pragma once
 
 #include <cstdint>
@@ -18,21 +16,22 @@
 namespace plan {
 
 struct StatefulSetSpec {
-    int64_t replicas = 0;  // more than the set's size during a scale-down
-    base::Json pod;        // the template; its labels include the set's selector
-    // Whether running members keep their template (kept_template.h). False if they never worked.
+    int64_t replicas = 0;  // can exceed the set's size during a scale-down
+    base::Json pod;        // the pod template; its labels include the set's selector
+    // Whether running members keep their template (kept_template.h). Set it to false if they never
+    // worked.
     bool keepsTemplate = true;
     // Every value that shapes `pod` and does not come from the operator's code: templateInputs(),
     // and what the tier adds to it.
     base::Json inputs = base::Json::object();
 };
 
-// Its PVCs are deleted with it or retained, as `deletionPolicy` says. The tier creates the headless
-// Service of the same name.
+// Returns the StatefulSet. Its PVCs are deleted with it or retained, as `deletionPolicy` says. The
+// tier has to create the headless Service of the same name.
 base::Json statefulSet(const api::ScalableApp& app, const MemberSet& set, const SetView& view,
                        StatefulSetSpec spec);
 
-// A PodDisruptionBudget with maxUnavailable 1.
+// Returns a PodDisruptionBudget for the set with maxUnavailable 1.
 base::Json memberBudget(const api::ScalableApp& app, const MemberSet& set, const std::string& name);
 
 }  // namespace plan

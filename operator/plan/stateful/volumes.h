@@ -1,9 +1,5 @@
-// The PVCs of a MemberSet, which grow when the spec asks for more and never change otherwise.
-//
-//   plan::growVolumes(set, view, observed, intents);
-//
-// A StatefulSet's claim templates are immutable, so they stay as they are and the PVCs are patched.
-// Thread safety: pure functions; what is returned refers to what was given.
+// The PVCs of a MemberSet, which grow when the spec asks for more and never change otherwise. A
+// StatefulSet's claim templates are immutable, so the operator patches the PVCs instead.
 #pragma once
 
 #include <optional>
@@ -16,28 +12,30 @@
 
 namespace plan {
 
-// Those of the existing StatefulSet, or else the one for a new set.
+// Returns the claim templates of the existing StatefulSet, or the template for a new set.
 std::vector<base::Json> claimTemplates(const MemberSet& set, const SetView& view);
 
-// The PVCs of all sets of the tier, without those being deleted.
+// Returns the PVCs of all sets of the tier, except those being deleted.
 std::vector<const base::Json*> volumesOf(const Observed& observed, const std::string& tier);
 
 int64_t wholeMiB(const base::Quantity& size);
 
-// What the PVC really has, which follows its request only after a resize. Empty: it is not bound.
+// Returns the PVC's actual capacity, which lags behind its request during a resize. Returns nothing
+// if the PVC is not bound.
 std::optional<int64_t> capacityMiB(const base::Json& claim);
 
-// The largest size that one of these PVCs requests; 0 if there is none.
+// Returns the largest size that one of these PVCs requests, or 0 if there is none.
 int64_t largestGiB(const std::vector<const base::Json*>& claims);
 
 void growVolumes(const MemberSet& set, const SetView& view, const Observed& observed,
                  TierIntents& out);
 
-// Why the PVCs stay smaller than the spec asks for. Empty: they do not.
+// Returns why the PVCs stay smaller than the spec asks for, or nothing if there is no such problem.
 std::optional<Cause> growthProblem(const MemberSet& set, const SetView& view,
                                    const Observed& observed);
 
-// The API server has accepted a larger size for a PVC of the tier, and the driver does not provide it.
+// Warns if the API server has accepted a larger size for a PVC of the tier, but the storage driver
+// does not provide it.
 void warnOfStuckResizes(const std::string& tier, const Observed& observed, TierState& out);
 
 }  // namespace plan
