@@ -1,8 +1,5 @@
-// What an old database runs out of or has fallen behind with, as operator/patroni/age.py finds it.
-//
-//   plan::reportAge(db, cluster, state);
-//
-// Thread safety: pure functions.
+// Reports the problems of an aging database that operator/patroni/age.py finds: transaction IDs or
+// sequences that run out, blocked vacuuming and outdated extensions.
 #pragma once
 
 #include "plan/database/patroni.h"
@@ -12,7 +9,8 @@ namespace plan {
 
 inline constexpr const char* kVacuumHeldBack = "VacuumHeldBack";
 
-// Only warns until PostgreSQL refuses new IDs, so that the migration to a wider key can run.
+// Adds the findings as warnings, so that a migration to a wider key can still run. The tier fails
+// only once PostgreSQL refuses new IDs.
 void reportAge(const Cluster& db, const DatabaseCluster& cluster, TierState& out);
 
 StatusMetric ageMetric();

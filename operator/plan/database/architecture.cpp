@@ -20,15 +20,16 @@ constexpr const char* kArchitectureAnnotation = "scalableapp.dev/architecture";
 constexpr const char* kSelectedArchitecture =
     "/spec/template/spec/nodeSelector/kubernetes.io~1arch";
 
-// A toleration of that key, which some platforms need for their arm64 nodes, chooses nothing.
+// Whether the pod's node selector or affinity names a CPU architecture. A toleration of that key,
+// which some platforms need for their arm64 nodes, does not count.
 bool choosesArchitecture(const Json& pod) {
     return std::ranges::any_of(std::array{"nodeSelector", "affinity"}, [&](const char* field) {
         return base::dumpJson(pod.at("spec").value(field, Json())).contains(kArchitectureLabel);
     });
 }
 
-// Returns the record of the data if the primary itself runs on that architecture, or else nothing. A
-// region that follows has the other region's record, and may have no such node.
+// Returns the CPU architecture recorded in the data if the primary runs on it, and otherwise "". A
+// standby region has the other region's record, and may have no node of that architecture.
 std::string architectureOfPrimary(const DatabaseCluster& cluster) {
     constexpr size_t kLongestArchitecture = 16;
     const auto* primary = cluster.primary();
@@ -44,7 +45,8 @@ std::string architectureOfPrimary(const DatabaseCluster& cluster) {
     return runsOnIt && isLabel ? recorded : "";
 }
 
-// The text is from refusal_of_architecture in operator/patroni/collation.py.
+// Whether the member refused to start on its node's architecture. The matched text comes from
+// refusal_of_architecture in operator/patroni/collation.py.
 bool hasRefusedArchitecture(const Json* pod) {
     const auto server = api::containerStatus(*pod, kPostgresContainer);
     const auto end = server.exit ? server.exit : server.lastExit;
@@ -66,7 +68,7 @@ bool answersNewRestartRequest(const Json& wanted, const Json& running) {
 
 }  // namespace
 
-// A patch, because a changed intent would end `Ready` for a moment.
+// The annotation is patched, because a changed intent would make `Ready` False for a moment.
 void recordArchitecture(const SetView& view, const DatabaseCluster& cluster, TierIntents& out) {
     const auto architecture = architectureOfPrimary(cluster);
     if (view.statefulSet != nullptr && !architecture.empty() &&

@@ -54,7 +54,7 @@ Json containerOf(const ScalableApp& app, const BundlePod& pod) {
     return out;
 }
 
-// Returns the members' StatefulSet. Null: there is none, or it is about to get the newest bundle.
+// Returns the members' StatefulSet, or null if it is missing or about to get the newest bundle.
 const Json* membersWithLastingBundle(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     const bool isReplaced = members != nullptr && isScaledToZero(*members) &&
@@ -113,7 +113,7 @@ std::vector<std::string> internalTlsNamesOf(const ScalableApp& app, const std::s
             hostOf(app, service) + "." + api::kDefaultClusterDomain};
 }
 
-// Some clusters serve the default domain beside their own.
+// The names in the default cluster domain stay, because some clusters serve it beside their own.
 std::vector<std::string> tlsNamesOf(const ScalableApp& app, const std::string& service) {
     auto out = internalTlsNamesOf(app, service);
     if (app.platform.domain != api::kDefaultClusterDomain) {
@@ -202,7 +202,7 @@ base::Result<Json> bundlePod(const ScalableApp& app, const BundlePod& pod) {
                  {"seccompProfile", {{"type", "RuntimeDefault"}}}}},
                {"containers", Json::array({containerOf(app, pod)})}}}};
     out["spec"].update(pod.podFields);
-    // In memory, because keys and passphrases are written there.
+    // /tmp is kept in memory, because keys and passphrases are written there.
     addVolume({{"name", "tmp"}, {"emptyDir", {{"medium", "Memory"}}}}, "/tmp", false, out);
     if (!pod.settings.is_null()) {
         out["metadata"]["annotations"][kSettingsAnnotation] = base::dumpJson(pod.settings);

@@ -1,10 +1,6 @@
-// What other tiers need of the database tier: its names, its tags, and pods that
-// run a program of the bundle (operator/patroni).
-//
-//   auto pod = plan::bundlePod(app, {.labels = labels, .image = plan::bundleImage(db, observed),
-//                                    .module = "pooler.main", .settings = settings});
-//
-// Thread safety: pure functions.
+// The parts of the database tier that other tiers need: its names, its members' tags, and pods that
+// run a program of the bundle. The bundle is the image with Patroni and the operator's own Python
+// programs (operator/patroni).
 #pragma once
 
 #include <cstdint>
@@ -26,95 +22,101 @@ namespace plan {
 
 inline constexpr const char* kBundlePython = "/patroni/bin/python3";
 
-// Into the first container of the template.
+// Mounts the Secrets into the first container of the pod template.
 void mountSecrets(const std::vector<SecretMount>& mounts, base::Json& pod);
 
-// A cloud's webhook reads the ServiceAccount only when a pod is created. This changes the template
-// with `database.serviceAccount.annotations`.
+// Makes the pod template change with `database.serviceAccount.annotations`, because a cloud's
+// identity webhook reads the ServiceAccount only when a pod is created.
 void followServiceAccount(const api::ScalableApp& app, base::Json& pod);
 
-// Moves the mount "restore-ca", if there is one, into the init container. That signs a certificate,
-// which the pod's program deletes before any SQL of a user runs.
+// Moves the mount "restore-ca", if there is one, into the init container. The init container signs
+// a certificate, which the pod's program deletes before it runs any SQL of the user.
 void signInInitContainer(base::Json& pod);
 
-// The application's CA, and the user's certificate if there is one.
+// Returns the mounts of the application's CA, and of the user's certificate if there is one.
 std::vector<SecretMount> certificateMounts(const api::ScalableApp& app);
 
-// Optional: the region that created the database has these passwords as its own.
+// Returns the mount of the Secret with the passwords that both regions share. It is optional,
+// because the region that created the database has these passwords as its own.
 inline SecretMount regionsMount(const api::ScalableApp& app) {
     return {.name = "regions", .secret = regionsSecretName(app), .optional = true};
 }
 
-// The names by which clients may address this Service.
+// Returns the DNS names by which clients may address this Service, for its certificate.
 std::vector<std::string> tlsNamesOf(const api::ScalableApp& app, const std::string& service);
-// For a Service that only our programs use. They need no domain, and a new name would restart its pod.
+// Returns the certificate's DNS names for a Service that only the operator's programs use. The
+// custom cluster domain is left out, because they do not need it and a new name would restart the
+// pod.
 std::vector<std::string> internalTlsNamesOf(const api::ScalableApp& app,
                                             const std::string& service);
 
-// The image that the members have, because both ends of pgBackRest must have the same version.
+// Returns the bundle image that the members run. Other pods use the same image, because both ends
+// of pgBackRest must have the same version.
 std::string bundleImage(const Cluster& db, const Observed& observed);
-// The release that bundleImage() belongs to.
+// Returns the operator release that bundleImage() belongs to.
 std::string bundleRelease(const Cluster& db, const Observed& observed);
 
-// The `settings` of the bundlePod() that is this workload's template; empty if it has none.
+// Returns the BundlePod::settings in the workload's pod template, or an empty object if it has
+// none.
 base::Json bundleSettingsOf(const base::Json& workload);
 
 // Whether a member of any cluster has the tag `lostStatements`.
 bool anyMemberLostStatements(const api::ScalableApp& app, const Observed& observed);
-// The entries of the tag `sessionState` of all members, sorted and each once.
+// Returns the entries of the tag `sessionState` of all members, sorted and without duplicates.
 std::vector<std::string> erasedSessionState(const api::ScalableApp& app, const Observed& observed);
 
-// The image of PostgreSQL that can read the data. Until an upgrade is over, it is not the spec's.
+// Returns the PostgreSQL image that can read the data. It differs from the spec's image until a
+// major upgrade has ended.
 std::string memberImage(const Cluster& db, const Observed& observed);
 
-// The size of the members' PVCs, which may have grown by themselves.
+// Returns the size of the members' PVCs, which may have grown automatically beyond the spec's size.
 int64_t memberVolumeGiB(const Cluster& db, const Observed& observed);
 
-// The volume `data` of a Job that works on a copy of the database.
+// Returns the ephemeral volume `data` for a Job that works on a copy of the database.
 base::Json temporaryDataVolume(const Cluster& db, const Observed& observed);
 
 struct BundlePod {
     base::Json labels;
-    std::string image;         // of the bundle
-    std::string container;     // its name
-    std::string module;        // of Python
-    base::Json settings = {};  // its argument, as a file; null: `arguments` instead
+    std::string image;         // the bundle's image
+    std::string container;     // the name of the main container
+    std::string module;        // the Python module to run
+    base::Json settings = {};  // passed to the module as a file, unless null
     std::vector<std::string> arguments = {};
-    std::string postgresImage = {};  // that it runs in; empty: it runs in the bundle's own
+    std::string postgresImage = {};  // the image to run in; empty: the bundle's image
     base::Json resources;
     std::vector<SecretMount> secrets = {};
     base::Json containerFields = base::Json::object();
-    base::Json podFields = base::Json::object();  // of its spec; `volumes` are added
+    base::Json podFields = base::Json::object();  // extra fields of the pod's spec
     std::vector<base::Json> sidecars = {};
     api::Overrides overrides = {};
-    SetView set = {};  // whose member it is, if any
+    SetView set = {};  // the set that the pod is a member of, if any
 };
 
-// Error: the patch of `overrides` cannot be applied.
+// Returns the pod template, or an error if the patch in `overrides` cannot be applied.
 base::Result<base::Json> bundlePod(const api::ScalableApp& app, const BundlePod& pod);
 
-// A Secret with the application's login at these hosts, in the layout of the Service Binding
-// specification. Reads use `readDatabase`.
+// Describes a Secret with a database login for the application, in the layout of the Service
+// Binding specification. The read-only URI uses `readHost` and `readDatabase`.
 struct DatabaseLogin {
     std::string secret;
     std::string tier;
     std::string host;
     std::string readHost;
     std::string user = "app";
-    std::string purpose = "database";  // of its password
+    std::string purpose = "database";  // the purpose from which the password is derived
     std::string database = "app";
     std::string readDatabase = "app";
 };
 SecretIntent loginSecret(const api::ScalableApp& app, const DatabaseLogin& login);
 
-// Gives the primary the password of a role that it has asked for. Empty: there is no primary.
+// Returns the command that sends a role's password to the primary, or nothing without a primary.
 std::optional<PodRequest> passwordCommand(const Cluster& db, const Observed& observed,
                                           const std::string& role, const std::string& purpose);
 
-// Empty: no primary answers.
+// Returns the tags that the primary reports, or nothing if no primary answers.
 std::optional<contract::Tags> primaryTags(const Cluster& db, const Observed& observed);
 
-// The cluster's primary refused the last login check for lack of a connection slot.
+// Whether the cluster's primary refused the last login check for lack of a connection slot.
 bool databaseSlotsAreFull(const api::ScalableApp& app, const Observed& observed,
                           int64_t cluster = 0);
 bool slotsOfAnyClusterAreFull(const api::ScalableApp& app, const Observed& observed);

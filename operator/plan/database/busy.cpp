@@ -16,20 +16,20 @@ namespace {
 std::vector<Work> awaitedBy(Work wanted) {
     using enum Work;
     switch (wanted) {
-        case Upgrade:  // it stops the cluster, and pg_upgrade keeps no replication slot
+        case Upgrade:  // an upgrade stops the cluster, and pg_upgrade keeps no replication slot
             return {Import, Restore, Move, Split, Handover, Migration};
         case Split:
-        case Move:  // logical replication copies no change of the schema
+        case Move:  // logical replication does not copy schema changes
             return {Upgrade, Restore, Handover, Migration};
-        case Cutover:  // it closes the source, which a migration and held pods still use
+        case Cutover:  // a cutover closes the source, which a migration and old pods still use
             return {Upgrade, Migration, Release};
         case Handover:
             return {Upgrade, Import, Restore, Move, Migration};
-        case Migration:  // an import copies again after it, and a split may need it to go on
+        case Migration:  // an import restarts its copy afterwards, and a split may depend on it
             return {Upgrade, Cutover, Restore, Move, Handover};
-        case Release:  // only its migration waits
+        case Release:  // only the release's migration waits
         case Import:
-        case Restore:  // they create the cluster, so nothing is under way before them
+        case Restore:  // an import or a restore creates the cluster, so no other work precedes it
             break;
     }
     return {};
@@ -50,8 +50,9 @@ std::string shardInMotion(const Cluster& db, const Observed& observed) {
     return mover->move ? lineOf(mover->move->name, kLongestShard) : "";
 }
 
-// What is left of moves. A cluster that is about to be removed is not worth an upgrade, and
-// pg_upgrade refuses a database that is closed, as an old copy is.
+// Describes the unfinished shard moves that an upgrade has to wait for, or returns "". A cluster
+// that is about to be removed is not worth an upgrade, and pg_upgrade refuses a closed database,
+// such as the old copy of a shard.
 std::string unfinishedMove(const Cluster& db, int64_t clusters, const Observed& observed) {
     for (const auto& one : db.app.remembered.sharding.map) {
         if (one.cluster.value_or(0) >= clusters) {
@@ -63,7 +64,7 @@ std::string unfinishedMove(const Cluster& db, int64_t clusters, const Observed& 
                                                   : "";
 }
 
-// Empty: it is not under way.
+// Describes `work` if it is under way, and otherwise returns "".
 std::string underWay(Work work, const Cluster& db, const Observed& observed, Work wanted) {
     using enum Work;
     const auto& app = db.app;
@@ -125,7 +126,8 @@ bool moverMayWork(const api::ScalableApp& app, const Observed& observed) {
 
 std::optional<Busy> busyWith(const Cluster& db, const Observed& observed, Work wanted) {
     if (wanted == Work::Upgrade && upgradeIsUnderWay(db.app)) {
-        return std::nullopt;  // the other work already waits for it
+        // an upgrade that has begun continues, because other work waits for it
+        return std::nullopt;
     }
     for (const Work work : awaitedBy(wanted)) {
         if (auto what = underWay(work, db, observed, wanted); !what.empty()) {

@@ -1,10 +1,8 @@
-// The one place that says which long work on a cluster may not overlap.
+// Decides which long-running kinds of work on a database cluster may not overlap.
 //
-//   if (const auto busy = plan::busyWith(db, observed, plan::Work::Upgrade)) { ... busy->what ... }
-//
-// Work waits only for work that is under way, never for work that is only asked for, so no two wait
-// for each other. Moves and handovers begin in the bundle, whose settings repeat this answer.
-// Thread safety: pure functions.
+// Work waits only for work that is under way, never for work that is only requested, so there is no
+// deadlock. The database pods start shard moves and region handovers themselves, and get this
+// decision in their settings.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +14,10 @@
 
 namespace plan {
 
-// Split: from the first shard that has left `app` to the last. Each of its steps is also a Move.
-// Import: until the cutover has ended. Cutover: also the cancellation of an import.
-// Release: while a migration or a canary holds it, also after a failure or a withdrawal.
+// The kinds of work. A Split lasts from the first shard that leaves the database `app` to the last,
+// and each of its steps is also a Move. An Import lasts until its cutover has ended. Cutover
+// includes cancelling an import. A Release lasts while a migration or a canary holds it back, also
+// after a failure or a withdrawal.
 enum class Work : uint8_t {
     Upgrade,
     Split,
@@ -33,16 +32,17 @@ enum class Work : uint8_t {
 
 struct Busy {
     Work work;
-    std::string what;  // "the migration shop-migration-1a2b3c4d5e"
+    std::string what;  // such as "the migration shop-migration-1a2b3c4d5e"
 };
 
-// Some shards have left the database `app`, and others have not.
+// Whether some shards have left the database `app` and others have not.
 bool isSplitting(const api::ScalableApp& app);
 
-// A move may have begun just before the mover got its hold. One that reports a problem starts none.
+// Whether the shard mover is moving a shard or may start to. A move may have begun just before the
+// mover got its hold. A mover that reports a problem starts no move.
 bool moverMayWork(const api::ScalableApp& app, const Observed& observed);
 
-// What `wanted` has to wait for on this cluster; empty: it may begin.
+// Returns the work that `wanted` has to wait for on this cluster, or nothing if it may begin.
 std::optional<Busy> busyWith(const Cluster& db, const Observed& observed, Work wanted);
 
 }  // namespace plan

@@ -78,7 +78,8 @@ std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& clu
 
 std::optional<Cause> unknownTimeZone(const api::Database& database,
                                      const DatabaseCluster& cluster) {
-    // A tag outlives the correction by a moment.
+    // A rejected time zone counts only while the spec has it, because the member's tag lags behind
+    // a correction.
     for (const auto& member : cluster.members) {
         api::NameValue rejected{"timezone", member.tags.unknownTimeZone};
         if (std::ranges::find(database.parameters, rejected) != database.parameters.end()) {

@@ -1,8 +1,5 @@
-// Faults of a member whose pod runs: Patroni reports them, Kubernetes does not.
-//
-//   if (auto cause = plan::fullDisk(db, cluster)) { ... }
-//
-// Thread safety: pure functions.
+// Finds faults of database members whose pods are running. Patroni reports these faults, and
+// Kubernetes does not.
 #pragma once
 
 #include <chrono>
@@ -16,36 +13,39 @@
 
 namespace plan {
 
-// The one reason of brokenLogin() with which the open connections still work.
+// The only reason from brokenLogin() with which existing connections still work.
 inline constexpr const char* kTooManyConnections = "TooManyConnections";
 
 std::optional<Cause> fullDisk(const Cluster& db, const DatabaseCluster& cluster);
 
-// With `whenStalled: KeepWAL`, the primary refuses writes before waiting WAL fills a volume.
+// Returns a cause if the primary refuses writes. With `whenStalled: KeepWAL` it does so before
+// unarchived WAL fills a volume.
 std::optional<Cause> stoppedWrites(const Cluster& db, const DatabaseCluster& cluster);
 
-// The members go on with the time zone that they had.
+// Returns a cause if a member rejects the spec's time zone. The members keep their previous one.
 std::optional<Cause> unknownTimeZone(const api::Database& database, const DatabaseCluster& cluster);
 
 std::optional<Cause> stoppedServer(const DatabaseCluster& cluster);
 
-// The primary runs, and the application's login does not work.
+// Returns a cause if the primary runs but the application's login does not work.
 std::optional<Cause> brokenLogin(const Cluster& db, const DatabaseCluster& cluster);
 
-// The cluster once had data, and now all `size` members have an empty volume.
+// Returns a cause if the cluster once had data, and now all `size` members have an empty volume.
 std::optional<Cause> lostData(const Cluster& db, const DatabaseCluster& cluster, int64_t size);
 
-// A standby that has found that it receives no WAL, and so is not ready.
+// Returns a cause if a standby is not ready because it receives no WAL.
 std::optional<Cause> stalledStandby(const api::ScalableApp& app, const DatabaseCluster& cluster);
 
-// A standby that receives WAL and does not replay it, and so is not ready.
+// Returns a cause if a standby is not ready because it receives WAL but does not replay it.
 std::optional<Cause> stalledReplay(const api::ScalableApp& app, const DatabaseCluster& cluster);
 
-// Standbys run, and none has taken over for longer than a failover takes.
+// Returns a cause if standbys run, but none has become the primary in the time that a failover
+// takes.
 std::optional<Cause> noSafeStandby(const api::ScalableApp& app, const DatabaseCluster& cluster,
                                    base::WallTime now);
 
-// When noSafeStandby() may report a cause although nothing else has changed.
+// Returns the delay after which noSafeStandby() may report a cause although nothing else has
+// changed.
 std::optional<std::chrono::milliseconds> untilCausesChange(const api::ScalableApp& app,
                                                            base::WallTime now);
 

@@ -1,11 +1,8 @@
-// One change at a time: which member may be made anew, restart or go now.
+// Decides which database member may be replaced, restarted or removed now, one at a time.
 //
-//   auto step = plan::nextStep(db, view, observed, size);
-//   if (step.replaced != nullptr) { ... delete that pod ... }
-//
-// Standbys first, each until it follows again; the primary last, which hands over as it leaves
-// (operator/patroni/leave.py). Nothing is touched while a member is missing, unless that one is the
-// very one to be replaced. Thread safety: pure functions.
+// The standbys go first, and each has to stream again before the next. The primary goes last, and
+// switches over as it terminates (operator/patroni/leave.py). While a member is missing, no other
+// member is touched.
 #pragma once
 
 #include <cstdint>
@@ -21,18 +18,19 @@
 namespace plan {
 
 struct DatabaseStep {
-    const base::Json* replaced = nullptr;  // a pod
+    const base::Json* replaced = nullptr;  // the pod to delete, or null
     std::optional<PodRequest> command = {};
-    // Removes the requests for a switchover or a promotion that are over.
+    // The patches that remove finished requests for a switchover or a promotion.
     std::vector<AnnotationPatch> answered = {};
-    bool allSynchronous = false;  // see switchover.h
+    bool allSynchronous = false;  // see Switchover::allSynchronous
 };
 
-// The members that the StatefulSet is to have now: fewer are asked for one by one, so that the place
-// of the primary never has to go to a member that leaves as well.
+// Returns the replica count that the StatefulSet should have now. A scale-down removes one member
+// at a time, so that the primary never has to switch over to a member that is also leaving.
 int64_t membersNow(const MemberSet& set, const SetView& view, const DatabaseCluster& cluster);
 
-// `size`: the number of members to end with. A primary that is next to be scaled away switches over.
+// Returns the next change to the members. `size` is the final number of members. A primary that a
+// scale-down would remove next switches over first.
 DatabaseStep nextStep(const Cluster& db, const SetView& view, const Observed& observed,
                       int64_t size);
 

@@ -16,8 +16,8 @@ Cluster clusterOf(const api::ScalableApp& app, int64_t number) {
     if (spec.sharding) {
         spec.replicas = spec.sharding->replicas.value_or(spec.replicas);
     }
-    spec.objects.roles.clear();  // they are logins to `app`
-    if (spec.backup) {           // the user's query is about tables in `app`, which is empty here
+    spec.objects.roles.clear();  // the roles are logins to `app`, which is on cluster 0
+    if (spec.backup) {  // the user's rehearsal query needs tables in `app`, which is empty here
         spec.backup->rehearsal.query = api::Rehearsal().query;
     }
     return out;

@@ -1,10 +1,5 @@
-// One PostgreSQL cluster of an application. A database is cluster 0, and sharding adds further ones,
-// which the same functions plan.
-//
-//   const plan::Cluster db = plan::clusterOf(app, 2);
-//   plan::TierState state = plan::databaseState(db, observed);
-//
-// Thread safety: pure functions; a Cluster refers to its application.
+// One PostgreSQL cluster of an application. Every database has cluster 0, and sharding adds further
+// clusters, which the same functions plan. A Cluster holds references into its application.
 #pragma once
 
 #include <cstdint>
@@ -30,13 +25,14 @@ struct Cluster {
     std::string readName() const { return databaseReadName(app, number); }
 };
 
-// Requires `database`.
+// Returns the cluster with this number. The spec must have `database`.
 Cluster clusterOf(const api::ScalableApp& app, int64_t number = 0);
 
-// Cluster 0, and the further ones that have a StatefulSet, in order.
+// Returns cluster 0 and every further cluster that has a StatefulSet, in order.
 std::vector<Cluster> existingClusters(const api::ScalableApp& app, const Observed& observed);
 
-// A further cluster's names end with its number alone: "-s3" is taken, and there is no room for more.
+// Returns the cluster's suffix in the names of its backup objects. It is the bare number, because
+// "-s3" already marks S3 backups and there is no room for a longer suffix.
 inline std::string numberInNames(const Cluster& db) {
     return db.number == 0 ? "" : std::to_string(db.number);
 }
@@ -45,7 +41,7 @@ inline std::string backupTierOf(const Cluster& db) {
     return db.number == 0 ? kBackupTier : kShardingTier + ("/backup" + numberInNames(db));
 }
 
-// Makes a function of a Tier out of one that takes a Cluster.
+// Adapts a function that takes a Cluster to the signature of a Tier's function, for cluster 0.
 template <auto Function>
 auto ofFirstCluster(const api::ScalableApp& app, const Observed& observed) {
     return Function(clusterOf(app), observed);

@@ -81,7 +81,7 @@ bool assignIf(std::optional<Value> value, Value& out) {
     return value.has_value();
 }
 
-// False, with `out` unchanged, if the JSON is of another type.
+// Decodes `json` into `out`. Returns false and leaves `out` unchanged if the JSON has another type.
 template <class Value>
 bool decode(const Json& json, Value& out) {
     if constexpr (std::is_same_v<Value, std::string>) {

@@ -1,12 +1,11 @@
-// The settings that the operator gives the bundle, and the tags that members answer with. The other
-// side is operator/patroni/contract.py, and the fixtures in tests/contract hold the two together.
+// The settings that the operator sends to the programs in the database's pods (the bundle), and the
+// tags that members report back. The other side is operator/patroni/contract.py, and the fixtures
+// in tests/contract keep the two sides in agreement.
 //
-//   Json sent = plan::contract::toJson(plan::contract::Pooler{.mode = "Transaction"});
-//   auto tags = plan::contract::fromJson<plan::contract::Tags>(member.at("tags"));
-//
-// Each struct lists its keys in `keys`. Running members keep their bundle, so add keys, and never
-// rename one. Keep their order too: some of this JSON is part of pod templates. An empty optional is
-// not sent, and a key that is missing or of another type leaves its field as it is.
+// Each struct lists its JSON keys in `keys`. Running members keep their bundle across operator
+// upgrades, so add keys but never rename one. Keep their order too, because some of this JSON is
+// part of pod templates. An empty optional is not sent. A key that is missing or has another type
+// leaves its field unchanged.
 #pragma once
 
 #include <cstdint>
@@ -19,16 +18,16 @@
 
 namespace plan::contract {
 
-// Raised when one side has to know that the other understands something new.
+// The protocol version. Raise it when one side has to know that the other supports something new.
 inline constexpr int64_t kProtocol = 1;
 
-// contract.cpp lists the types that these are defined for.
+// These functions are instantiated only for the types that contract.cpp lists.
 template <class Value>
 base::Json toJson(const Value& value);
 template <class Value>
 Value fromJson(const base::Json& json);
 
-// ---- Settings
+// Settings, which the operator sends to the bundle.
 
 struct Bucket {
     std::string endpoint = {};
@@ -36,7 +35,7 @@ struct Bucket {
     std::string region = {};
     std::string path = {};
     std::string secretName = {};
-    std::optional<std::string> account = {};  // of Azure
+    std::optional<std::string> account = {};  // the Azure storage account
 
     static void keys(auto& self, auto& key) {
         key("endpoint", self.endpoint);
@@ -48,7 +47,7 @@ struct Bucket {
     }
 };
 
-// At most one is set.
+// A bucket in one of the supported object stores. At most one field is set.
 struct Buckets {
     std::optional<Bucket> s3 = {};
     std::optional<Bucket> gcs = {};
@@ -64,8 +63,8 @@ struct Buckets {
 struct Repository {
     std::string encryptionSecretName = {};
     Buckets buckets = {};
-    std::optional<std::string> host = {};  // of the backup pod, if there is no bucket
-    std::optional<std::string> id = {};    // changes with the destination
+    std::optional<std::string> host = {};  // the backup pod's host, if there is no bucket
+    std::optional<std::string> id = {};    // changes whenever the destination changes
 
     static void keys(auto& self, auto& key) {
         key("encryptionSecretName", self.encryptionSecretName);
@@ -80,8 +79,8 @@ struct RestoreSource {
     std::optional<std::string> caSecretName = {};
     Buckets buckets = {};
     std::optional<std::string> encryptionSecretName = {};
-    std::optional<std::string> folder = {};  // of a further cluster
-    std::optional<std::string> ownUid = {};  // its folder in the bucket is not one to restore from
+    std::optional<std::string> folder = {};  // the subfolder of a cluster other than 0
+    std::optional<std::string> ownUid = {};  // the bucket folder of this UID is never restored
 
     static void keys(auto& self, auto& key) {
         key("host", self.host);
@@ -96,7 +95,7 @@ struct RestoreSource {
 struct Restore {
     RestoreSource source = {};
     std::string targetTime = {};
-    std::string application = {};  // NAMESPACE/NAME of the one that is restored into
+    std::string application = {};  // NAMESPACE/NAME of the application to restore into
     std::optional<bool> allowDamaged = {};
 
     static void keys(auto& self, auto& key) {
@@ -191,11 +190,11 @@ struct Hosts {
 
 struct Sharding {
     int64_t logicalShards = 0;
-    std::map<std::string, int64_t> target = {};  // the cluster of each name
+    std::map<std::string, int64_t> target = {};  // the target cluster of each shard or database
     Tables tables = {};
     std::vector<std::string> extensions = {};
     bool paused = false;
-    std::string hold = {};  // what no move may overlap; empty: nothing
+    std::string hold = {};  // work that blocks shard moves; empty: none
     bool backups = false;
     int64_t connections = 0;
     std::vector<int64_t> ready = {};
@@ -204,10 +203,11 @@ struct Sharding {
     std::optional<std::string> id = {};
     std::optional<bool> createdSharded = {};
     std::optional<bool> twoRegions = {};
-    // Connections of each pooler: for each name on a cluster, and for `app`.
+    // The pool size in each pooler: for each shard or database on a cluster, and for the database
+    // `app`.
     std::optional<std::map<int64_t, int64_t>> pools = {};
     std::optional<int64_t> appPool = {};
-    std::optional<bool> migrationIsDue = {};  // `tables` may be ahead of the schema
+    std::optional<bool> migrationIsDue = {};  // `tables` may name tables not yet migrated
 
     static void keys(auto& self, auto& key) {
         key("logicalShards", self.logicalShards);
@@ -230,10 +230,10 @@ struct Sharding {
     }
 };
 
-// Another cluster of shards in this region.
+// Another cluster of the sharded database in this region.
 struct Sibling {
-    std::string scope = {};  // in Patroni
-    std::string host = {};   // of its twin in the other region
+    std::string scope = {};  // the cluster's Patroni scope
+    std::string host = {};   // the host of its counterpart in the other region
     int64_t port = 0;
 
     static void keys(auto& self, auto& key) {
@@ -252,14 +252,14 @@ struct Regions {
     std::optional<std::string> peer = {};
     std::optional<std::string> host = {};
     std::optional<int64_t> port = {};
-    std::optional<bool> drained = {};  // a handover may begin
+    std::optional<bool> drained = {};  // the drain has ended, so a handover may begin
     std::optional<std::string> purge = {};
     std::optional<std::string> release = {};
     std::optional<bool> migrated = {};
-    std::optional<int64_t> cluster = {};  // only with sharding
+    std::optional<int64_t> cluster = {};  // the cluster's number, only with sharding
     std::optional<std::map<int64_t, Sibling>> siblings = {};
     std::optional<std::string> releases = {};
-    // The last takeover after which Redis was emptied, as a term. Empty: there is no Redis.
+    // The term of the last takeover after which Redis was flushed. It is empty without Redis.
     std::optional<int64_t> flushed = {};
     // For a handover: the time up to which this region has started each job's runs.
     std::optional<std::map<std::string, int64_t>> jobs = {};
@@ -286,9 +286,9 @@ struct Regions {
 };
 
 struct GuardedRun {
-    std::string id = {};  // of one attempt to migrate
+    std::string id = {};  // identifies one attempt to migrate
     int64_t maxBlockSeconds = 0;
-    bool accept = false;  // the guards only report
+    bool accept = false;  // only report findings, and do not block the migration
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -300,7 +300,7 @@ struct GuardedRun {
 struct Guard {
     std::string release = {};  // changes when another release has rolled out
     std::optional<GuardedRun> run = {};
-    std::optional<bool> canary = {};  // pods of a release that is being tested may send statements
+    std::optional<bool> canary = {};  // canary pods may send statements too
 
     static void keys(auto& self, auto& key) {
         key("release", self.release);
@@ -319,15 +319,15 @@ struct Member {
     std::optional<bool> backupServer = {};
     std::optional<int64_t> mostWaitingMiB = {};
     std::optional<Objects> objects = {};
-    std::optional<std::string> poolers = {};  // a label selector
+    std::optional<std::string> poolers = {};  // the label selector of the pooler pods
     std::optional<bool> reportDiskUsage = {};
     std::optional<int64_t> cluster = {};
     std::optional<int64_t> protocol = {};
     std::optional<Guard> guard = {};
-    std::optional<bool> masking = {};  // a copy has its data, and its mask has not succeeded yet
-    // The tag `instance` of the members that may write to `archive`.
+    std::optional<bool> masking = {};  // a copy is loaded, but not masked yet
+    // Only members whose tag `instance` has this value may write to `archive`.
     std::optional<std::string> archiveInstance = {};
-    // The subscriptions and pg_cron jobs that a restore has switched off stay off.
+    // Whether the subscriptions and pg_cron jobs that a restore has switched off stay off.
     std::optional<bool> holdJobs = {};
 
     static void keys(auto& self, auto& key) {
@@ -394,7 +394,7 @@ struct Pooler {
 struct BackupPod {
     Repository repository = {};
     int64_t retentionDays = 0;
-    std::string members = {};  // their headless Service
+    std::string members = {};  // the host of the members' headless Service
     std::string dataDirectory = {};
     std::string sockets = {};
     std::string volumePath = {};
@@ -430,7 +430,7 @@ struct UpgradeJob {
     std::string primary = {};
     std::string backup = {};
     int64_t volumeGiB = 0;
-    bool follows = false;  // the data is copied from the other region instead of converted
+    bool follows = false;  // copy the data from the other region instead of converting it
 
     static void keys(auto& self, auto& key) {
         key("from", self.from);
@@ -443,14 +443,15 @@ struct UpgradeJob {
     }
 };
 
-// ---- Tags. They come from a pod: bound each value before it enters the status.
+// Tags, which the members report. They come from a pod, so bound each value before it enters the
+// status.
 
-// WAL of a former primary that its successor never got.
+// WAL of a former primary that its successor never received.
 struct DivergedWalTag {
     std::string path = {};
     int64_t bytes = 0;
     int64_t keptBytes = 0;
-    int64_t commits = -1;  // in the part that was kept; negative: not counted
+    int64_t commits = -1;  // the commits in the kept part; negative: not counted
 
     static void keys(auto& self, auto& key) {
         key("path", self.path);
@@ -460,7 +461,7 @@ struct DivergedWalTag {
     }
 };
 
-// Times are seconds since the epoch.
+// The state of WAL archiving on a member. Times are seconds since the epoch.
 struct ArchiveTag {
     std::optional<std::string> id = {};
     std::string error = {};
@@ -484,7 +485,7 @@ struct ArchiveTag {
 };
 
 struct ChecksumFailureTag {
-    std::string database = {};  // empty: a catalog that all databases share
+    std::string database = {};  // empty for a catalog that all databases share
     int64_t at = 0;             // seconds since 1970
 
     static void keys(auto& self, auto& key) {
@@ -495,10 +496,10 @@ struct ChecksumFailureTag {
 
 struct ObjectsTag {
     std::string id = {};
-    std::string reason = {};  // empty: all are there
+    std::string reason = {};  // empty if all declared objects exist
     std::string subject = {};
     std::string message = {};
-    std::vector<std::string> needPassword = {};  // roles
+    std::vector<std::string> needPassword = {};  // the roles that lack a password
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -530,8 +531,8 @@ struct RestoredTag {
 struct ImportTag {
     std::string step = {};
     std::string slot = {};
-    std::string request = {};  // the last one that it has answered
-    std::string refusal = {};  // of that request
+    std::string request = {};  // the last request that the agent has answered
+    std::string refusal = {};  // why the agent refused that request
     std::string problem = {};
     std::string warning = {};
     bool sourceLost = false;
@@ -539,7 +540,7 @@ struct ImportTag {
     std::optional<int64_t> copiedTables = {};
     std::optional<int64_t> lagMiB = {};
     std::optional<int64_t> copies = {};
-    std::string estimate = {};  // of the copy's time and space
+    std::string estimate = {};  // the estimated time and space for the copy
 
     static void keys(auto& self, auto& key) {
         key("step", self.step);
@@ -606,14 +607,16 @@ struct Finding {
 };
 
 struct ShardsTag {
-    std::string id = {};                              // of the settings that the mover acts on
-    std::string held = {};                            // their `hold`, once no shard moves
-    std::vector<std::optional<int64_t>> shards = {};  // the cluster; -1: in `app`; less: nowhere
+    std::string id = {};    // The ID of the settings that the mover acts on.
+    std::string held = {};  // The `hold` of those settings, reported once no shard is moving.
+    // The cluster of each shard. -1 means still in the database `app`, and less means nowhere.
+    std::vector<std::optional<int64_t>> shards = {};
     std::vector<int64_t> epochs = {};
     std::map<std::string, std::optional<int64_t>> databases = {};
-    std::vector<int64_t> empty = {};  // clusters
+    std::vector<int64_t> empty = {};  // the clusters without data
     int64_t typeChanges = 0;
-    std::optional<int64_t> routed = {};  // how many names every pooler has
+    // The number of shards and databases that every pooler can route to.
+    std::optional<int64_t> routed = {};
     bool split = false;
     bool splitFirst = false;
     bool oldCopies = false;
@@ -622,7 +625,8 @@ struct ShardsTag {
     std::optional<LastMove> last = {};
     std::vector<KeptCopy> kept = {};
     std::vector<Finding> findings = {};
-    std::optional<int64_t> sharedLagSeconds = {};  // of the slowest shard's `copiedTables`
+    // The largest replication lag of `copiedTables` among the shards.
+    std::optional<int64_t> sharedLagSeconds = {};
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -647,7 +651,7 @@ struct ShardsTag {
 
 struct ShardLoadTag {
     std::map<std::string, int64_t> sizeMiB = {};
-    std::map<std::string, int64_t> rate = {};  // of transactions
+    std::map<std::string, int64_t> rate = {};  // transactions per second
 
     static void keys(auto& self, auto& key) {
         key("sizeMiB", self.sizeMiB);
@@ -655,7 +659,8 @@ struct ShardLoadTag {
     }
 };
 
-// A new leader lacks what only the last one saw, so most fields are optional.
+// The state of a cluster's region. Most fields are optional, because a new leader lacks what only
+// the previous leader saw.
 struct RegionTag {
     std::optional<std::string> state = {};
     std::string reason = {};
@@ -672,10 +677,12 @@ struct RegionTag {
     bool inSync = false;
     bool noData = false;
     std::optional<std::string> peerReleases = {};
-    std::optional<int64_t> peerMajor = {};  // of the data that has replaced this region's there
-    std::optional<int64_t> takeover = {};   // the term in which this region last became the primary
-    std::optional<int64_t> flushed = {};    // as in the settings
-    std::map<std::string, int64_t> jobs = {};  // as in the settings of the region that handed over
+    // The major version of the other region's data, once it has replaced this region's version
+    // there.
+    std::optional<int64_t> peerMajor = {};
+    std::optional<int64_t> takeover = {};  // The term in which this region last became the primary.
+    std::optional<int64_t> flushed = {};   // repeats Regions::flushed
+    std::map<std::string, int64_t> jobs = {};  // Regions::jobs of the region that handed over
 
     static void keys(auto& self, auto& key) {
         key("state", self.state);
@@ -704,7 +711,7 @@ struct GuardFinding {
     std::string database = {};
     std::string reason = {};
     std::string message = {};
-    bool accepted = false;  // it was only reported
+    bool accepted = false;  // the finding was only reported, and blocked nothing
 
     static void keys(auto& self, auto& key) {
         key("database", self.database);
@@ -715,16 +722,17 @@ struct GuardFinding {
 };
 
 struct GuardTag {
-    std::string id = {};    // of the run that it is about
+    std::string id = {};    // the ID of the GuardedRun that this tag is about
     std::string step = {};  // "Starting", "Waiting", "NeedsPassword", "Ready" or "Disarmed"
     std::string waitsFor = {};
     int64_t statements = 0;
     int64_t unchecked = 0;
-    int64_t seconds = 0;  // in which the statements were seen
+    int64_t seconds = 0;  // the period in which the statements were seen
     std::string unenforced = {};
     std::vector<GuardFinding> findings = {};
     bool loginUnused = false;
-    bool bypassed = false;  // the first cause in `unenforced` is a change without the guarded login
+    // Whether the first cause in `unenforced` is a change that was made without the guarded login.
+    bool bypassed = false;
 
     static void keys(auto& self, auto& key) {
         key("id", self.id);
@@ -740,10 +748,12 @@ struct GuardTag {
     }
 };
 
-// Of a primary that clients cannot use.
+// The fault of a primary that clients cannot use.
 struct FaultTag {
     std::string reason = {};  // "CommitsStalled", "ConnectionsHang" or "PrimaryIsolated"
-    std::string heldBy = {};  // "Asynchronous", "NoSafeStandby", "RateLimit"; empty: it steps down
+    // Why the primary does not step down: "Asynchronous", "NoSafeStandby" or "RateLimit". It is
+    // empty if the primary steps down.
+    std::string heldBy = {};
 
     static void keys(auto& self, auto& key) {
         key("reason", self.reason);
@@ -751,7 +761,7 @@ struct FaultTag {
     }
 };
 
-// The primary publishes it for ten minutes after a member has stepped down for a fault.
+// The primary reports this tag for ten minutes after a member has stepped down because of a fault.
 struct SteppedDownTag {
     std::string member = {};
     std::string reason = {};
@@ -764,7 +774,7 @@ struct SteppedDownTag {
     }
 };
 
-// The user's certificate. Times are seconds since the epoch.
+// The validity period of the user's certificate, in seconds since the epoch.
 struct CertificateTag {
     int64_t notBefore = 0;
     int64_t notAfter = 0;
@@ -777,7 +787,7 @@ struct CertificateTag {
 
 struct CollationTag {
     std::vector<std::string> uses = {};  // what the indexes depend on, such as "libc" and "icu"
-    std::string architecture = {};       // on which they were built
+    std::string architecture = {};       // the CPU architecture that built the indexes
 
     static void keys(auto& self, auto& key) {
         key("uses", self.uses);
@@ -788,7 +798,7 @@ struct CollationTag {
 // The file system of a member's volume, which may be larger or smaller than its PVC.
 struct VolumeTag {
     int64_t sizeMiB = 0;
-    int64_t freeMiB = 0;  // within a tenth; less if inodes run out first
+    int64_t freeMiB = 0;  // accurate to 10 %; lower if inodes run out first
 
     static void keys(auto& self, auto& key) {
         key("sizeMiB", self.sizeMiB);
@@ -796,22 +806,23 @@ struct VolumeTag {
     }
 };
 
-// Of one member in Patroni's answer to GET /cluster.
+// The tags of one member in Patroni's response to GET /cluster.
 struct Tags {
     int64_t protocol = 0;
-    std::string bundle = {};  // its version
+    std::string bundle = {};  // the bundle's version
     bool diskFull = false;
     std::string unknownTimeZone = {};
     std::optional<DivergedWalTag> divergedWal = {};
-    std::string login = {};    // of a primary: "Checking", "Works", or why the binding does not
-    bool stalled = false;      // a standby that does not receive the primary's newer WAL
-    bool noData = false;       // its volume is empty, and there is no primary to clone
+    // The result of the primary's login check: "Checking", "Works", or the reason for the failure.
+    std::string login = {};
+    bool stalled = false;      // the standby does not receive the primary's newer WAL
+    bool noData = false;       // the volume is empty, and there is no primary to clone
     std::string waiting = {};  // Patroni's last message, while there is no leader
-    std::string tls = {};      // "On" or "InvalidCertificate"; empty: it serves none
+    std::string tls = {};      // "On" or "InvalidCertificate"; empty: no TLS
     std::optional<int64_t> usedMiB = {};
     std::optional<int64_t> major = {};
     std::optional<int64_t> keptMajor = {};
-    std::vector<std::string> overridden = {};  // parameters, by ALTER SYSTEM
+    std::vector<std::string> overridden = {};  // parameters overridden by ALTER SYSTEM
     std::optional<CollationTag> collation = {};
     std::string reindex = {};
     std::optional<ArchiveTag> archive = {};
@@ -821,35 +832,41 @@ struct Tags {
     std::optional<ShardsTag> shards = {};
     ShardLoadTag shardLoad = {};
     std::optional<RegionTag> region = {};
-    std::optional<GuardTag> guard = {};  // empty: its bundle cannot guard a migration
-    // Of a copy: "Starting", "On", "Off" or "Failed". Empty: its bundle does not know that setting.
+    std::optional<GuardTag> guard = {};  // empty if the bundle cannot guard a migration
+    // The state of a copy's masking: "Starting", "On", "Off" or "Failed". It is empty if the bundle
+    // does not support masking.
     std::string masking = {};
-    std::string maskProblem = {};  // with "Failed"
+    std::string maskProblem = {};  // the error if `masking` is "Failed"
     bool replayStalled = false;
-    int64_t replayLagSeconds = 0;               // 0 below a minute, then in steps of four
-    std::vector<std::string> unreachable = {};  // from a standby that has lost the primary
+    // The standby's replay lag. It is 0 below a minute, and then rises in steps of a factor of
+    // four.
+    int64_t replayLagSeconds = 0;
+    // The members that a standby cannot connect to, while the primary is one of them.
+    std::vector<std::string> unreachable = {};
     std::optional<FaultTag> fault = {};
     std::optional<SteppedDownTag> steppedDown = {};
     std::string slowStandby = {};
-    bool lostStatements = false;  // a client missed its unnamed statement in the last hour
-    std::vector<std::string> sessionState = {};  // that poolers erased in the last hour
+    bool lostStatements = false;  // a client lost an unnamed statement in the last hour
+    // The kinds of session state that the poolers have erased in the last hour.
+    std::vector<std::string> sessionState = {};
 
-    std::vector<Finding> age = {};  // of a primary: what its age has brought about
-    std::string restoring = {};     // how far its restore has got
+    std::vector<Finding> age = {};  // the primary's findings for age.h
+    std::string restoring = {};     // the progress of the member's restore
     std::string preparing = {};     // "Checkpoint", "Replay" or "ReplayTooSlow"
 
-    // A former primary has WAL to archive. The first lapses sooner.
+    // Both flags mean that a former primary still has WAL to archive. `unarchivedWal` also outlasts
+    // an outage of the repository.
     bool completesArchive = false;
     bool unarchivedWal = false;
     bool walFillsVolume = false;
-    std::optional<ChecksumFailureTag> checksumFailure = {};  // the last one
+    std::optional<ChecksumFailureTag> checksumFailure = {};  // the latest failure
     std::string instance = {};  // changes when the namespace is restored from a snapshot
     std::optional<CertificateTag> certificate = {};
-    std::optional<VolumeTag> volume = {};  // empty: its bundle is older than 0.8
+    std::optional<VolumeTag> volume = {};  // empty if the bundle is older than 0.8
 
-    std::vector<std::string> held = {};  // subscriptions and pg_cron jobs of restored data
-    bool rotated = false;                // the application's password
-    std::string architecture = {};       // of its CPU; empty: its bundle is of 0.8
+    std::vector<std::string> held = {};  // subscriptions and pg_cron jobs that a restore disabled
+    bool rotated = false;                // the application's password was rotated
+    std::string architecture = {};       // the member's CPU architecture; empty with bundle 0.8
 
     static void keys(auto& self, auto& key) {
         key("protocol", self.protocol);

@@ -17,7 +17,7 @@ constexpr size_t kLongestName = 64;
 constexpr size_t kLongestFiles = 120;
 
 struct Damage {
-    std::string member;  // empty: the backup's record does not name one
+    std::string member;  // empty if the backup's record names no member
     std::string evidence;
 };
 
@@ -30,7 +30,8 @@ Json pageChecksOf(const Cluster& db, const Observed& observed) {
     return Json::object();
 }
 
-// A full backup reads every page, so a sound one disproves what its member met before it.
+// Returns the damaged pages that backups and members have found. A full backup reads every page, so
+// a sound one overrides the earlier checksum failures of its member.
 std::vector<Damage> damageIn(const DatabaseCluster& cluster, const Json& backups) {
     std::vector<Damage> out;
     if (const auto* backup = base::at(backups, "/damaged")) {

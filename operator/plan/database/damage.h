@@ -1,8 +1,4 @@
-// Warns of pages with a wrong checksum, which a member or its backup has met.
-//
-//   plan::reportDamage(db, cluster, observed, state);
-//
-// Thread safety: pure function.
+// Warns of data pages with a wrong checksum that a member or a backup has found.
 #pragma once
 
 #include "plan/database/cluster.h"

@@ -1,11 +1,7 @@
-// The database tier: PostgreSQL that fails over by itself, and keeps its data when everything else
-// goes.
+// The database tier: PostgreSQL with automatic failover, whose data outlives the other objects.
 //
-//   static const std::vector<Tier> kTiers{databaseTier(), webTier(), ...};
-//
-// Patroni, in each member, decides who leads and how the others follow (patroni.h). The operator
-// decides what there is, when a member may be replaced, and what people are told (state.h).
-// Thread safety: pure functions.
+// Patroni, in each member, elects the primary and configures the standbys (patroni.h). The operator
+// creates the objects, decides when a member may be replaced, and reports the status (state.h).
 #pragma once
 
 #include "plan/database/cluster.h"
@@ -15,11 +11,11 @@ namespace plan {
 
 Tier databaseTier();
 
-// The tier's work for one cluster. Sharding calls it for the further ones.
+// Returns the intents of one cluster. The sharding tier calls it for clusters 1 and up.
 TierIntents clusterIntents(const Cluster& db, const Observed& observed);
 
-// The Services with Patroni's notes on a cluster's data, which stay as long as its PVCs do. Does not
-// require `database`.
+// Returns the Services that keep Patroni's records of a cluster's data. They stay as long as the
+// cluster's PVCs do. The spec need not have `database`.
 std::vector<const base::Json*> notesAboutData(const api::ScalableApp& app, int64_t cluster,
                                               const Observed& observed);
 

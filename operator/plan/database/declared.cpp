@@ -42,7 +42,7 @@ std::string purposeOf(const std::string& role) {
     return "database-role-" + role;
 }
 
-// Null until the primary has seen the spec as it is now.
+// Returns the primary's report on the declared objects, or null until it has seen the current spec.
 const contract::ObjectsTag* resultOf(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     if (primary == nullptr) {
@@ -109,7 +109,8 @@ contract::Objects objectSettings(const Cluster& db) {
     return out;
 }
 
-// Not as files: a library that reads /bindings would find several databases and no way to choose.
+// These logins are not mounted as files, because a library that reads /bindings would find several
+// databases and could not choose one.
 std::vector<Binding> declaredBindings(const ScalableApp& app) {
     std::vector<Binding> out;
     for (const auto& login : loginsOf(app.database->objects)) {
@@ -155,7 +156,8 @@ std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& obse
         return out;
     }
     const auto& lacking = result->needPassword;
-    // By the spec, because a pod's answer must not choose which password it is sent.
+    // The loop is over the spec's logins, because a pod's answer must not choose which password it
+    // gets.
     for (const auto& login : loginsOf(db.spec.objects)) {
         if (std::ranges::find(lacking, login.role) == lacking.end()) {
             continue;

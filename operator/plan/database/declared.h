@@ -1,10 +1,5 @@
-// The extensions, further databases and roles of the spec, which the primary's agent creates
-// (operator/patroni/declared_objects.py).
-//
-//   settings.objects = plan::objectSettings(db);
-//   plan::declaredIntents(app, observed, cluster, intents);
-//
-// Thread safety: pure functions.
+// The extensions, additional databases and roles that the spec declares. The primary's agent
+// creates them (operator/patroni/declared_objects.py).
 #pragma once
 
 #include <string>
@@ -16,17 +11,17 @@
 
 namespace plan {
 
-// Those that only work with their library in `shared_preload_libraries`.
+// Returns the declared extensions that need their library in `shared_preload_libraries`.
 std::vector<std::string> preloadedExtensions(const api::DatabaseObjects& objects);
 
 contract::Objects objectSettings(const Cluster& db);
 
 std::vector<Binding> declaredBindings(const api::ScalableApp& app);
 
-// The Secrets of the further logins.
+// Returns the Secrets with the logins of the declared databases and roles.
 std::vector<SecretIntent> declaredSecrets(const Cluster& db, const Observed& observed);
 
-// Sends the passwords that the primary lacks.
+// Returns the commands that send the primary the passwords that it lacks.
 std::vector<PodRequest> passwordCommands(const Cluster& db, const Observed& observed,
                                          const DatabaseCluster& cluster);
 

@@ -13,7 +13,7 @@
 namespace plan {
 namespace {
 
-// Empty: the tag names none.
+// Returns the operating system in the image's tag, such as "bookworm", or "" if the tag names none.
 std::string systemOfImage(const std::string& image) {
     const auto tag = imageTagOf(image).text;
     for (const std::string_view name :
@@ -25,7 +25,8 @@ std::string systemOfImage(const std::string& image) {
     return "";
 }
 
-// C.UTF-8 sorts the same in every C library from Debian 12 on.
+// Whether the data's sort order may depend on the image's libraries. C.UTF-8 sorts the same in
+// every C library from Debian 12 on.
 bool maySortByLibrary(const DatabaseCluster& cluster, bool withOldLibrary) {
     const auto* primary = cluster.primary();
     if (primary == nullptr || !primary->tags.collation) {
@@ -49,7 +50,7 @@ std::string stepToMajor(const Cluster& db, int64_t data, int64_t major) {
            (db.spec.backup ? "" : " and add `database.backup`") + "; to stay, " + stay;
 }
 
-// 0: not known.
+// Returns the major version of the data as the primary last reported it, or 0 if it is unknown.
 int64_t reportedMajor(const Cluster& db, const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     const int64_t remembered = db.remembered.database.majorVersion;
@@ -62,7 +63,8 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
     const int64_t tagged = majorOfImage(dataImage);
     const int64_t reported = reportedMajor(db, cluster);
     const int64_t data = reported > 0 ? reported : tagged;
-    // Some repositories have other numbers in their tags, such as a date.
+    // A tag is not always a PostgreSQL version: some repositories use other numbers, such as a
+    // date.
     const auto program = imageTagOf(image).program;
     const bool tagsAreVersions =
         program == "postgres" || program != imageTagOf(dataImage).program || tagged == data;
@@ -74,8 +76,8 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
         return "the data belongs to another user ID, so set `database.image` to an image like the "
                "present one";
     }
-    // A major upgrade rebuilds the affected indexes itself. Neither it nor a rollout that has begun
-    // must turn back while no primary reports its collations.
+    // A major upgrade rebuilds the affected indexes itself. Neither such an upgrade nor a rollout
+    // that has begun may be reverted just because no primary reports its collations at the moment.
     if (db.spec.reindexes || (major == db.spec.upgradeTo && major != tagged) ||
         image == templateImageOf(observed, db.tier())) {
         return "";
@@ -92,7 +94,8 @@ std::string stepToPostgres(const Cluster& db, const Observed& observed,
 
 // Returns the major version of the primary region while this region has never had data, or 0.
 int64_t majorOfPrimaryRegion(const Cluster& db, const Observed& observed) {
-    constexpr std::string_view kRuns = " runs PostgreSQL ";  // operator/patroni/regions/view.py
+    // This text is part of a message from operator/patroni/regions/view.py.
+    constexpr std::string_view kRuns = " runs PostgreSQL ";
     if (!db.app.geo || db.remembered.database.timeline > 0) {
         return 0;
     }
@@ -109,7 +112,7 @@ int64_t majorOfPrimaryRegion(const Cluster& db, const Observed& observed) {
     return 0;
 }
 
-// Returns the default for an earlier major version, or null if `major` has none.
+// Returns the default image of an earlier major version, or null if `major` has none.
 const std::string* earlierDefaultOf(const api::Database& spec, int64_t major) {
     const auto found = std::ranges::find(spec.earlierImages, major, majorOfImage);
     return found == spec.earlierImages.end() || major == majorOfImage(spec.image) ? nullptr
@@ -138,8 +141,8 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
     const auto& known = db.remembered.database;
     const bool hasData = known.timeline > 0 || known.majorVersion > 0;
 
-    // The version of a backup, of another region or of an unmarked PVC is known only once a member
-    // has met it.
+    // The major version of a backup, of another region or of an unannotated PVC is known only after
+    // a member has tried to use that data.
     const auto view = observeSet(databaseSet(db), observed);
     int64_t needed = majorOfRefusedData(view);
     needed = needed > 0 ? needed : majorOfPrimaryRegion(db, observed);
@@ -149,7 +152,8 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
     if (needed > 0 && needed == majorOfImage(spec.image)) {
         return std::nullopt;
     }
-    // The first start ends on that version, also if `upgradeTo` names a later one.
+    // A first start that has begun on an earlier default image finishes on it, even if `upgradeTo`
+    // names a later version.
     if (const auto present = templateImageOf(observed, db.tier());
         view.statefulSet != nullptr && !hasRun(db, view) && !hasNamedImage(*view.statefulSet) &&
         std::ranges::contains(spec.earlierImages, present) &&
@@ -161,8 +165,9 @@ std::optional<KeptImage> keptPostgresImage(const Cluster& db, const Observed& ob
         return imageToKeep(observed, db.tier(), *target, stepTo, hasData)
             .value_or(KeptImage{.image = *target, .step = ""});
     }
-    // The template counts as evidence here even if no member has been ready, because one may have
-    // written data. An image other than the official one may have extensions that the data needs.
+    // The template's image counts as the data's image here even if no member has been ready,
+    // because a member may have written data. An unofficial image may have extensions that the data
+    // needs.
     if (const auto kept = imageToKeep(observed, db.tier(), spec.image, stepTo, true)) {
         const auto* earlier = earlierDefaultOf(spec, majorOfImage(kept->image));
         if (earlier != nullptr && imageTagOf(kept->image).program == "postgres" &&

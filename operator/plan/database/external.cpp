@@ -15,7 +15,8 @@ TierIntents noIntents(const ScalableApp&, const Observed&) {
     return {};
 }
 
-// The operator can neither read the Secret nor run SQL. The pods report a Secret that is missing.
+// An external database always counts as serving, because the operator can neither read the Secret
+// nor run SQL. The application's pods report a missing Secret.
 TierState externalState(const ScalableApp& app, const Observed&) {
     const auto& secret = app.externalDatabase->secretName;
     TierState out;

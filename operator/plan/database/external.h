@@ -1,9 +1,5 @@
-// A database that runs elsewhere: the application's pods get the user's Secret, and nothing else is
-// created.
-//
-//   const Tier& external = plan::externalDatabaseTier();
-//
-// Thread safety: pure functions.
+// The tier of a database that runs elsewhere. The application's pods get the user's Secret, and
+// nothing else is created.
 #pragma once
 
 #include <vector>
@@ -14,7 +10,7 @@ namespace plan {
 
 Tier externalDatabaseTier();
 
-// Also for the source of an import.
+// Returns the bindings of an external database. The source of an import is bound in the same way.
 std::vector<Binding> externalBindings(const api::ExternalDatabase& external);
 
 }  // namespace plan

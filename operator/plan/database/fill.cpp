@@ -10,10 +10,12 @@
 namespace plan {
 namespace {
 
-// Growth goes by the requested size. The default `growAtPercent` is up to 93 % of a file system.
+// The level at which automatic growth counts as overdue. `growAtPercent` refers to the requested
+// size, and its default can be up to 93 % of the smaller file system.
 constexpr int64_t kOverdueGrowthPercent = 95;
 
-// A PVC cannot shrink, so whatever takes space only for a while is named before a larger size.
+// Returns a remedy for space that is used only temporarily, or "". It is suggested before a larger
+// size, because a PVC cannot shrink.
 std::string firstRemedyForVolume(const contract::Tags& tags, const DatabaseCluster& cluster) {
     if ((tags.archive && tags.archive->stalledSince) || tags.unarchivedWal) {
         return "repair the backup repository, for which WAL waits there, or ";
@@ -29,7 +31,8 @@ std::string firstRemedyForVolume(const contract::Tags& tags, const DatabaseClust
     return "";
 }
 
-// Just after the last step, the PVC has its new capacity and the tag still has the old size.
+// Whether automatic growth has yet to reach `maxSizeGiB`. Just after the last step, the PVC has its
+// new capacity while the member still reports the old size.
 bool volumeStillGrows(const api::Database& database, int64_t claimMiB, int64_t fileSystemMiB) {
     constexpr int64_t kLeastUsablePercent = 85;
     const int64_t mostMiB = database.maxSizeGiB.value_or(0) * 1024;
@@ -58,7 +61,8 @@ Fill fillOfMember(const Cluster& db, const DatabaseCluster& cluster, const std::
                                (db.spec.maxSizeGiB ? "maxSizeGiB" : "sizeGiB") + above;
     }
     if (tags.volume && fileSystemMiB > 0) {
-        // A fifth of a large shared disk is more than this database was ever promised.
+        // The free space is compared with at most the PVC's size, because the free fifth of a large
+        // shared disk can be more than the database has requested in total.
         const int64_t room = std::min(fileSystemMiB, claimMiB);
         out.percent = percentUsed(room - std::max<int64_t>(tags.volume->freeMiB, 0), room);
     }

@@ -1,8 +1,4 @@
-// The warning that a member's volume is almost full, long before `DiskFull`.
-//
-//   plan::warnOfMemberVolumes(db, view, cluster, state.warnings);
-//
-// Thread safety: pure functions.
+// Warns that a member's volume is almost full, long before the cause `DiskFull` appears.
 #pragma once
 
 #include <vector>

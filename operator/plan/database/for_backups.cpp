@@ -12,11 +12,12 @@ namespace {
 
 constexpr const char* kBackupProcessesVariable = "SCALABLEAPP_BACKUP_PROCESSES";
 constexpr int64_t kLeastBackupProcesses =
-    2;  // the default of operator/patroni/backup/pgbackrest.py
+    2;  // the default in operator/patroni/backup/pgbackrest.py
 
 }  // namespace
 
-// Two for each CPU, because they also wait for the repository. The node's CPUs are not the pod's.
+// Each CPU gets two processes, because they also wait for the repository. The count comes from the
+// container's resources, because the pod cannot use all CPUs of its node.
 int64_t backupProcesses(const base::Json& resources) {
     constexpr int64_t kMostProcesses = 16;
     constexpr int64_t kMiBPerProcess = 256;

@@ -11,13 +11,14 @@
 namespace plan {
 namespace {
 
-// Some clouds resize a volume only once in six hours, so each step has to last.
+// The factor by which a PVC grows. It is large because some clouds resize a volume only once in six
+// hours.
 constexpr double kStep = 1.5;
 
 }  // namespace
 
-// Usage is compared with the requested size, not with the file system's, so a resize that takes time
-// causes no further step.
+// Usage is compared with the requested size, not with the file system's size, so that a slow resize
+// does not trigger a second one.
 MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
                          const DatabaseCluster& cluster) {
     const auto& database = db.spec;
@@ -36,8 +37,9 @@ MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
     return set;
 }
 
-// A new member's PVC starts with the size of the immutable claim template, and that of a removed member
-// is never resized. Limits that fell to their size would drop WAL that others need.
+// Volumes that no member runs on are ignored. A new member's PVC starts with the size of the
+// immutable claim template, and a removed member's PVC is never resized. WAL limits derived from
+// their size would drop WAL that other members need.
 int64_t smallestCapacityGiB(const Cluster& db, const DatabaseCluster& cluster,
                             const Observed& observed) {
     std::vector<int64_t> all;

@@ -1,8 +1,4 @@
-// The size that the members' PVCs need, with `storage.maxSizeGiB`, and the size that they have.
-//
-//   plan::growVolumes(plan::withRoomToGrow(db, set, view, cluster), view, observed, intents);
-//
-// Thread safety: pure functions.
+// Grows the members' PVCs automatically up to `storage.maxSizeGiB`, and reads their actual size.
 #pragma once
 
 #include "plan/database/cluster.h"
@@ -11,11 +7,12 @@
 
 namespace plan {
 
-// `set` with the size that all of its PVCs should have now.
+// Returns `set` with the storage size that all of its PVCs should have now.
 MemberSet withRoomToGrow(const Cluster& db, MemberSet set, const SetView& view,
                          const DatabaseCluster& cluster);
 
-// The actual capacity of the smallest volume that a member runs on. The spec's size until one is bound.
+// Returns the capacity of the smallest volume that a member runs on, or the spec's size until a
+// volume is bound.
 int64_t smallestCapacityGiB(const Cluster& db, const DatabaseCluster& cluster,
                             const Observed& observed);
 

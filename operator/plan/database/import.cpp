@@ -22,10 +22,12 @@ constexpr const char* kCheckingImport = "Checking";
 constexpr const char* kImportIdAnnotation = "scalableapp.dev/import-id";
 constexpr size_t kLongestWord = 64;
 constexpr size_t kLongestImportMessage = 400;
-// The agent gives up much earlier, and reopens the source. This is for an agent that never answers.
+// The deadline of a cutover whose agent never answers. A working agent gives up much earlier, and
+// reopens the source.
 constexpr std::chrono::minutes kCutoverTimeout{30};
 
-// Null while there is no primary, or its agent has not read its state yet.
+// Returns the primary's import tag, or null if there is no primary or its agent has not read its
+// state yet.
 const contract::ImportTag* tagOf(const DatabaseCluster& cluster) {
     const auto* primary = cluster.primary();
     return primary != nullptr && primary->tags.import ? &*primary->tags.import : nullptr;
@@ -120,8 +122,8 @@ void recoverImport(const ScalableApp& app, const Observed& observed, api::Rememb
     }
 }
 
-// A cancelled import begins again only after the database was removed from the spec, which a new `id`
-// tells the agent. The id is the UID of the first StatefulSet.
+// The import's `id` is the UID of the first StatefulSet. The agent restarts a cancelled import only
+// with a new `id`, that is, after the database was removed from the spec and added again.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed) {
     const auto* members = findChild(observed, "StatefulSet", db.name());
     if (!db.spec.import || members == nullptr) {
@@ -161,7 +163,7 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
         (recorded && recorded->parameter("request") == request)) {
         return std::nullopt;
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
     const Operation requested{.kind = kind,
                               .set = db.name(),
                               .step = "Requested",
@@ -169,14 +171,16 @@ std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                               .startedAt = second,
                               .deadline = second + kCutoverTimeout,
                               .parameters = {{"request", request}}};
-    // The restart for safety fixes waits for the end of an import, so the user has to request it.
+    // The automatic restart for safety fixes waits for the end of an import, so the user has to
+    // restart outdated members before the cutover.
     if (kind == kCutover && view.statefulSet != nullptr &&
         templatePredates(*view.statefulSet, "0.9")) {
         const auto refusal = "members of 0.8 can switch row-level security off: first run " +
                              restartAdvice(db.app, kDatabaseTier);
         return advance(recorded, requested.at(kFailed, refusal), now);
     }
-    // It is refused, not queued: the user chose this moment for the downtime.
+    // A cutover that conflicts with other work is refused instead of queued, because the user chose
+    // this moment for the downtime.
     const auto busy = kind == kCutover ? busyWith(db, observed, Work::Cutover) : std::nullopt;
     return advance(
         recorded,

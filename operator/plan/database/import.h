@@ -1,10 +1,5 @@
-// The import of a database that runs elsewhere. The primary's agent copies and follows it
-// (operator/patroni/mover), and the cutover is an Operation.
-//
-//   if (plan::usesImportSource(app)) { ... the application's pods get the source's Secret ... }
-//   auto progress = plan::importOperation(db, view, cluster, now);
-//
-// Thread safety: pure functions.
+// The import of a database that runs elsewhere. The primary's agent copies the source and
+// replicates its changes (operator/patroni/mover). The cutover is an Operation.
 #pragma once
 
 #include <optional>
@@ -19,21 +14,24 @@ namespace plan {
 
 inline constexpr const char* kImportCondition = "DatabaseImported";
 
-// On the StatefulSet, set by the plugin: one of the two kinds, a space and the current time.
+// The StatefulSet annotation with which the plugin requests an operation. Its value is kCutover or
+// kCancelImport, a space and the current time.
 inline constexpr const char* kImportRequest = "scalableapp.dev/import-request";
 inline constexpr const char* kCutover = "Cutover";
 inline constexpr const char* kCancelImport = "CancelImport";
 
 bool usesImportSource(const api::ScalableApp& app);
 
-// After a lost status: pods that are bound to this database show that the cutover is done.
+// Recovers the import's step after a lost status. Pods that are bound to this database show that
+// the cutover is done.
 void recoverImport(const api::ScalableApp& app, const Observed& observed,
                    api::RememberedDatabase& out);
 
-// For the agent. Null: there is no import.
+// Returns the import's settings for the primary's agent, or nothing if there is no import.
 std::optional<contract::Import> importSettings(const Cluster& db, const Observed& observed);
 
-// Empty unless a cutover or a cancellation begins, runs or ends now.
+// Returns the progress of a cutover or a cancellation, or nothing unless one begins, runs or ends
+// now.
 std::optional<Progress> importOperation(const Cluster& db, const SetView& view,
                                         const DatabaseCluster& cluster, const Observed& observed);
 

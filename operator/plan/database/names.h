@@ -1,10 +1,5 @@
-// What the database's objects are called.
-//
-//   plan::databaseName(app);     // "shop-pg": its StatefulSet, whose pods are shop-pg-0, ...
-//   plan::databaseWriteName(app);  // "shop-pg-rw": the Service that leads to the primary
-//   plan::databaseName(app, 2);  // "shop-pg-s2": cluster 2 of a sharded database
-//
-// Thread safety: pure functions.
+// The names of the database's objects. For the application "shop", the StatefulSet is "shop-pg",
+// the primary's Service is "shop-pg-rw", and cluster 2 of a sharded database is "shop-pg-s2".
 #pragma once
 
 #include <algorithm>
@@ -20,41 +15,45 @@ inline constexpr const char* kDatabaseTier = "database";
 inline constexpr const char* kDatabaseCondition = "DatabaseReady";
 inline constexpr const char* kReplicationCondition = "ReplicationHealthy";
 inline constexpr int64_t kPostgresPort = 5432;
-inline constexpr int64_t kPatroniPort = 8008;  // also of the agent in poolers and the backup pod
+// poolers and the backup pod use it as their admin port
+inline constexpr int64_t kPatroniPort = 8008;
 inline constexpr int64_t kPgBackRestPort = 8432;
 inline constexpr const char* kDataDirectory = "/data/pgdata";
 inline constexpr const char* kSocketDirectory = "/var/run/postgresql";
 
-// Who may order Patroni about, with the password of the same purpose.
+// The user with which the operator sends commands to Patroni's REST API.
 inline constexpr const char* kPatroniUser = "operator";
 
-// On a standby's pod while there is no primary: promote it although it may lack commits.
+// The annotation that promotes a standby's pod while there is no primary, although it may lack
+// commits.
 inline constexpr const char* kPromoteAnnotation = "scalableapp.dev/promote";
 inline constexpr const char* kAcceptDataLoss = "accept-data-loss";
 
 inline constexpr const char* kPostgresContainer = "postgres";
 inline constexpr const char* kInstallContainer = "patroni";  // the init container
 
-// On the members and on what Patroni writes down about them. The latter has no other label of ours:
-// Patroni writes every second, and the operator would wake up for it.
+// The label of the members and of the objects in which Patroni stores its state. Those objects have
+// none of the operator's other labels, because Patroni updates them every second, and each update
+// would cause a reconcile.
 inline constexpr const char* kPatroniLabel = "scalableapp.dev/patroni";
 
-// The further clusters of a sharded database, with their backups.
+// The tier of clusters 1 and up of a sharded database, including their backups.
 inline constexpr const char* kShardingTier = "sharding";
 
-inline constexpr std::string_view kShardPrefix = "shard_";  // of their names
+inline constexpr std::string_view kShardPrefix = "shard_";  // the prefix of a shard's name
 
-// "s2"; "main" for cluster 0.
+// Returns the ID of a cluster, such as "s2" for cluster 2. Cluster 0 has the ID "main".
 inline std::string clusterId(int64_t cluster) {
     return cluster == 0 ? "main" : "s" + std::to_string(cluster);
 }
 
-// The selectors of cluster 0 are immutable and take the whole tier, so the others are in another.
+// Returns the tier of a cluster's members. Clusters 1 and up are in the sharding tier, because the
+// immutable selectors of cluster 0 match the whole database tier.
 inline std::string memberTier(int64_t cluster) {
     return cluster == 0 ? kDatabaseTier : kShardingTier + ("/" + clusterId(cluster));
 }
 
-// The Secret with the passwords of PostgreSQL's own users, which all clusters share.
+// Returns the name of the Secret with the passwords of PostgreSQL's own users in all clusters.
 inline std::string databaseSecretName(const api::ScalableApp& app) {
     return app.name + "-pg";
 }
@@ -71,12 +70,12 @@ inline std::string databaseReadName(const api::ScalableApp& app, int64_t cluster
     return databaseName(app, cluster) + "-ro";
 }
 
-// The Secret with the CA that signs the certificates of members, poolers and the backup pod.
+// Returns the name of the Secret with the CA for the members, the poolers and the backup pod.
 inline std::string databaseCaName(const api::ScalableApp& app) {
     return databaseSecretName(app) + "-ca";
 }
 
-// The Secret with the passwords that a region shares with the one that created the database.
+// Returns the name of the Secret with the passwords from the region that created the database.
 inline std::string regionsSecretName(const api::ScalableApp& app) {
     return app.name + "-regions";
 }
@@ -85,12 +84,12 @@ inline std::string hostOf(const api::ScalableApp& app, const std::string& servic
     return service + "." + app.namespace_ + ".svc";
 }
 
-// The Secret with the address and the log-in of the application.
+// Returns the name of the Secret with the database's address and the application's login.
 inline std::string databaseBindingName(const api::ScalableApp& app) {
     return app.name + "-database";
 }
 
-// "DATABASE_BILLING_URL", of "billing" and "URL".
+// Returns the name of a variable, such as "DATABASE_BILLING_URL" for "billing" and "URL".
 inline std::string variableOf(const std::string& name, const std::string& part) {
     std::string upper = name;
     std::ranges::transform(upper, upper.begin(),
@@ -98,14 +97,15 @@ inline std::string variableOf(const std::string& name, const std::string& part) 
     return "DATABASE_" + upper + "_" + part;
 }
 
-// Of the pooler's Deployment, Service and Secret.
+// Returns the name of the pooler's Deployment, Service and Secret.
 inline std::string poolerName(const api::ScalableApp& app) {
     return app.name + "-pooler";
 }
 
 inline constexpr const char* kBackupTier = "backup";
 
-// Of the Secret with a generated passphrase, and of the Service and the CronJob of cluster 0.
+// Returns the name of the Secret with the generated backup passphrase, and of the backup Service
+// and CronJob of cluster 0.
 inline std::string backupName(const std::string& app) {
     return app + "-backup";
 }

@@ -1,8 +1,4 @@
-// What the database tier is made of, beside its StatefulSet.
-//
-//   for (auto& object : plan::databaseAccess(db)) { ... }    // ServiceAccount, Role, RoleBinding
-//
-// Thread safety: pure functions.
+// The objects of the database tier other than its StatefulSet.
 #pragma once
 
 #include <vector>
@@ -14,15 +10,16 @@
 
 namespace plan {
 
-// What lets Patroni write down who leads.
+// Returns the ServiceAccount, Role and RoleBinding that let Patroni record the leader.
 std::vector<base::Json> databaseAccess(const Cluster& db);
 
 std::vector<base::Json> databaseServices(const Cluster& db, const Observed& observed);
 
-// Services that keep Patroni's memory of the data alive: they go with the last volume.
+// Whether `child` is a Service that keeps Patroni's records of the data. Such a Service is deleted
+// only with the cluster's last volume.
 bool remembersData(const api::ScalableApp& app, int64_t cluster, const base::Json& child);
 
-// Passwords, and what the application's own programs are given.
+// Returns the Secrets with PostgreSQL's own passwords and with the application's login.
 std::vector<SecretIntent> databaseSecrets(const api::ScalableApp& app);
 
 SecretIntent databaseAuthority(const api::ScalableApp& app);

@@ -1,9 +1,4 @@
-// What Patroni said of the database's members, for the plan and for its status.
-//
-//   auto polls = plan::databasePolls(db, observed);    // asked before each plan
-//   plan::DatabaseCluster cluster = plan::databaseCluster(db, observed);
-//
-// Thread safety: pure functions.
+// Polls Patroni before each plan, and reads its answers about the database's members.
 #pragma once
 
 #include <optional>
@@ -17,17 +12,18 @@ namespace plan {
 
 std::vector<PodRequest> databasePolls(const Cluster& db, const Observed& observed);
 
-// As the primary sees it; where none answers, as any member does. Without members: nobody answered.
+// Returns the cluster as the primary reports it, or as any other member does if no primary answers.
+// The result has no members if no pod answered.
 DatabaseCluster databaseCluster(const Cluster& db, const Observed& observed);
 
-// The settings that hold now, as that member has them; nothing: not known.
+// Returns Patroni's current dynamic configuration as this member reports it, or nothing if unknown.
 std::optional<base::Json> presentSettings(const Observed& observed, const std::string& member);
 
-// Members that were asked for longer than a moment and have not answered.
+// Returns the number of members that have not answered their polls for longer than a moment.
 size_t silentMembers(const Cluster& db, const Observed& observed);
 bool isSilentMember(const Observed& observed, const std::string& member);
 
-// An order to the Patroni of a member; nothing: its address is not known.
+// Returns a command for a member's Patroni API, or nothing if the member's address is unknown.
 std::optional<PodRequest> databaseCommand(const Cluster& db, const Observed& observed,
                                           const std::string& member, const std::string& method,
                                           const std::string& path, const base::Json& body);

@@ -20,9 +20,10 @@ using base::Json;
 constexpr size_t kLongestRestoreMessage = 700;
 constexpr size_t kLongestValue = 64;
 constexpr const char* kRestoreFailed = "restore failed: ";
-constexpr std::string_view kNeeds = " (needsGiB=";  // operator/patroni/backup/recovery.py
+// This text is part of a message from operator/patroni/backup/recovery.py.
+constexpr std::string_view kNeeds = " (needsGiB=";
 
-// What a member with the current template wrote when it gave up, after `prefix`.
+// Returns the termination message after `prefix` of a member with the current template, or "".
 std::string lastWords(const SetView& view, const std::string& prefix) {
     const auto outdated = outdatedMembers(view);
     for (const auto* pod : view.pods) {
@@ -39,7 +40,8 @@ std::string lastWords(const SetView& view, const std::string& prefix) {
     return "";
 }
 
-// A member that lacks room names only `sizeGiB`.
+// Returns the cause of a failed restore. A member that lacks room only suggests `sizeGiB`, so its
+// advice is replaced if the PVCs grow automatically.
 Cause failedRestore(const Cluster& db, const SetView& view, std::string why) {
     const int64_t needed = restoreNeedsGiB(view);
     const auto& most = db.spec.maxSizeGiB;
@@ -77,7 +79,8 @@ void reportFirstStart(const Cluster& db, const SetView& view, const DatabaseClus
             .reason = "InitdbFailed", .subject = "", .detail = why, .since = "", .needsHelp = true};
     } else if (db.spec.restore && out.doing == "WaitingForPrimary") {
         out.doing = "Restoring";
-        // The member gives up a repository that stays silent.
+        // A restore needs no deadline from the operator, because the member times out on a silent
+        // repository.
         out.hasOwnTimeout = out.hasOwnTimeout || !step.empty();
         const auto& time = db.spec.restore->targetTime;
         reportObserved(db.app,
@@ -156,7 +159,8 @@ int64_t majorOfRefusedData(const SetView& view) {
         base::intAt(*view.statefulSet, "/status/readyReplicas") > 0) {
         return out;
     }
-    // From check_version in operator/patroni/member.py and operator/patroni/backup/recovery.py.
+    // These messages come from check_version in operator/patroni/member.py and
+    // operator/patroni/backup/recovery.py.
     for (const char* prefix :
          {"the data is of PostgreSQL ", "restore failed: the backup is of PostgreSQL "}) {
         const auto rest = lastWords(view, prefix);

@@ -1,9 +1,5 @@
-// Whether the data is what the spec asked for when the database was created: restored from a backup,
-// or new and with a locale.
-//
-//   plan::reportOrigin(db, view, cluster, settings, observed.now, state);
-//
-// Thread safety: pure function.
+// Reports whether the database was created as the spec asks: restored from a backup, or new with
+// the given locale.
 #pragma once
 
 #include <optional>
@@ -15,7 +11,8 @@
 
 namespace plan {
 
-// The size that a member has asked for, whose restore did not fit; 0 if none has.
+// Returns the volume size that a member needs after its restore did not fit, or 0 if none has
+// failed so.
 int64_t restoreNeedsGiB(const SetView& view);
 
 // Returns the major version of the PVC or backup that a member has refused because its image has
@@ -25,7 +22,7 @@ int64_t majorOfRefusedData(const SetView& view);
 // Whether a restore is only being inspected: its application has no web pods, workers or jobs yet.
 bool awaitsSwap(const Cluster& db);
 
-// `settings`: those in force, if a primary has answered.
+// `settings` is Patroni's current dynamic configuration, if a primary has answered.
 void reportOrigin(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                   const std::optional<base::Json>& settings, base::WallTime now, TierState& out);
 

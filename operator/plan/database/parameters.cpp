@@ -15,7 +15,7 @@ namespace {
 using api::DatabaseParameter;
 
 struct Unit {
-    double size = 1;          // in bytes or milliseconds
+    double size = 1;          // the unit's size in bytes or milliseconds
     std::string family = {};  // the units that convert to this one
 };
 
@@ -66,7 +66,8 @@ std::optional<double> amountOf(const DatabaseParameter& parameter, const std::st
     return valid ? std::optional(number * unit->second.size) : std::nullopt;
 }
 
-// Nobody can write pages as a unit, and -1 and 0 are switches.
+// Formats a parameter's bound for a message. The unit "8kB" is converted to kB, because users
+// cannot write it. -1 and 0 get no unit, because they are special values.
 std::string boundText(int64_t bound, const std::string& unit) {
     if (bound <= 0) {
         return std::to_string(bound);
@@ -109,7 +110,7 @@ std::string parameterRemedy(const api::NameValue& parameter) {
     if (known == nullptr) {
         return "leave it out";
     }
-    // An earlier CRD let them through, and a NUL byte stops Patroni at each start.
+    // An earlier CRD accepted control characters, and a NUL byte stops Patroni at each start.
     if (std::ranges::any_of(parameter.value, [](unsigned char c) { return c < 0x20; })) {
         return "remove the control characters";
     }

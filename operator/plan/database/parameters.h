@@ -1,7 +1,6 @@
-// Values of `database.parameters`, read as PostgreSQL reads them.
-//
-// Patroni drops a value that it cannot parse, clamps one that is out of range, and says so only in
-// its log. So the operator checks them first. Thread safety: pure functions.
+// Parses and validates `database.parameters` as PostgreSQL does. The operator checks them first,
+// because Patroni drops an invalid value, clamps one that is out of range, and reports both only in
+// its log.
 #pragma once
 
 #include <optional>
@@ -12,12 +11,14 @@
 
 namespace plan {
 
-// What to write instead; empty when the value is valid. Only a member knows the time zones.
+// Returns how to correct an invalid value, or "" if the value is valid. Time zones are checked only
+// for their form, because only a member knows which ones exist.
 std::string parameterRemedy(const api::NameValue& parameter);
 
 Cause invalidParameter(const api::NameValue& parameter, const std::string& remedy);
 
-// A number in bytes or milliseconds, where its parameter has a unit. Empty when it is no number.
+// Returns the parameter's number, in bytes or milliseconds if it has a unit. Returns nothing if the
+// value is not a number.
 std::optional<double> parameterAmount(const api::NameValue& parameter);
 
 }  // namespace plan

@@ -1,11 +1,8 @@
-// Patroni, which runs PostgreSQL in each member: what it is told, and what it answers.
+// The configuration of Patroni, which runs PostgreSQL in each member, and the parsing of its
+// answers.
 //
-//   Json file = plan::patroniFile(db);       // patroni.yml of each member, without any password
-//   auto cluster = plan::clusterFrom(answer.body);
-//   if (const auto* primary = cluster.primary()) { ... primary->timeline }
-//
-// What members agree on (PatroniSettings) is read from that file once, by the first primary; later
-// changes are sent to it. Thread safety: pure functions.
+// The settings that all members share are read from patroni.yml only once, by the first primary.
+// The operator sends later changes to the primary.
 #pragma once
 
 #include <cstdint>
@@ -19,60 +16,65 @@
 
 namespace plan {
 
-// As it was asked for, or what the number of standbys allows.
+// Returns the durability in the spec, or the default that the number of standbys allows.
 api::Durability durabilityOf(const api::Database& database);
 
-// Without `bootstrap.dcs`, the first settings (settings.h).
+// Returns each member's patroni.yml, without passwords and without `bootstrap.dcs` (settings.h).
 base::Json patroniFile(const Cluster& db);
 
-// What all members agree on, whenever the database was created. settings.h adds the rest.
+// Returns the shared settings that do not depend on when the database was created. settings.h adds
+// the rest.
 base::Json patroniSettings(const api::Database& database);
 
-// Whether these settings make a commit wait for the standby that Patroni calls synchronous.
+// Whether these settings make a commit wait for Patroni's synchronous standby.
 bool commitsWait(const base::Json& settings);
 
-// What to send so that the present settings become the wanted ones; empty: nothing.
+// Returns the patch that turns the present settings into the wanted ones. It is empty if they
+// agree.
 base::Json settingsPatch(const base::Json& present, const base::Json& wanted);
 
 struct DatabaseMember {
-    std::string name;   // of its pod
+    std::string name;   // the name of the member's pod
     std::string role;   // "leader", "sync_standby", "replica"
     std::string state;  // "running", "streaming", "stopped", "starting", ...
     int64_t timeline = 0;
-    int64_t lagBytes = -1;  // of replaying; -1: not known
+    int64_t lagBytes = -1;  // the replay lag; -1 if unknown
     bool restartPending = false;
-    // The pending restart only lowers limits that a standby may not have below the primary's.
+    // Whether the pending restart only lowers limits that must not be lower on a standby than on
+    // the primary.
     bool onlyLowersLimits = false;
     contract::Tags tags = {};
 
-    // A standby that follows the primary.
+    // Whether the member is a standby that streams WAL from the primary.
     bool streams() const { return role != "leader" && state == "streaming"; }
-    // A standby that may take over. If commits wait, it has every acknowledged write.
+    // Whether the member is a standby that may take over. With synchronous commits, it has every
+    // acknowledged write.
     bool isSynchronous() const { return role == "sync_standby" && streams(); }
 };
 
 struct DatabaseCluster {
     std::vector<DatabaseMember> members;
-    // Its leader is a standby of another region, or of nobody. It still counts as the primary here,
-    // and every standby that streams as one that may take over.
+    // Whether the leader is itself a standby, of another region or without any upstream. The leader
+    // then still counts as the primary here, and every streaming standby may take over.
     bool follows = false;
 
-    // Null: there is none, or it does not run.
+    // Returns the leader, or null if there is none or it is not running.
     const DatabaseMember* primary() const;
     const DatabaseMember* find(const std::string& name) const;
-    // Also true while the leader starts or stops.
+    // Whether a member is the leader, including one that is starting or stopping.
     bool hasLeader() const;
-    // The standby that may take over; null: none.
+    // Returns the standby that may take over, or null if there is none.
     const DatabaseMember* synchronous() const;
 };
 
-// 0 below 64 MiB, then in steps of four, so that the status does not change with every write.
+// Rounds a lag down to 0, 64, 256, 1024 MiB and so on, so that the status does not change with
+// every write.
 int64_t coarseLagMiB(int64_t bytes);
 
-// Text of a member's tag, as one line that fits the bounds of the status.
+// Returns text from a member's tag as one line of at most `longest` bytes, for the status.
 std::string lineOf(const std::string& text, size_t longest);
 
-// Of what GET /cluster says; no members where it is something else.
+// Parses Patroni's response to GET /cluster. The result has no members if the body is invalid.
 DatabaseCluster clusterFrom(const std::string& body);
 
 }  // namespace plan

@@ -1,8 +1,4 @@
-// The database's pods: an unmodified PostgreSQL image, into which an init container brings Patroni.
-//
-//   auto pod = plan::databasePod(db, db.spec.image, observed, statefulSet, ran);
-//
-// Thread safety: pure functions.
+// The database's pods: an unmodified PostgreSQL image, into which an init container copies Patroni.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -14,37 +10,40 @@
 
 namespace plan {
 
-// `image`: of PostgreSQL; during a major upgrade it differs from the spec's.
-// `present`: the StatefulSet in the cluster, or null. Error: `database.overrides` cannot be applied.
+// Returns the members' pod template, or an error if `database.overrides` cannot be applied. `image`
+// is the PostgreSQL image, which differs from the spec's during a major upgrade. `present` is the
+// existing StatefulSet, or null.
 base::Result<base::Json> databasePod(const Cluster& db, const std::string& image,
                                      const Observed& observed, const base::Json* present, bool ran);
 
-// Notes on `statefulSet` the zones that the database was created in, for later calls of databasePod.
+// Records on `statefulSet` the zones that the database was created in, for later calls of
+// databasePod().
 void recordZones(const api::ScalableApp& app, const base::Json* present, base::Json& statefulSet);
 
-// False without a StatefulSet. Until then Patroni's image or the first settings may be what needs correcting.
+// Whether the cluster has a StatefulSet and a member has ever run. Until then the pod template is
+// not kept, because Patroni's image or the first settings may need correcting.
 bool hasRun(const Cluster& db, const SetView& view);
 
-// The image of PostgreSQL in a member or in its template.
+// Returns the PostgreSQL image of a member's pod or pod template.
 std::string serverImage(const base::Json& pod);
 
-// The user "postgres" of the official images. It owns the data, so this must never change for an
-// image. Any other image runs as this user too.
+// Returns the ID of the user "postgres" in the official images, which other images also run as.
+// That user owns the data, so the result for an image must never change.
 int64_t postgresUser(const std::string& image);
 
-// What shapes the template apart from the operator's code (stateful/kept_template.h).
+// Returns the values from the spec that shape the members' template (stateful/kept_template.h).
 base::Json memberInputs(const Cluster& db, const std::string& image, const base::Json* present);
 
-// The init container that copies the bundle into the volume `patroni`.
+// Returns the init container that copies the bundle into the volume `patroni`.
 base::Json installContainer(const std::string& image, const base::Json& resources);
 
-// The variable with the password of the agents' HTTP interfaces.
+// Returns the environment variable with the password of the agents' HTTP interfaces.
 base::Json agentPassword(const api::ScalableApp& app);
 
-// Of a member's container, with the defaults filled in.
+// Returns the resources of a member's container, with the defaults filled in.
 base::Json memberResources(const api::Resources& given);
 
-// Whether its members would restore a backup instead of running initdb.
+// Whether the StatefulSet's members would restore a backup instead of running initdb.
 bool isRestoredBy(const base::Json& statefulSet);
 
 }  // namespace plan

@@ -1,7 +1,5 @@
-// What a member waits for before a switchover or a restart, while it still serves its clients
-// (operator/patroni/preparation.py).
-//
-//   if (auto text = plan::preparationOf(*primary); !text.empty()) { ... }
+// Reports what a member waits for before a switchover or a restart, while it still serves its
+// clients (operator/patroni/preparation.py).
 #pragma once
 
 #include <string>
@@ -12,13 +10,14 @@
 
 namespace plan {
 
-// Empty if the member prepares nothing.
+// Describes what the member waits for, or returns "" if it is not preparing anything.
 std::string preparationOf(const DatabaseMember& member);
 
-// Empty unless the member has just refused a switchover.
+// Returns why the member has just refused a switchover, or "" if it has not.
 std::string switchoverRefusalOf(const DatabaseMember& member);
 
-// Adds an item to `status.operations`, also for a drain, of which the operator knows nothing else.
+// Adds the preparation to `status.operations`. This also covers a node drain, which the operator
+// does not see otherwise.
 void reportPreparation(const Cluster& db, const DatabaseCluster& cluster, base::WallTime now,
                        TierState& out);
 

@@ -13,7 +13,8 @@ namespace {
 constexpr const char* kPrimaryIsolated = "PrimaryIsolated";
 constexpr const char* kHeldByRateLimit = "RateLimit";
 
-// A single standby cannot tell which side is cut off, so the operator is the second witness.
+// Whether neither the standbys nor the operator can reach the primary. A single standby cannot tell
+// which side is cut off, so the operator is the second witness.
 bool isCutOffFromAll(const DatabaseMember& primary, const DatabaseCluster& cluster,
                      const Observed& observed) {
     return isSilentMember(observed, primary.name) &&
@@ -23,7 +24,7 @@ bool isCutOffFromAll(const DatabaseMember& primary, const DatabaseCluster& clust
            });
 }
 
-// Null if no standby could be promoted.
+// Returns the best standby for a forced promotion, or null if none could be promoted.
 const DatabaseMember* standbyToForce(const DatabaseCluster& cluster) {
     const auto rank = [](const DatabaseMember& one) {
         return std::tuple(one.timeline, one.role == "sync_standby", one.lagBytes >= 0,

@@ -1,9 +1,5 @@
-// A primary that holds the leader lock and that clients cannot use. The members find this out and
-// fail over by themselves. The operator reports it, with a command for when they may not.
-//
-//   if (auto cause = plan::primaryFault(db, cluster, observed)) { ... }
-//
-// Thread safety: pure functions.
+// Reports a primary that holds the leader lock but that clients cannot use. The members detect this
+// and fail over by themselves. When they may not, the report includes a command for the user.
 #pragma once
 
 #include <optional>
@@ -14,11 +10,11 @@
 
 namespace plan {
 
-// Empty: the primary reports no fault.
+// Returns the cause for a faulty primary, or nothing if the primary has no known fault.
 std::optional<Cause> primaryFault(const Cluster& db, const DatabaseCluster& cluster,
                                   const Observed& observed);
 
-// The primary cannot stop in order, and no standby is known to have all of its commits.
+// Whether the primary cannot shut down cleanly, and no standby is known to have all of its commits.
 bool cannotHandOver(const DatabaseCluster& cluster);
 
 }  // namespace plan

@@ -11,13 +11,15 @@
 namespace plan {
 namespace {
 
-// A broken member must remain removable. One that sends WAL ends the wait itself, after an hour
-// without progress (operator/patroni/backup/leftover.py).
+// How long a scale-down waits for a member to rejoin, so that a broken member can still be removed.
+// A member that is archiving ends the wait itself, after an hour without progress
+// (operator/patroni/backup/leftover.py).
 constexpr std::chrono::minutes kLongestRejoin{5};
 
 struct ArchiveWait {
     std::string member;
-    std::optional<base::WallTime> deadline;  // set while it is not known whether it has such WAL
+    // Set while it is unknown whether the member has unarchived WAL.
+    std::optional<base::WallTime> deadline;
 
     bool holdsAt(base::WallTime now) const { return !deadline || now < *deadline; }
 };
@@ -33,7 +35,7 @@ std::optional<ArchiveWait> archiveWaitOf(const Cluster& db, const SetView& view,
     if (member != nullptr && (member->tags.unarchivedWal || member->tags.completesArchive)) {
         return ArchiveWait{.member = name, .deadline = {}};
     }
-    // A former primary finds its waiting WAL only when it starts as a standby.
+    // A former primary finds its unarchived WAL only when it starts as a standby.
     const auto recorded = recordedOperation(db.app, name + "/scaledown");
     const bool mayRejoin = member == nullptr
                                ? recorded.has_value()

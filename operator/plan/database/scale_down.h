@@ -1,9 +1,5 @@
-// Keeps the member that a scale-down removes next, until it has archived the WAL from its time as the
-// primary. No other member has to have that WAL, and without it the archive has a gap.
-//
-//   if (plan::lastMemberAwaitsArchive(db, view, cluster, observed.now)) { ... keep the count ... }
-//
-// Thread safety: pure functions.
+// Delays a scale-down until the member to be removed has archived the WAL from its time as the
+// primary. That WAL may exist on no other member, and without it the archive has a gap.
 #pragma once
 
 #include "plan/database/cluster.h"
@@ -16,7 +12,8 @@ namespace plan {
 bool lastMemberAwaitsArchive(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                              base::WallTime now);
 
-// Adds the wait to `status.operations`, whose start time bounds it. `size`: the members to end with.
+// Adds the wait to `status.operations`, whose start time is the basis of its timeout. `size` is the
+// final number of members.
 void reportScaleDown(const Cluster& db, const SetView& view, const DatabaseCluster& cluster,
                      int64_t size, base::WallTime now, TierState& out);
 

@@ -1,8 +1,4 @@
-// The database as a replicated set.
-//
-//   SetView view = plan::observeSet(plan::databaseSet(db), observed);
-//
-// Thread safety: pure function.
+// Describes a database cluster as a MemberSet (stateful/member_set.h).
 #pragma once
 
 #include "plan/database/cluster.h"
@@ -10,13 +6,14 @@
 
 namespace plan {
 
-// An application whose database already serves changes over only after a pooler has been ready.
+// Whether the application's pods connect through the pooler. If the database already serves, they
+// change over only after a pooler pod has been ready.
 inline bool poolerIsBound(const api::ScalableApp& app) {
     return app.database && app.database->pooler &&
            app.remembered.poolerBound.value_or(app.remembered.cluster(0).database.timeline == 0);
 }
 
-// The Secret that the application's pods connect with.
+// Returns the name of the Secret that the application's pods connect with.
 inline std::string applicationBindingName(const api::ScalableApp& app) {
     return poolerIsBound(app) ? poolerName(app) : databaseBindingName(app);
 }

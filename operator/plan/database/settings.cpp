@@ -21,18 +21,18 @@ namespace {
 using base::Json;
 
 constexpr const char* kDuties = "scalableapp";
-// Written once, with the first settings. A database without it keeps the untuned defaults,
-// because the others need a restart.
+// The key that is written once, with a new database's first settings. A database without it keeps
+// the untuned defaults, because the tuned ones need a restart.
 constexpr const char* kCreated = "scalableapp_created";
-constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";  // below kCreated
+constexpr const char* kAsksAboutBackups = "asksAboutEarlierBackups";  // a key inside kCreated
 constexpr const char* kTlsRule = "hostssl all all all scram-sha-256";
-constexpr int64_t kLeastTunedMiB = 512;  // below it PostgreSQL's own defaults fit
+constexpr int64_t kLeastTunedMiB = 512;  // with less memory, PostgreSQL's own defaults fit
 
 std::string parameterIn(const Json& settings, const std::string& name) {
     return base::textAt(settings, "/postgresql/parameters/" + name);
 }
 
-// 0: there is no limit.
+// Returns the members' memory limit, or 0 if they have none.
 int64_t memoryLimitMiB(const api::Database& database) {
     auto limit =
         base::Quantity::parse(base::textAt(memberResources(database.resources), "/limits/memory"));
@@ -55,7 +55,8 @@ void followMemoryLimit(const api::Database& database, Json& parameters) {
     byDefault("work_mem", std::clamp<int64_t>(limit / 512, 4, 64));
 }
 
-// A library stays when its extension leaves the spec, because tables may depend on it.
+// Sets `shared_preload_libraries`. A library stays when its extension is removed from the spec,
+// because tables may depend on it.
 void preload(const api::Database& database, const Json& present, Json& parameters) {
     std::vector<std::string> names;
     std::istringstream before(parameterIn(present, "shared_preload_libraries"));
@@ -65,7 +66,7 @@ void preload(const api::Database& database, const Json& present, Json& parameter
     for (const auto& name : preloadedExtensions(database.objects)) {
         if (std::ranges::find(names, name) == names.end()) {
             names.insert(name == "citus" ? names.begin() : names.end(),
-                         name);  // it has to be first
+                         name);  // citus has to be the first library
         }
     }
     std::string list;
@@ -77,7 +78,7 @@ void preload(const api::Database& database, const Json& present, Json& parameter
     }
     if (std::ranges::find(names, "pg_cron") != names.end()) {
         parameters["cron.database_name"] = "app";
-        parameters["cron.use_background_workers"] = "on";  // it has no password to log in with
+        parameters["cron.use_background_workers"] = "on";  // pg_cron has no password to log in with
     }
 }
 
@@ -94,7 +95,8 @@ SettingsInput inputOf(const Cluster& db, const Observed* observed, const Json& p
                 base::boolAt(present, std::string("/") + kCreated + "/sharded").value_or(false)};
 }
 
-// `member`: the settings that depend on what is observed.
+// Returns Patroni's whole dynamic configuration. `member` has the settings that depend on the
+// observed state.
 Json settingsOf(const SettingsInput& given, contract::Member member) {
     const auto& database = given.db.spec;
     DynamicSettings out{.patroni = patroniSettings(database), .member = std::move(member)};
@@ -102,7 +104,7 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     if (database.tls && database.tls->required && given.hasTls) {
         out.patroni["postgresql"]["pg_hba"].back() = kTlsRule;
     }
-    // It stays when `sharding` goes, which would otherwise cost a restart.
+    // `wal_level` stays logical when `sharding` is removed, because lowering it needs a restart.
     if (given.hasNewDefaults || parameterIn(given.present, "wal_level") == "logical") {
         parameters()["wal_level"] = "logical";
     }
@@ -122,7 +124,8 @@ Json settingsOf(const SettingsInput& given, contract::Member member) {
     if (database.maxSizeGiB) {
         out.member.reportDiskUsage = true;
     }
-    // The first settings are part of the pod template, which an early swap must not change.
+    // The first settings hold jobs for every restore. They are part of the pod template, which must
+    // not change when the restored application is put into service early.
     if (given.observed == nullptr ? database.restore.has_value() : awaitsSwap(given.db)) {
         out.member.holdJobs = true;
     }
@@ -153,7 +156,8 @@ Json firstSettings(const Cluster& db) {
 
 Json wantedSettings(const Cluster& db, const Observed& observed, const DatabaseCluster& cluster,
                     const Json& present) {
-    // A member without TLS would refuse every client.
+    // TLS is required only once all members serve it, because a member without TLS would refuse
+    // every client.
     const bool allHaveTls = cluster.primary() != nullptr &&
                             std::ranges::all_of(cluster.members, [](const DatabaseMember& member) {
                                 return !member.tags.tls.empty();
@@ -162,7 +166,7 @@ Json wantedSettings(const Cluster& db, const Observed& observed, const DatabaseC
     if (const int64_t major = confirmedMajor(db, cluster, observed); major > 0) {
         member.confirmedMajor = major;
     }
-    Cluster actual = db;  // for the limits on WAL
+    Cluster actual = db;  // the WAL limits follow the volumes' actual capacity
     actual.spec.storage.sizeGiB = smallestCapacityGiB(db, cluster, observed);
     return settingsOf(inputOf(actual, &observed, present, allHaveTls || hasTlsRule(present)),
                       std::move(member));

@@ -1,11 +1,8 @@
-// Patroni's dynamic configuration, which all members share: what depends on when the database was
-// created and on how far a change has got.
+// Patroni's dynamic configuration, which all members share. This file adds the parts that depend on
+// when the database was created and on the progress of a change.
 //
-//   Json wanted = plan::wantedSettings(db, observed, cluster, present);
-//   Json patch = plan::settingsPatch(present, wanted);
-//
-// Its key `scalableapp` has contract::Member as JSON text, so that a patch
-// replaces them as a whole. Thread safety: pure functions.
+// The key `scalableapp` holds contract::Member as JSON text, so that a patch replaces it as a
+// whole.
 #pragma once
 
 #include <string>
@@ -17,7 +14,7 @@
 
 namespace plan {
 
-// Those that a new database starts with.
+// Returns the settings that a new database starts with.
 base::Json firstSettings(const Cluster& db);
 
 base::Json wantedSettings(const Cluster& db, const Observed& observed,
@@ -25,7 +22,7 @@ base::Json wantedSettings(const Cluster& db, const Observed& observed,
 
 bool requiresTls(const base::Json& settings);
 
-// The locale that the database was created with; empty: it was restored from a backup.
+// Returns the locale that the database was created with, or "" if it was restored from a backup.
 std::string localeIn(const base::Json& settings);
 
 }  // namespace plan

@@ -1,10 +1,6 @@
-// What the database tier tells of itself: conditions DatabaseReady and ReplicationHealthy, and
-// status.database.
-//
-//   plan::TierState state = plan::databaseState(db, observed);
-//
-// Nothing in it changes by itself every few seconds: each change is a write of the status.
-// Thread safety: pure functions.
+// The state of the database tier: `status.database` and the conditions DatabaseReady and
+// ReplicationHealthy. It must contain no value that changes every few seconds, because each change
+// is a write of the status.
 #pragma once
 
 #include <optional>

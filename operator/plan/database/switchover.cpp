@@ -21,10 +21,11 @@ constexpr const char* kPreparing = "Preparing";
 constexpr const char* kSwitching = "Switching";
 constexpr const char* kAny = "any";
 constexpr std::chrono::seconds kSwitchoverTimeout{120};
-constexpr std::chrono::hours kPreparationTimeout{1};  // the member gives up a little earlier
+// The operator's limit for the preparation. The member's own timeout is a little shorter.
+constexpr std::chrono::hours kPreparationTimeout{1};
 constexpr size_t kLongestPodName = 253;
 
-// The standby that this pod's annotation names; empty: none.
+// Returns the standby that the pod's switchover annotation names, or "" without a request.
 std::string requestOn(const Json& pod) {
     return annotationOf(pod, api::kSwitchoverAnnotation).substr(0, kLongestPodName);
 }
@@ -112,7 +113,7 @@ std::optional<Operation> nextOf(const Cluster& db, const std::optional<Operation
     if (to.empty() || db.app.management == api::Management::Observe) {
         return recorded;
     }
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
     return prepare({.kind = kSwitchover,
                     .set = db.name(),
                     .step = kPreparing,
@@ -128,7 +129,8 @@ void act(const Cluster& db, const Operation& operation, const DatabaseCluster& c
     const auto* candidate = cluster.find(operation.parameter("to"));
     const auto from = operation.parameter("from");
     Json body{{"leader", from}};
-    // Naming the only synchronous standby would cost time: the others would wait to see it lead.
+    // The candidate is not named if it is the only synchronous standby. Naming it would cost time,
+    // because the other members would wait to see it lead.
     if (candidate != nullptr &&
         (!candidate->isSynchronous() ||
          std::count_if(cluster.members.begin(), cluster.members.end(),
@@ -165,7 +167,8 @@ Switchover switchoverOf(const Cluster& db, const SetView& view, const DatabaseCl
         const bool over = operation && !operation->running() &&
                           name == operation->parameter("from") &&
                           request == operation->parameter("to");
-        // A request left on a standby must not act when that standby leads one day.
+        // A request on a standby is removed, so that it cannot act when that standby becomes the
+        // primary.
         const bool misplaced = primary != nullptr && name != primary->name;
         if (!request.empty() && (over || misplaced)) {
             out.removedRequests.push_back(annotationPatch(*pod, api::kSwitchoverAnnotation, ""));

@@ -1,10 +1,8 @@
-// A switchover that a person asks for with an annotation on the primary's pod, as an Operation.
+// A switchover that a user requests with an annotation on the primary's pod, as an Operation.
 //
-//   Switchover switchover = plan::switchoverOf(db, view, cluster, observed);
-//
-// Steps: `Preparing` (only for a named standby that is not synchronous yet), `Switching`, and then
-// `Succeeded` or `Failed`. The annotation is removed at the end; removing it earlier cancels.
-// Thread safety: pure function.
+// The steps are `Preparing` (only for a named standby that is not synchronous yet), `Switching`,
+// and then `Succeeded` or `Failed`. The operator removes the annotation at the end. Removing it
+// earlier cancels the switchover.
 #pragma once
 
 #include <optional>
@@ -21,8 +19,8 @@ struct Switchover {
     Progress progress;
     std::optional<PodRequest> command = {};
     std::vector<AnnotationPatch> removedRequests = {};
-    // Only a synchronous standby may take over, and Patroni cannot be told which one to appoint. So
-    // all standbys are synchronous until the named one is the primary.
+    // Whether all standbys are made synchronous until the named one is the primary. Only a
+    // synchronous standby may take over, and Patroni has no setting to choose that standby.
     bool allSynchronous = false;
 };
 

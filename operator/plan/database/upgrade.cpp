@@ -30,7 +30,8 @@ using upgrade_step::kShrinking;
 using upgrade_step::kStopping;
 using upgrade_step::kUpgrading;
 
-constexpr std::chrono::hours kTimeout{72};  // the check copies and backs up all data
+// The deadline of a major upgrade. It is long because the check copies and backs up all data.
+constexpr std::chrono::hours kTimeout{72};
 constexpr std::chrono::minutes kLongestSwitchStart{15};
 constexpr size_t kLongestCause = 600;
 
@@ -42,7 +43,8 @@ std::string firstMember(const Cluster& db) {
     return db.name() + "-0";
 }
 
-// The StatefulSet already has the new image if that was applied before `upgradeTo`.
+// Returns the image that the primary runs. The StatefulSet already has the new image if the user
+// applied that image before `upgradeTo`.
 std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
     for (const auto* pod : outdatedMembers(view)) {
         if (cluster.primary() != nullptr &&
@@ -53,7 +55,8 @@ std::string runningImage(const SetView& view, const DatabaseCluster& cluster) {
     return serverImage(view.statefulSet->at("spec").at("template"));
 }
 
-// The status remembers both while no member answers, as when the new version does not start.
+// Reads the current and the kept major version. They come from the last status while no member
+// answers, as when the new version does not start.
 void readVersions(const Cluster& db, const DatabaseCluster& cluster, Upgrade& out) {
     out.major = db.remembered.database.majorVersion;
     out.keptMajor = db.remembered.database.keptMajorVersion;
@@ -70,7 +73,8 @@ bool isWithdrawn(const Cluster& db, const Operation& operation) {
            db.spec.image != operation.parameter("toImage");
 }
 
-// From the size of the last backup, at the speed of a common cloud volume.
+// Estimates the upgrade's space and downtime from the size of the last backup, at the speed of a
+// common cloud volume.
 std::string upgradeEstimate(const Cluster& db) {
     constexpr int64_t kBytesPerMinute = int64_t{125'000'000} * 60;
     const auto bytes = base::intAt(db.remembered.backup.summary, "/last/databaseBytes").value_or(0);
@@ -132,7 +136,8 @@ Operation afterCheck(const Cluster& db, const Operation& operation, const Databa
                                                " is the primary and the only member");
 }
 
-// Only a Job that has never run can be given up, because any other may have switched the data.
+// Whether the switch Job has waited too long without ever running. Only such a Job may be
+// abandoned, because any other may already have switched the data.
 bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& observed) {
     base::WallTime created;
     if (!base::parseTime(base::viewAt(job, "/metadata/creationTimestamp"), created) ||
@@ -145,7 +150,7 @@ bool switchNeverStarts(const Cluster& db, const Json& job, const Observed& obser
             return false;
         }
     }
-    // podsOfJob() would leave out an evicted pod.
+    // The pods are searched directly, because podsOfJob() would leave out an evicted pod.
     return std::ranges::none_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
         return api::controllerOf(*child).name == base::viewAt(job, "/metadata/name") &&
                base::viewAt(*child, "/status/phase") != "Pending";
@@ -171,7 +176,8 @@ Operation afterSwitch(const Cluster& db, const Operation& operation, const Obser
                             "gave up after " + std::to_string(kLongestSwitchStart.count()) +
                                 " minutes of " + waitFor(operation, *job, observed).message);
     }
-    // The way out for a Job that cannot start. One that has run may have to finish.
+    // The user may withdraw the upgrade while its Job cannot start. A Job that has run may have to
+    // finish.
     const bool untouched =
         !isUnderWay(*job, observed) && base::intAt(*job, "/status/failed").value_or(0) == 0;
     return untouched && isWithdrawn(db, operation) ? withdrawn(operation)
@@ -242,7 +248,7 @@ std::optional<Cause> refusalOf(const ScalableApp& app, int64_t to, const Upgrade
 
 Operation begin(const Cluster& db, int64_t to, const Upgrade& upgrade, bool follows,
                 base::WallTime now) {
-    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // as the status stores it
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);  // the status stores seconds
     Operation out{.kind = kMajorUpgrade,
                   .set = db.name(),
                   .step = kChecking,
@@ -274,7 +280,8 @@ void follow(const Cluster& db, Progress progress, Upgrade& out) {
     out.progress = std::move(progress);
 }
 
-// A deleted Job's pod may still have the volume.
+// Whether an upgrade Job's pod still mounts the first member's PVC, as it may after the Job is
+// deleted.
 bool jobHasVolume(const Cluster& db, const Observed& observed) {
     const auto claim = "data-" + firstMember(db);
     return std::ranges::any_of(childrenOf(observed, backupTierOf(db)), [&](const Json* child) {
@@ -299,10 +306,11 @@ void consider(const Cluster& db, int64_t to, const SetView& view, const Database
     }
     const auto recorded = recordedOperation(db.app, db.name());
     out.awaited = busy ? busy->what : awaitedOfOtherRegion(db, to, cluster);
-    const bool follows = !writesHere(db.app);  // such a region takes no backups
+    const bool follows = !writesHere(db.app);  // a standby region takes no backups
     const bool prepared = out.awaited.empty() && cluster.primary() != nullptr &&
                           outdatedMembers(view).empty() && (follows || db.remembered.backup.exists);
-    // The way back discards the present data, so it waits for no work on that.
+    // A return to the previous version discards the current data, so it does not wait for a backup
+    // or for other work.
     if (!out.refusal && !out.failure && !(recorded && recorded->running()) &&
         db.app.management == api::Management::Manage && (prepared || to < out.major)) {
         out.progress = advance(recorded, begin(db, to, out, follows, observed.now), observed.now);
@@ -318,7 +326,7 @@ void recoverFromJob(const Cluster& db, const Observed& observed, api::Remembered
     const bool stopped = members != nullptr && base::intAt(*members, "/spec/replicas") == 0;
     const bool switches = found->kind == UpgradeJob::Switch;
     if (switches && isFinished(*found->job) && !stopped) {
-        return;  // it has ended, and the Job was kept for its log
+        return;  // the upgrade has ended, and the Job was kept only for its log
     }
     const auto second = std::chrono::floor<std::chrono::seconds>(observed.now);
     out.operations.push_back({.kind = kMajorUpgrade,
@@ -373,7 +381,8 @@ void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& vi
             (kind == UpgradeJob::Check ? recorded->step == kChecking
                                        : recorded->step == kUpgrading && view.pods.empty());
         if (const auto* job = findChild(observed, "Job", upgradeJobName(db.app, *recorded, kind))) {
-            // A finished check keeps a PVC with a copy of the data, so only a failed one stays.
+            // A finished check Job keeps a PVC with a copy of the data, so it stays only if it has
+            // failed.
             const bool hasLog =
                 kind == UpgradeJob::Switch ? isFinished(*job) : endedAs(*job, "Failed") != nullptr;
             if (recorded->running() || hasLog) {
@@ -387,8 +396,8 @@ void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& vi
     }
 }
 
-// Reverting the whole change removes `upgradeTo` too, and must not delete the way back. So only a
-// spec that names the new image confirms.
+// Only a spec that names the new image confirms the upgrade. Reverting the whole change also
+// removes `upgradeTo`, and that must not delete the old version's data.
 int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster,
                        const Observed& observed) {
     const auto* first = cluster.find(firstMember(db));
@@ -454,7 +463,7 @@ void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out) {
     }
     out.doing = "Upgrading";
     out.preparing = true;
-    if (upgrade.mostMembers == 0) {  // a Job that does not start causes no event
+    if (upgrade.mostMembers == 0) {  // check periodically, because a stuck Job causes no event
         sooner(out.requeueAfter, std::chrono::milliseconds(std::chrono::minutes(1)));
     }
     if (const auto& failure = upgrade.failure) {

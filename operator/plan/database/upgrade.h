@@ -1,13 +1,13 @@
-// A major upgrade of PostgreSQL, and the way back, as an Operation:
+// A major upgrade of PostgreSQL, or the return to the previous version, as an Operation:
 //
 //   Checking    a Job upgrades a temporary copy and takes a backup, while the database serves
-//   Shrinking   the members leave one at a time, until the first is the primary and alone
-//   Stopping    it stops too; if all stopped at once, they would hand the primary around
+//   Shrinking   the members leave one at a time, until only the first is left, as the primary
+//   Stopping    the first member stops; stopping all at once would cause repeated failovers
 //   Upgrading   a Job runs pg_upgrade on its volume, and keeps the old data beside the new
 //
-// The members then start with the new image, and the others clone the first. The way back skips
-// Shrinking, because it discards the current data. So does a region that follows, whose Job only sets
-// the data aside for a new copy. Thread safety: pure functions.
+// The members then start with the new image, and the others clone the first. A return skips
+// Shrinking, because it discards the current data. So does a standby region, whose Job only sets
+// the data aside for a new copy.
 #pragma once
 
 #include <cstdint>
@@ -31,11 +31,11 @@ inline constexpr const char* kUpgrading = "Upgrading";
 }  // namespace upgrade_step
 
 struct Upgrade {
-    std::optional<Progress> progress = {};  // empty unless one begins, runs or ends now
-    std::string image;                      // that the members get now
+    std::optional<Progress> progress = {};  // empty unless an upgrade begins, runs or ends now
+    std::string image;                      // the image that the members get now
     std::optional<int64_t> mostMembers = {};
-    int64_t major = 0;      // of the data; 0: not known
-    int64_t keptMajor = 0;  // of the data beside it; 0: there is none
+    int64_t major = 0;      // the data's major version; 0 if unknown
+    int64_t keptMajor = 0;  // the major version of the kept old data; 0 if none
     std::optional<api::FailedUpgrade> failure = {};
     std::optional<Cause> refusal = {};
     std::string awaited = {};  // other work that has to end first
@@ -47,13 +47,14 @@ Upgrade upgradeOf(const Cluster& db, const SetView& view, const DatabaseCluster&
 void addUpgradeJobs(const Cluster& db, const Upgrade& upgrade, const SetView& view,
                     const Observed& observed, TierIntents& out);
 
-// The major version that the user has confirmed by removing `upgradeTo`, so that the agent may
-// delete the data of any other. 0: none.
+// Returns the major version that the user has confirmed by removing `upgradeTo`, or 0. The agent
+// may then delete the data of any other version.
 int64_t confirmedMajor(const Cluster& db, const DatabaseCluster& cluster, const Observed& observed);
 
 void reportUpgrade(const Cluster& db, const Upgrade& upgrade, TierState& out);
 
-// After a lost status: the upgrade goes on from its Job, which may be halfway through the switch.
+// Recovers a running upgrade from its Job after a lost status. The Job may be halfway through
+// switching the data.
 void recoverUpgrade(const api::ScalableApp& app, const Observed& observed, api::Remembered& out);
 
 }  // namespace plan

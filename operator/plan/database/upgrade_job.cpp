@@ -18,16 +18,18 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The program's exit code for a failure that has left the database as it was.
+// The upgrade program's exit code for a failure that has left the database unchanged.
 constexpr int64_t kUnchanged = 3;
-// Any other end of the second Job may have come in the middle of the switch, which has to finish.
+// The backoff limit of the switch Job. Any failure other than kUnchanged may have interrupted the
+// switch, so the Job is retried until it finishes.
 constexpr int64_t kUntilDone = 1'000'000;
 constexpr int64_t kKeepSeconds = 3600;
 constexpr int64_t kKeepCheckSeconds = 72 * kKeepSeconds;
 constexpr const char* kOldPrograms = "old-programs";
 constexpr size_t kLongestJobMessage = 600;
 constexpr size_t kHashDigits = 6;
-// A parameter of an operation that was recovered from a Job, whose name has to stay.
+// The operation's parameter with the suffix of the Job that it was recovered from, so that the
+// Job's name stays the same.
 constexpr const char* kJobSuffix = "jobSuffix";
 
 Json commandOf(const std::string& module, const Json& argument) {
@@ -53,8 +55,8 @@ Json serverOf(const Json& pod) {
     return nullptr;
 }
 
-// With the labels of the backup tier, whose NetworkPolicy it needs, and which no Service of the
-// database selects.
+// Turns a member's pod template into that of an upgrade Job. The pod gets the backup tier's labels,
+// because it needs that tier's NetworkPolicy and no database Service may select it.
 Json podOf(const Cluster& db, const Observed& observed, const Operation& operation, UpgradeJob job,
            Json pod) {
     const Json settings = contract::toJson(
@@ -91,7 +93,7 @@ Json podOf(const Cluster& db, const Observed& observed, const Operation& operati
 
 std::string upgradeJobName(const ScalableApp& app, const Operation& operation, UpgradeJob job) {
     auto identity = Json::array({base::formatTime(operation.startedAt), operation.parameters});
-    if (operation.set != databaseName(app)) {  // all clusters begin in the same second
+    if (operation.set != databaseName(app)) {  // clusters begin in the same second, so add the name
         identity.push_back(operation.set);
     }
     const auto hash = operation.parameters.contains(kJobSuffix) ? operation.parameter(kJobSuffix)
@@ -112,7 +114,7 @@ base::Result<Json> upgradeJob(const Cluster& db, const Observed& observed,
                       {"onExitCodes", {{"operator", "In"}, {"values", Json::array({kUnchanged})}}}};
     Json out = childOf(db.app, "batch/v1", "Job", upgradeJobName(db.app, operation, job),
                        backupTierOf(db));
-    // A check has to outlast the upgrades of the clusters before this one.
+    // With sharding, a finished check Job has to stay until the earlier clusters are upgraded.
     const bool awaitsOthers = job == UpgradeJob::Check && db.spec.sharding;
     out["spec"] = {{"backoffLimit", job == UpgradeJob::Check ? 2 : kUntilDone},
                    {"ttlSecondsAfterFinished", awaitsOthers ? kKeepCheckSeconds : kKeepSeconds},
@@ -138,7 +140,8 @@ std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observe
         });
         const auto kind =
             name.ends_with("-upgrade-check-" + suffix) ? UpgradeJob::Check : UpgradeJob::Switch;
-        // Restored Jobs all have the same age, but the switch of an upgrade follows its check.
+        // Jobs restored from a backup all have the same age, so an upgrade's switch Job counts as
+        // later than its check Job.
         const bool isLater =
             !out || (kind == UpgradeJob::Switch && suffix == out->parameters.at(kJobSuffix));
         if (settings && old != inits.end() && isLater) {

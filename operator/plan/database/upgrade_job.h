@@ -1,9 +1,5 @@
-// The two Jobs of a major upgrade (operator/patroni/upgrade). Their pods are members without Patroni,
-// in the new image, with the old image's programs copied in.
-//
-//   auto job = plan::upgradeJob(db, observed, operation, UpgradeJob::Check);
-//
-// Thread safety: pure functions.
+// The two Jobs of a major upgrade (operator/patroni/upgrade). Their pods are like members without
+// Patroni. They run the new image, with the old image's programs copied in.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +11,7 @@
 
 namespace plan {
 
-// A parameter of the operation in a region that follows.
+// The operation has this parameter if the upgrade runs in a standby region.
 inline constexpr const char* kFollowsParameter = "follows";
 
 enum class UpgradeJob : std::uint8_t {
@@ -25,17 +21,17 @@ enum class UpgradeJob : std::uint8_t {
 
 std::string upgradeJobName(const api::ScalableApp& app, const Operation& operation, UpgradeJob job);
 
-// Error: `database.overrides` cannot be applied.
+// Returns the Job, or an error if `database.overrides` cannot be applied.
 base::Result<base::Json> upgradeJob(const Cluster& db, const Observed& observed,
                                     const Operation& operation, UpgradeJob job);
 
-// In the Job's own words, if its pod left any.
+// Returns why the Job failed, preferably from its pod's termination message.
 std::string whyUpgradeFailed(const base::Json& job, const Observed& observed);
 
 struct FoundUpgradeJob {
     const base::Json* job = nullptr;
     UpgradeJob kind = UpgradeJob::Check;
-    std::map<std::string, std::string> parameters;  // of the operation that created it
+    std::map<std::string, std::string> parameters;  // the parameters of the Job's operation
 };
 
 std::optional<FoundUpgradeJob> newestUpgradeJob(const Cluster& db, const Observed& observed);

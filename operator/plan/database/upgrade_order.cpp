@@ -21,7 +21,8 @@ std::optional<Operation> upgradeAtStep(const api::ScalableApp& app, int64_t clus
                                                                                  : std::nullopt;
 }
 
-// False for one that is past that step too, because it has its turn now.
+// Whether the cluster has passed its check and waits for its turn. This is false once the cluster
+// is past the step Checking, because it then has its turn.
 bool waitsAfterItsCheck(const Cluster& db, const Observed& observed) {
     const auto operation = upgradeAtStep(db.app, db.number, upgrade_step::kChecking);
     if (!operation) {
@@ -83,8 +84,9 @@ std::optional<int64_t> clusterWithoutWayBack(const api::ScalableApp& app, int64_
 std::string awaitedOfOtherClusters(const Cluster& db, int64_t to, bool back,
                                    const Observed& observed) {
     for (const auto& other : existingClusters(db.app, observed)) {
-        // A version that does not start must not take down the next cluster too. The way back has
-        // to work when nothing runs.
+        // A cluster counts as upgraded only once its primary runs, so that a version that does not
+        // start cannot take down the next cluster. A return to the old version has to work when
+        // nothing runs.
         const bool isDone =
             other.remembered.database.majorVersion == to && (back || primaryTags(other, observed));
         // An upgrade drops the standbys, and only one cluster at a time may be without them.
@@ -113,7 +115,8 @@ std::string awaitedOfOtherRegion(const Cluster& db, int64_t to, const DatabaseCl
     if (cluster.follows || !writesHere(db.app)) {
         return region.peerMajor == to ? "" : "the upgrade in the primary region";
     }
-    // After its downtime, a primary starts only if the other region confirms that it has not led.
+    // The regions must be in sync, because after its downtime a primary starts only if the other
+    // region confirms that it has not taken over.
     return region.inSync ? "" : "the other region to be in sync";
 }
 

@@ -1,8 +1,4 @@
-// Mistakes in `spec.database` that the definition accepts. They are refused before a member sees them.
-//
-//   intents.problem = plan::specProblem(*app.database);
-//
-// Thread safety: a pure function.
+// Finds mistakes in `spec.database` that the CRD accepts, so that they never reach a member.
 #pragma once
 
 #include <optional>

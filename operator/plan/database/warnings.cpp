@@ -18,7 +18,8 @@ std::string overriddenText(const api::ScalableApp& app, const std::string& pod,
            "' -c 'SELECT pg_reload_conf()'";
 }
 
-// ALTER SYSTEM writes a file of one member, which PostgreSQL reads after Patroni's.
+// Warns of parameters that ALTER SYSTEM overrides. That command writes a file on one member, which
+// PostgreSQL reads after Patroni's configuration.
 void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& cluster,
                        TierState& out) {
     constexpr size_t kLongestParameter = 63;
@@ -34,7 +35,8 @@ void warnOfAlterSystem(const api::ScalableApp& app, const DatabaseCluster& clust
     }
 }
 
-// The API server refuses these names in new entries.
+// Warns of existing databases with names that the pooler reserves. The API server refuses these
+// names only in new entries.
 void warnOfReservedNames(const api::Database& database, TierState& out) {
     for (const auto& one : database.objects.databases) {
         if (one.name == "pgbouncer" || one.name.ends_with("_ro")) {
@@ -120,7 +122,8 @@ void warnOfAvoidedMembers(const DatabaseCluster& cluster, TierState& out) {
     }
 }
 
-// The members keep serving it, because clients that do not verify it still connect.
+// Warns of a certificate that is invalid or expires soon. The members keep serving it, because
+// clients that do not verify it can still connect.
 void warnOfCertificateDates(const api::Database& database, const DatabaseCluster& cluster,
                             base::WallTime now, TierState& out) {
     constexpr std::chrono::days kNotice{14};
@@ -128,7 +131,7 @@ void warnOfCertificateDates(const api::Database& database, const DatabaseCluster
     if (!database.tls || primary == nullptr || !primary->tags.certificate) {
         return;
     }
-    // The clock cannot hold the year 9999, which stands for no expiry.
+    // The time is clamped, because the clock cannot hold the year 9999, which stands for no expiry.
     const auto timeOf = [](int64_t seconds) {
         constexpr int64_t kYear2200 = 7'258'118'400;
         return base::WallTime(std::chrono::seconds(std::clamp<int64_t>(seconds, 0, kYear2200)));

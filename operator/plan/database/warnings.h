@@ -1,8 +1,4 @@
-// What is unsafe or not in force in a database that works.
-//
-//   plan::reportWarnings(db, cluster, state);
-//
-// Thread safety: pure functions.
+// Warnings about a working database with something that is unsafe or has no effect.
 #pragma once
 
 #include "plan/database/cluster.h"

@@ -13,12 +13,12 @@
 namespace plan {
 namespace {
 
-// Time for Kubernetes to start the missed run of a new CronJob.
+// The time that Kubernetes gets to start the missed run of a new CronJob.
 constexpr std::chrono::minutes kCatchUpTime{2};
 constexpr size_t kMostStoppedJobs = 32;
 constexpr size_t kLongestStoppedJobName = 63;
 
-// By job.
+// Returns the CronJobs of the jobs tier by job name.
 std::map<std::string, const base::Json*> cronJobsByRole(const Observed& observed) {
     std::map<std::string, const base::Json*> out;
     for (const auto* child : childrenOf(observed, kJobsTier)) {
@@ -61,7 +61,7 @@ const base::Json* unsuspendedCronJob(const Observed& observed) {
 }
 
 std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed) {
-    // The runs that the previous handover has left may not have started yet.
+    // Begin with the times of the previous handover, whose remaining runs may not have started yet.
     auto times = jobsStoppedAt(app);
     const auto tooLate =
         app.remembered.region.drainingSince.value_or(observed.now) - kJobStartingDeadline;
@@ -80,7 +80,8 @@ std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const O
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
                        const std::map<std::string, int64_t>& told, TierState& out) {
     constexpr const char* kField = "jobsStoppedAt";
-    // Only once in a term, or a CronJob that is created again later would repeat a run.
+    // The times are taken over only once in a term. Otherwise a CronJob that is created again later
+    // would repeat a run.
     if (base::intAt(out.summary, "/term") != app.remembered.region.term) {
         out.summary.erase(kField);
         for (const auto& [job, seconds] : told | std::views::take(kMostStoppedJobs)) {

@@ -1,9 +1,6 @@
-// Carries the schedule of `jobs` over a handover. The primary region suspends its CronJobs, and its
-// members tell the other region up to when each has run. The CronJobs there continue from that time.
-//
-//   if (!plan::unsuspendedCronJob(observed)) { settings.jobs = plan::jobStopTimes(app, observed); }
-//
-// Thread safety: pure functions.
+// Continues the schedule of `jobs` across a handover between regions. The primary region suspends
+// its CronJobs, and its members report to the other region up to when each has run. The CronJobs
+// there continue from that time.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +14,11 @@ namespace plan {
 // Returns a CronJob that can still start a run, or null.
 const base::Json* unsuspendedCronJob(const Observed& observed);
 
-// By job: the time, in seconds since 1970, after which this region has started no run.
+// Returns, by job name, the time in Unix seconds after which this region has started no run.
 std::map<std::string, int64_t> jobStopTimes(const api::ScalableApp& app, const Observed& observed);
 
 // Keeps `status.geo.jobsStoppedAt` from the start of a term until the CronJobs have caught up.
-// `told` is what the members report.
+// `told` has the stop times that the members report.
 void followStoppedJobs(const api::ScalableApp& app, const Observed& observed,
                        const std::map<std::string, int64_t>& told, TierState& out);
 

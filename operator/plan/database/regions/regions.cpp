@@ -26,7 +26,7 @@ using namespace std::chrono_literals;
 constexpr const char* kTier = "geo";
 constexpr size_t kLongestRegionMessage = 400;
 
-// The reasons of operator/patroni/regions.
+// Returns the remedy for each reason that operator/patroni/regions reports.
 const std::vector<Remedy>& remedies() {
     static const std::vector<Remedy> kAll{
         {"PeerUnreachable",
@@ -82,7 +82,8 @@ std::optional<Cause> causeIn(const contract::RegionTag& tag, const Json& summary
     return out;
 }
 
-// Jobs stop only when the handover can go ahead, or a refused one would stop them for good.
+// Starts or ends the drain before a handover. The drain starts only when the handover can go ahead,
+// because a refused handover would otherwise stop the jobs forever.
 void followDrain(const ScalableApp& app, const api::Geo& geo, const Observed& observed,
                  TierState& out) {
     const bool drains = geo.primary.region != geo.region && out.serving &&
@@ -136,7 +137,8 @@ void announceChange(const ScalableApp& app, TierState& out) {
                                       " is the primary region in term " + std::to_string(term) +
                                       (forced ? ", without a handover" : "")});
     }
-    // The other tiers read the status that this plan writes.
+    // Reconcile again soon after one of these fields changes, because other tiers read them from
+    // the stored status.
     for (const std::string field :
          {"writable", "drainingSince", "migrated", "peerPurge", "peerReleases", "peerWrites",
           "forcedTerm", "takeoverTerm", "flushedTerm", "term"}) {
@@ -168,8 +170,9 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     followDrain(app, geo, observed, out);
     const bool inForce = geo.primary.term <= out.summary.value("term", int64_t{0});
     const bool copying = tag.reason == "Copying";
-    out.hasOwnTimeout = copying;  // as any standby's copy
-    // The primary region serves without the other one, so it stays Ready.
+    out.hasOwnTimeout = copying;  // a standby's copy is not bound by the progress deadline
+    // The tier is settled even if the other region is down, because the primary region serves
+    // without it.
     out.settled = inForce && !copying && (name == "Primary" || name == "Following") &&
                   tag.reason != "TwoPrimaries";
     out.doing = !reported                           ? "WaitingForPrimary"
@@ -190,7 +193,8 @@ TierState state(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Only the region that writes has schedules, and workers without `http`. Empty: the spec has none either.
+// Infers from the children whether this region accepts writes: only the writing region has active
+// CronJobs and workers without `http`. Returns nothing if the spec has neither.
 std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& observed) {
     for (const char* tier : {"workers", kJobsTier, kBackupTier}) {
         for (const auto* child : childrenOf(observed, tier)) {
@@ -207,7 +211,8 @@ std::optional<bool> runsWhatWrites(const ScalableApp& app, const Observed& obser
     return wouldHave ? std::optional(false) : std::nullopt;
 }
 
-// The manifest may be older than a failover, so it decides only if nothing else can.
+// Recovers the region's role after a lost status, from the members' tags or the children. The
+// manifest decides only as a last resort, because it may be older than a failover.
 void recoverRegion(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     if (!api::hasRegions(app.geo) || out.region.term) {
         return;
@@ -217,7 +222,8 @@ void recoverRegion(const ScalableApp& app, const Observed& observed, api::Rememb
     if (!region.writable && hasLostStatus(app, observed)) {
         region.writable = runsWhatWrites(app, observed);
     }
-    region.summary = std::move(out.region.summary);  // the next status is compared with it
+    // Keep the stored summary, because the next status is compared with it.
+    region.summary = std::move(out.region.summary);
     out.region = std::move(region);
 }
 

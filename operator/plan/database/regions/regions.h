@@ -1,9 +1,5 @@
-// The tier of `geo.regions`. It has no objects: it reports what the database's members say of both
-// regions, and other tiers follow that report (common/region.h).
-//
-//   Tier tier = plan::regionsTier();
-//
-// Thread safety: pure function.
+// The tier of `geo.regions`. It has no objects. It publishes what the database's members report
+// about both regions, and other tiers act on that status (common/region.h).
 #pragma once
 
 #include "plan/tier.h"

@@ -13,7 +13,8 @@ using base::Json;
 
 constexpr size_t kLongestRegionName = 63;
 
-// The leader's. Without one, any member says why.
+// Returns the leader's region tag. Without a leader, it returns any member's tag, which has the
+// reason.
 std::optional<contract::RegionTag> regionTag(const DatabaseCluster& cluster) {
     for (const auto& member : cluster.members) {
         if ((member.role == "leader" || !cluster.hasLeader()) && member.tags.region) {
@@ -52,7 +53,8 @@ void joinLag(const contract::RegionTag& tag, contract::RegionTag& out) {
     if (out.inSync) {
         out.lastCaughtUp = tag.lastCaughtUp;
     } else if (!tag.inSync) {
-        out.lastCaughtUp = std::min(out.lastCaughtUp, tag.lastCaughtUp);  // unknown if either is
+        // The earlier time counts. The result is unknown if either time is unknown.
+        out.lastCaughtUp = std::min(out.lastCaughtUp, tag.lastCaughtUp);
     }
     out.inSync = out.inSync && tag.inSync;
     out.behindBytes = out.behindBytes && tag.behindBytes
@@ -61,7 +63,8 @@ void joinLag(const contract::RegionTag& tag, contract::RegionTag& out) {
 }
 
 void joinCluster(int64_t number, const contract::RegionTag& tag, contract::RegionTag& out) {
-    // A cluster that is being added must not stop the workers of the primary region.
+    // A cluster without data does not affect the region's role, so that adding a cluster does not
+    // stop the primary region's workers.
     if (tag.term && !tag.noData) {
         joinRole(tag, out);
     }
@@ -128,11 +131,12 @@ std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
     auto out = *first;
     for (auto further = std::next(tags.begin()); further != tags.end(); ++further) {
         if (!further->second && api::peerOf(app.geo) == nullptr) {
-            continue;  // without another region, it has nothing to catch up with
+            continue;  // without another region, a silent cluster has nothing to catch up with
         }
         const auto tag = further->second.value_or(silent);
         joinCluster(further->first, tag, out);
-        // A migration has arrived once every cluster has it. One that is added later gets no say.
+        // A migration has arrived once every cluster has it. A cluster that is added later does not
+        // undo that.
         if (out.release && out.release != tag.release &&
             out.release != app.remembered.region.migrated) {
             out.release = "";
@@ -145,7 +149,7 @@ Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
     const auto tag = joinedRegionTag(app, tags).value_or(contract::RegionTag{});
     Json out = app.remembered.region.summary;
     if (const auto& writable = app.remembered.region.writable) {
-        out["writable"] = *writable;  // it may have been recovered
+        out["writable"] = *writable;  // the value may have been recovered after a lost status
     }
     auto text = [&](const char* field, const std::optional<std::string>& value) {
         if (value) {
@@ -165,7 +169,8 @@ Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags) {
     count("term", tag.term);
     count("forcedTerm", tag.forced);
     count("takeoverTerm", tag.takeover);
-    // The members keep that record for a lost status. Without it, they had no Redis to wait for.
+    // The members' tag `flushed` restores this field after a lost status. If the tag is missing,
+    // there was no Redis to flush, and the term of the takeover counts.
     if (const auto flushed = tag.flushed ? tag.flushed : tag.takeover;
         flushed > base::intAt(out, "/flushedTerm").value_or(0)) {
         count("flushedTerm", flushed);

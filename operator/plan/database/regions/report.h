@@ -1,9 +1,5 @@
-// What the members report of their region. Each cluster of shards follows its twin in the other
-// region, and the region counts as the worst of its clusters.
-//
-//   const auto tag = plan::joinedRegionTag(app, plan::regionTags(app, observed));
-//
-// Thread safety: pure functions.
+// Combines what the database's members report about their region. Each cluster replicates from its
+// counterpart in the other region, and the region has the state of its worst cluster.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +12,18 @@
 
 namespace plan {
 
-// By cluster. Empty: no member reports.
+// The region tag of each cluster, by number. A tag is empty if no member of the cluster reports
+// one.
 using RegionTags = std::map<int64_t, std::optional<contract::RegionTag>>;
 
 RegionTags regionTags(const api::ScalableApp& app, const Observed& observed);
 
-// Empty while cluster 0 does not report.
+// Returns one tag for all clusters together, or nothing while cluster 0 does not report.
 std::optional<contract::RegionTag> joinedRegionTag(const api::ScalableApp& app,
                                                    const RegionTags& tags);
 
-// `status.geo`. What the tags lack stays, because a new leader does not know what the last one saw.
+// Returns `status.geo`. Fields that the tags lack keep their previous value, because a new leader
+// does not know what the last one saw.
 base::Json regionSummaryOf(const api::ScalableApp& app, const RegionTags& tags);
 
 }  // namespace plan

@@ -22,7 +22,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// A queue under load may never be empty.
+// The longest time that a handover waits for jobs and queues. A queue under load may never be
+// empty.
 constexpr std::chrono::seconds kLongestDrain{60};
 constexpr std::chrono::seconds kDrainPollEvery{1};
 constexpr size_t kPurgeDigits = 16;
@@ -59,8 +60,8 @@ std::vector<PodRequest> queueDrainPolls(const ScalableApp& app, const Observed& 
     });
 }
 
-// A cluster beyond `sharding.clusters` needs its link until its shards have left, so it keeps the
-// address that it had `before` the spec dropped it.
+// Returns the address of a cluster's counterpart in the other region. A cluster that the spec has
+// dropped keeps its address from `before`, because it needs the link until its shards have left.
 contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_t cluster,
                          const contract::Regions& before) {
     contract::Sibling out;
@@ -79,7 +80,8 @@ contract::Sibling linkOf(const ScalableApp& app, const api::Region& peer, int64_
     return out;
 }
 
-// A new cluster knows only cluster 0, so that its pod template does not depend on their number.
+// Adds the addresses of the other region and of the sibling clusters. A new cluster gets only
+// cluster 0, so that its pod template does not depend on the number of clusters.
 void addLinks(const SettingsInput& given, contract::Regions& out) {
     const auto& db = given.db;
     const auto* peer = api::peerOf(db.app.geo);
@@ -107,7 +109,8 @@ void addLinks(const SettingsInput& given, contract::Regions& out) {
     out.siblings = std::move(siblings);
 }
 
-// Only what a new database needs, because it is part of the pod template.
+// Returns only the region settings that a new database needs, because they are part of the pod
+// template.
 contract::Regions firstRegionSettings(const ScalableApp& app) {
     const auto geo = app.geo.value_or(api::Geo{});
     return {.name = geo.region,
@@ -117,8 +120,9 @@ contract::Regions firstRegionSettings(const ScalableApp& app) {
             .discardTerm = geo.primary.discardTerm.value_or(0)};
 }
 
-// The mover is a superuser. A node replaces the address of a client from outside with its own, so
-// only a certificate of this region's CA tells a member from such a client.
+// Requires a client certificate of this region's CA from the shard mover, which is a superuser.
+// Addresses cannot tell a member from an outside client, because a node replaces that client's
+// address with its own.
 void admitMoverOnlyFromMembers(bool hasTls, Json& postgresql) {
     auto& rules = postgresql["pg_hba"];
     rules.insert(rules.begin(), "host all scalableapp-mover all reject");
@@ -129,8 +133,9 @@ void admitMoverOnlyFromMembers(bool hasTls, Json& postgresql) {
     }
 }
 
-// The other region reaches these users from outside the cluster. Members ask their own server for
-// its position without TLS.
+// Requires TLS for the replication and rewind users, because the other region logs in as them from
+// outside the cluster. Loopback stays open, because members query their own server's position
+// without TLS.
 Json withEncryptedReplication(const Json& rules) {
     Json out = Json::array();
     for (const auto& rule : rules) {
@@ -209,7 +214,7 @@ std::optional<base::WallTime> drainDeadline(const ScalableApp& app) {
 }
 
 std::string undrained(const ScalableApp& app, const Observed& observed) {
-    // Without a deadline: a migration that is cut off can leave half a schema.
+    // This wait has no deadline, because an interrupted migration can leave half a schema.
     if (const auto busy = busyWith(clusterOf(app), observed, Work::Handover)) {
         return busy->what;
     }
@@ -245,7 +250,8 @@ std::vector<PodRequest> drainPolls(const ScalableApp& app, const Observed& obser
         return {};
     }
     auto out = queueDrainPolls(app, observed);
-    // The workers' own polls exist only for those that scale by their lists.
+    // The drain needs its own polls, because the workers tier polls only the lists that it scales
+    // by.
     for (const auto& worker : app.workers) {
         if (!worker.redisLists.empty()) {
             const auto polls = listPolls(app, observed,

@@ -1,9 +1,5 @@
-// What the members are told about `geo.regions`. They decide by themselves which region writes
-// (operator/patroni/regions), and the operator only says when a handover may begin.
-//
-//   const bool mayHandOver = plan::undrained(app, observed).empty();
-//
-// Thread safety: pure functions.
+// The members' settings for `geo.regions`. The members decide which region accepts writes
+// (operator/patroni/regions), and the operator only decides when a handover may begin.
 #pragma once
 
 #include <chrono>
@@ -19,13 +15,13 @@ namespace plan {
 
 DatabaseFeature regionsFeature();
 
-// The part that all clusters share.
+// Returns the part of the region settings that all clusters share.
 contract::Regions regionSettings(const api::ScalableApp& app, const Observed& observed);
 
-// When a handover stops waiting for jobs and queues. Empty: none is being prepared.
+// Returns when a handover stops waiting for jobs and queues, or nothing if none is being prepared.
 std::optional<base::WallTime> drainDeadline(const api::ScalableApp& app);
 
-// What a handover still waits for, in words; empty: nothing.
+// Describes what a handover still waits for, or returns "" if it may begin.
 std::string undrained(const api::ScalableApp& app, const Observed& observed);
 
 std::vector<PodRequest> drainPolls(const api::ScalableApp& app, const Observed& observed);

@@ -1,10 +1,5 @@
-// The variables with which an application reaches its shards. The operator cannot read or change a
-// Secret, so the kubelet puts the login into each URL.
-//
-//   plan::urlOf(app, "shop-pooler", "shard_3", "");
-//   // "postgresql://$(DATABASE_SHARD_USERNAME):$(DATABASE_SHARD_PASSWORD)@shop-pooler.ns.svc:5432/shard_3"
-//
-// Thread safety: pure functions.
+// The environment variables with which an application reaches its shards. The operator cannot read
+// or change a Secret, so each URL refers to the login as $(VARIABLE), which the kubelet expands.
 #pragma once
 
 #include <cstdint>
@@ -19,22 +14,26 @@
 
 namespace plan {
 
-// `owner`: one of `database.databases`; empty: the application's own login.
+// Returns the URL of `database` at `service`. `owner` is the name of an entry of
+// `database.databases` whose login is used, or empty for the application's own login.
 std::string urlOf(const api::ScalableApp& app, const std::string& service,
                   const std::string& database, const std::string& owner);
 
-// Adds the addresses that bypass the pooler, which change when a shard moves. `shard`: the one that
-// DATABASE_URL leads to, instead of `app`. `withEveryShard`: as DATABASE_SHARD_0_URL and so on.
+// Adds the URLs that bypass the pooler, which change when a shard moves. If `shard` is set,
+// DATABASE_URL points to that shard instead of `app`. `withEveryShard` adds DATABASE_SHARD_0_URL
+// and so on.
 void addDirectUrls(const api::ScalableApp& app, std::optional<int64_t> shard, bool withEveryShard,
                    std::vector<api::EnvVar>& out);
 
-// A running application gets the variables only when every pooler has the names.
+// Whether the pods get the shard variables. A running application gets them only when every pooler
+// can route to all shards.
 bool shardsAreBound(const api::ScalableApp& app);
 
 // Whether one of `database.databases` is bound through the pooler, so that it can move.
 bool isRouted(const api::ScalableApp& app, const std::string& database);
 
-// Tier::recover: the pods keep the variables that they have until the mover has reported.
+// Implements Tier::recover. After a lost status, the pods keep their shard variables until the
+// mover has reported.
 void recoverShardBindings(const api::ScalableApp& app, const Observed& observed,
                           api::Remembered& out);
 

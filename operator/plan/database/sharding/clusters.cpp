@@ -45,7 +45,8 @@ Cluster plannedCluster(const ScalableApp& app, int64_t number, const Observed& o
 
 std::set<int64_t> furtherClusters(const ScalableApp& app, const Observed& observed) {
     const auto& map = app.remembered.sharding.map;
-    // Only the restored cluster 0 can say which of the others have a backup to restore.
+    // A restore waits for the shard map, because only the restored cluster 0 knows which other
+    // clusters have a backup to restore.
     const bool waits = map.empty() && app.database->restore && !observed.assumeServing;
     std::set<int64_t> out;
     for (int64_t number = 1; number < api::kMostClusters; ++number) {

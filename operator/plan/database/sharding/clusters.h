@@ -1,11 +1,5 @@
-// The clusters of a sharded database. Each further one is planned by the code of the database and
-// backup tiers.
-//
-//   for (int64_t number : plan::furtherClusters(app, observed)) {
-//       auto state = plan::databaseState(plan::plannedCluster(app, number, observed), observed);
-//   }
-//
-// Thread safety: pure functions.
+// The clusters of a sharded database. Clusters 1 and up, the further clusters, are planned by the
+// code of the database and backup tiers.
 #pragma once
 
 #include <cstdint>
@@ -17,13 +11,15 @@
 
 namespace plan {
 
-// For the plugin: the item of `status.sharding.clusters`; null: there is none.
+// Returns the cluster's item in `status.sharding.clusters`, or null. The plugin uses this.
 const base::Json* clusterStatus(const base::Json& status, int64_t number);
 
-// As clusterOf(), but a further cluster has `restore` only if it had data at the restored moment.
+// Like clusterOf(), but a further cluster keeps `restore` only if it had data at the restored
+// moment.
 Cluster plannedCluster(const api::ScalableApp& app, int64_t number, const Observed& observed);
 
-// Those of the spec, and those that are not known to be empty.
+// Returns the numbers of the further clusters: those in the spec, and those that may still have
+// data.
 std::set<int64_t> furtherClusters(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

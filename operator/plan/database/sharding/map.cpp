@@ -13,11 +13,12 @@ constexpr int64_t kUnplaced = -1;
 struct Share {
     int64_t cluster = 0;
     int64_t pinned = 0;
-    int64_t held = 0;  // including the pinned ones
-    int64_t room = 0;  // for shards that are not pinned
+    int64_t held = 0;  // the shards on the cluster now, including pinned ones
+    int64_t room = 0;  // the number of unpinned shards that it may still get
 };
 
-// Equal shares, as far as pinned shards allow. The odd ones go to clusters that already have them.
+// Divides `count` shards equally among the clusters, as far as pinned shards allow. The remainder
+// goes to clusters that already have that many shards.
 void giveRoom(std::vector<Share>& shares, int64_t count) {
     for (; count > 0; --count) {
         auto rank = [](const Share& share) {

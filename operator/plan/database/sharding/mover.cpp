@@ -25,8 +25,9 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// FAILED_MIGRATION in operator/patroni/contract.py. Under this hold the direct login is guarded again,
-// and a further attempt waits until the mover has confirmed the migration's own hold.
+// The mover's hold after a failed migration (FAILED_MIGRATION in operator/patroni/contract.py).
+// Under this hold the direct login is guarded again, and another attempt waits until the mover has
+// confirmed the migration's own hold.
 constexpr const char* kFailedMigrationHold = "the failed migration";
 
 bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
@@ -37,8 +38,8 @@ bool releaseHasFailedJob(const ScalableApp& app, const Observed& observed) {
     });
 }
 
-// A migration that is due gets the hold before it starts. It waits for an upgrade that is due, and
-// that waits for the moves, so these go first then. Empty: none.
+// Returns the work that blocks shard moves, or "". A due migration blocks them before it starts,
+// unless an upgrade is also due: the migration waits for the upgrade, which waits for the moves.
 std::string holdOf(const ScalableApp& app, const Observed& observed) {
     const auto db = clusterOf(app);
     const int64_t major = db.remembered.database.majorVersion;
@@ -67,7 +68,8 @@ bool hasDirectClients(const std::string& database, const Observed& observed) {
     });
 }
 
-// None while the map is unknown: the fewest moves depend on where the shards are.
+// Returns the target cluster of each shard and database. There are no targets while the map is
+// unknown, because the placement with the fewest moves depends on where the shards are.
 std::map<std::string, int64_t> targetsFor(const ScalableApp& app, const Observed& observed) {
     const auto& map = app.remembered.sharding.map;
     std::map<std::string, int64_t> out;
@@ -103,7 +105,7 @@ void addShardSettings(const SettingsInput& given, DynamicSettings& out) {
     auto& parameters = out.patroni["postgresql"]["parameters"];
     parameters["wal_level"] = "logical";
     parameters["wal_receiver_timeout"] = kLogicalReceiverTimeout;
-    // Patroni drops the slots that it does not know, also those of a move.
+    // Patroni would otherwise drop the replication slots of a move, because it does not know them.
     out.patroni["ignore_slots"] = Json::array({{{"type", "logical"}, {"plugin", "pgoutput"}}});
     out.member.cluster = db.number;
     if (db.number == 0 && given.observed != nullptr) {
@@ -127,7 +129,8 @@ DatabaseFeature shardingFeature() {
 }
 
 std::string whatElseHoldsMoves(const ScalableApp& app, const Observed& observed) {
-    // The kept data of each cluster has the shards that it had before the upgrade.
+    // Shards must not move while the old version's data is kept, because that data has the
+    // placement from before the upgrade.
     if (clusterWithKeptData(app) && existingClusters(app, observed).size() > 1) {
         return "the confirmation of the major upgrade";
     }
@@ -150,7 +153,8 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
                            .target = targetsFor(app, observed),
                            .tables = tablesOf(*database.sharding),
                            .extensions = database.objects.extensions,
-                           // A hold would let a copy go on for hours, and a handover wait for it.
+                           // A drain pauses the mover, because a mere hold would let a running copy
+                           // go on for hours while the handover waits.
                            .paused = database.sharding->paused || isDraining(app) ||
                                      !whatElseHoldsMoves(app, observed).empty(),
                            .hold = holdOf(app, observed),
@@ -177,7 +181,7 @@ contract::Sharding moverSettings(const ScalableApp& app, const Observed& observe
         }
     }
     out.id = intentHash(contract::toJson(out));
-    // Not part of the ID, because they follow the moves. They depend on where the shards are.
+    // The pool sizes are not part of the ID, because they change with every move.
     if (const auto& map = app.remembered.sharding.map; !map.empty()) {
         const auto pools = shardPools(database, map);
         out.pools = pools.byCluster;

@@ -1,9 +1,6 @@
-// What the mover on the primary of cluster 0 is told (operator/patroni/shards/coordinator.py). It
-// works while the operator is down, and answers with the tag `shards`.
-//
-//   const bool holds = !plan::moverSettings(app, observed).hold.empty();
-//
-// Thread safety: pure functions.
+// The settings of the shard mover, which runs on the primary of cluster 0
+// (operator/patroni/shards/coordinator.py). The mover keeps working while the operator is down, and
+// reports in the tag `shards`.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +13,8 @@ namespace plan {
 
 DatabaseFeature shardingFeature();
 
-// The tag repeats `id` once the mover acts on these settings, and `hold` once no shard moves.
+// Returns the mover's settings. Its tag repeats `id` once it acts on them, and `hold` once no shard
+// is moving.
 contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& observed);
 
 // Whether a migration that is due waits for the split. Until the split ends, `app` has rows that
@@ -24,8 +22,9 @@ contract::Sharding moverSettings(const api::ScalableApp& app, const Observed& ob
 // split is paused or needs a change of the schema.
 bool splitGoesFirst(const api::ScalableApp& app, const Observed& observed);
 
-// Besides migrations and the work of busy.h; empty: nothing. It may last for days, so it pauses the
-// mover: under a hold, new tables would get no key checks.
+// Returns what blocks shard moves besides migrations and the work in busy.h, or "". Such a wait may
+// last for days, so it pauses the mover instead of holding it: under a hold, new tables would get
+// no key checks.
 std::string whatElseHoldsMoves(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

@@ -13,7 +13,8 @@ namespace {
 
 using NamesByCluster = std::map<int64_t, int64_t>;
 
-// During moves, a cluster needs room for the names that it has and for those that it will have.
+// Counts the shards and databases on each cluster. During moves, a cluster needs room for the
+// larger of its present and its future count.
 NamesByCluster namesByCluster(const api::Database& database, const ShardMap& map) {
     NamesByCluster present;
     for (const auto& one : map) {
@@ -31,9 +32,10 @@ NamesByCluster namesByCluster(const api::Database& database, const ShardMap& map
     return out;
 }
 
-// A size of 0 means that there is no room.
+// Divides a pooler's connections among the pools. A size of 0 means that a cluster has no room.
 ShardPools dividedPools(int64_t connections, int64_t poolSize, const NamesByCluster& names) {
-    // Beyond this share, `app` gets only what the shards leave, so a large `poolSize` starves none.
+    // The guaranteed share of the database `app`. Beyond it, `app` gets only what the shards leave,
+    // so that a large `poolSize` starves no shard.
     const int64_t ofApp = std::min(poolSize, std::max(api::kTransactionPoolSize, connections / 3));
     ShardPools out{.app = poolSize};
     for (const auto& [cluster, count] : names) {

@@ -1,10 +1,6 @@
-// How a pooler divides its connections to each cluster among the shards. The poolers, the status and
-// the plugin all take the sizes from here.
-//
-//   const auto pools = plan::shardPools(*app.database, app.remembered.sharding.map);
-//   pools.byCluster.at(0);   // of each shard on cluster 0, in each pooler pod
-//
-// An empty map stands for the placement that the spec asks for. Thread safety: pure functions.
+// Divides a pooler's connections to each cluster among the shards. The poolers, the status and the
+// plugin all take the sizes from here. An empty `map` stands for the placement that the spec asks
+// for.
 #pragma once
 
 #include <cstdint>
@@ -19,15 +15,15 @@
 namespace plan {
 
 struct ShardPools {
-    int64_t app = 0;  // for the database `app`, which is on cluster 0
-    // For each shard or further database. A cluster without any is missing.
+    int64_t app = 0;  // the pool size of the database `app`, which is on cluster 0
+    // The pool size of each shard or declared database, by cluster. An empty cluster has no entry.
     std::map<int64_t, int64_t> byCluster = {};
 };
 
-// To one cluster.
+// Returns how many connections each pooler pod may open to one cluster.
 int64_t connectionsPerPooler(const api::Database& database);
 
-// Every size is at least 1, also if `crowdedCluster` finds no room for that.
+// Returns the pool sizes. Each is at least 1, even if crowdedCluster() finds no room for that.
 ShardPools shardPools(const api::Database& database, const std::vector<api::Shard>& map);
 
 // Returns the lowest `max_connections` that gives every pool at least its size in `wanted`. No size
@@ -39,7 +35,8 @@ int64_t maxConnectionsFor(const ShardPools& wanted, const api::Database& databas
 std::optional<Cause> crowdedCluster(const api::Database& database,
                                     const std::vector<api::Shard>& map);
 
-// "each pooler has 20 connections for `app`, and 2 for each shard on cluster 0"
+// Returns a text like "each pooler has 20 connections for `app`, and 2 for each shard on cluster
+// 0".
 std::string poolsText(const ShardPools& pools);
 
 }  // namespace plan

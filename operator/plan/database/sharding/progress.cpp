@@ -18,7 +18,8 @@ using api::ScalableApp;
 using base::Json;
 using std::to_string;
 
-constexpr int64_t kInApp = -1;  // in the tag; below it: nowhere
+// In the mover's tag, this cluster number marks a shard that is still in the database `app`.
+constexpr int64_t kInApp = -1;
 constexpr size_t kLongestItem = 63;
 constexpr size_t kLongestMessage = 400;
 constexpr size_t kMostDatabases = 64;
@@ -35,7 +36,8 @@ std::optional<int64_t> validCluster(std::optional<int64_t> number) {
     return number && *number >= 0 && *number < api::kMostClusters ? number : std::nullopt;
 }
 
-// A database is listed once the poolers have it, because that changes its binding.
+// Builds the shard map from the mover's tag. A declared database is listed only once the poolers
+// can route to it, because listing it changes its binding.
 ShardMap mapIn(const ScalableApp& app, const contract::ShardsTag& tag,
                const contract::ShardLoadTag& load, bool routed) {
     ShardMap out;
@@ -213,7 +215,8 @@ ExtraCondition placed(const ScalableApp& app, const MoverReport& report, const J
             .message = "every shard is on its cluster"};
 }
 
-// The mover checks the schema of the shards before it confirms settings without a hold.
+// Whether the mover has yet to check the shards' schema, which it does before it confirms settings
+// without a hold.
 bool awaitsCheck(const MoverReport& report) {
     const auto& settings = report.settings;
     return !settings.tables.sharded.empty() && (!report.current || !settings.hold.empty()) &&

@@ -1,9 +1,4 @@
-// What the mover has reported, as the status of the shards and the condition ShardsPlaced.
-//
-//   const plan::MoverReport report = plan::moverReport(app, observed);
-//   plan::reportShards(app, report, observed.now, state);
-//
-// Thread safety: pure functions.
+// Turns the shard mover's report into the status of the shards and the condition ShardsPlaced.
 #pragma once
 
 #include <string>
@@ -20,19 +15,20 @@ namespace plan {
 inline constexpr const char* kPlacedCondition = "ShardsPlaced";
 
 struct MoverReport {
-    contract::Sharding settings;  // that it should have
-    bool reported = false;        // cluster 0 has a primary, whose mover has begun
+    contract::Sharding settings;  // the settings that the mover should have
+    bool reported = false;        // cluster 0 has a primary whose mover has started
     contract::ShardsTag tag = {};
-    ShardMap map;                   // that of the last status if there is no tag
-    bool current = false;           // it acts on `settings`
-    std::string pausedFor = {};     // empty: nothing, or the spec
-    bool heldForOperation = false;  // and not for a migration
-    bool routed = false;            // every pooler has every name
+    ShardMap map;                   // from the last status if the mover has not reported
+    bool current = false;           // the mover acts on `settings`
+    std::string pausedFor = {};     // what pauses the mover other than the spec, if any
+    bool heldForOperation = false;  // the hold is for an operation, not for a migration
+    bool routed = false;            // every pooler can route to every shard and database
 };
 
 MoverReport moverReport(const api::ScalableApp& app, const Observed& observed);
 
-// Adds the shards and the moves to the summary, the condition and its events.
+// Adds the shards and their moves to the summary, and adds the condition ShardsPlaced and its
+// events.
 void reportShards(const api::ScalableApp& app, const MoverReport& report, base::WallTime now,
                   TierState& out);
 

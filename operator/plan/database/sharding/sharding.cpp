@@ -25,13 +25,14 @@ bool shardingWanted(const ScalableApp& app) {
     return app.database && app.database->sharding;
 }
 
-// Secrets are left out, because all clusters use those of cluster 0.
+// Adds a cluster's intents without its Secrets, because all clusters use the Secrets of cluster 0.
 void addCluster(TierIntents part, TierIntents& out) {
     part.secrets.clear();
     mergeIntents(std::move(part), out);
 }
 
-// As for cluster 0, what Patroni has noted about a cluster's data stays as long as its PVCs do.
+// Returns the Services with Patroni's records of each further cluster. As for cluster 0, they stay
+// as long as the cluster's PVCs do.
 std::vector<const Json*> shardingLingering(const ScalableApp& app, const Observed& observed) {
     std::vector<const Json*> out;
     if (childrenOf(observed, kShardingTier).empty()) {
@@ -57,7 +58,8 @@ TierIntents shardingIntents(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Cluster 0 is polled for the mover's report, under the same ids as by the database tier.
+// Cluster 0 is polled too, for the mover's report. The database tier shares these polls by their
+// ids.
 std::vector<PodRequest> polls(const ScalableApp& app, const Observed& observed) {
     auto out = databasePolls(clusterOf(app), observed);
     for (const int64_t number : furtherClusters(app, observed)) {

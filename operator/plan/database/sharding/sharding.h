@@ -1,8 +1,4 @@
-// The sharding tier: the further clusters of a database, and the variables that lead to its shards.
-//
-//   static const std::vector<Tier> kTiers{databaseTier(), poolerTier(), shardingTier(), ...};
-//
-// Thread safety: pure functions.
+// The sharding tier: clusters 1 and up of a database, and the variables with the shards' addresses.
 #pragma once
 
 #include "plan/tier.h"

@@ -38,7 +38,8 @@ std::vector<std::string> namesOn(const ShardMap& map, int64_t cluster) {
     return out;
 }
 
-// One condition stands for all further clusters, and tells of the first that fails it.
+// Merges a cluster's condition into the one condition for all further clusters, which names the
+// first cluster that fails.
 void join(const char* type, int64_t cluster, ExtraCondition own, TierState& out) {
     own.type = type;
     own.message =
@@ -71,7 +72,7 @@ Json reportBackups(const Cluster& cluster, const Observed& observed, TierState& 
     for (const auto& condition : state.conditions) {
         join(kShardsBackedUp, cluster.number, condition, out);
     }
-    // The other warnings would repeat those of cluster 0.
+    // Only these warnings are copied, because the others would repeat those of cluster 0.
     std::ranges::copy_if(state.warnings, std::back_inserter(out.warnings), [](const Warning& one) {
         return one.reason == "VolumeAlmostFull" || one.reason == "SoundBackupKept" ||
                one.reason == "ExpiryFailed";
@@ -88,7 +89,7 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
     for (const auto& condition : state.conditions) {
         join(kShardsReplicated, number, condition, out);
     }
-    // The database tier already says if there is no backup.
+    // A missing backup is left out, because the database tier already reports it.
     if (out.singlePoints.empty() && !state.singlePoints.empty() &&
         state.singlePoints.front().what != "no backup") {
         const auto& point = state.singlePoints.front();
@@ -106,7 +107,8 @@ void reportMembers(int64_t number, const TierState& state, TierState& out) {
     followTiming(state, out);
 }
 
-// A cluster that has never had a primary cannot answer the mover, and cannot have data either.
+// Whether a cluster is known to have no data. A cluster that has never had a primary counts as
+// empty, although it cannot confirm that to the mover.
 bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& report,
              const Observed& observed) {
     const int64_t number = db.number;
@@ -118,7 +120,7 @@ bool isEmpty(const Cluster& db, const TierState& state, const MoverReport& repor
              !anyPredates(observeSet(databaseSet(db), observed).claims, db.app)));
 }
 
-// Returns the names that cannot be written.
+// Adds each cluster to the summary. Returns the shards and databases that accept no writes.
 std::vector<std::string> reportClusters(const ScalableApp& app, const Observed& observed,
                                         const MoverReport& report, TierState& out) {
     std::vector<std::string> unavailable;
@@ -180,7 +182,8 @@ void warnOfBackups(const ScalableApp& app, TierState& out) {
     }
 }
 
-// A migration gets its addresses from the last status, which must be from after the last move.
+// Makes a migration wait until the stored status shows that the mover holds still for it. The
+// migration gets its addresses from that status, which must be newer than the last move.
 void holdMigration(const ScalableApp& app, const MoverReport& report, TierState& out) {
     const auto& hold = report.settings.hold;
     const bool held = !hold.empty() && report.routed && report.tag.held == hold;
@@ -236,7 +239,8 @@ TierState shardingState(const ScalableApp& app, const Observed& observed) {
     if (!out.settled || !report.current || out.summary.contains("move")) {
         sooner(out.pollEvery, 1s);
     }
-    // The mover's settings and the bindings follow the status, one reconcile later.
+    // Reconcile again after a change, because the mover's settings and the bindings come from the
+    // stored status.
     if (!base::sameJson(app.remembered.sharding.summary, out.summary)) {
         sooner(out.requeueAfter, 1s);
     }

@@ -1,8 +1,4 @@
 // The state of a sharded database: its further clusters, and which shards can be reached.
-//
-//   plan::TierState state = plan::shardingState(app, observed);
-//
-// Thread safety: pure function.
 #pragma once
 
 #include "plan/tier.h"
@@ -10,7 +6,7 @@
 namespace plan {
 
 inline constexpr const char* kShardsCondition = "ShardsReady";
-// Of the further clusters. Cluster 0 has the conditions of the database and of its backups.
+// These conditions cover clusters 1 and up. Cluster 0 has those of the database and backup tiers.
 inline constexpr const char* kShardsReplicated = "ShardsReplicated";
 inline constexpr const char* kShardsBackedUp = "ShardsBackedUp";
 

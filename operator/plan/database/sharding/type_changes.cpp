@@ -13,7 +13,7 @@ constexpr const char* kTypesAnnotation = "scalableapp.dev/shard-types";
 
 }  // namespace
 
-// The mover's count is lower while a cluster is down, so only a rise is a change.
+// The mover's count drops while a cluster is down, so only a rise counts as a change.
 void reportTypeChanges(const api::ScalableApp& app, int64_t count, base::WallTime now,
                        TierState& out) {
     const auto& before = app.remembered.sharding;

@@ -1,10 +1,5 @@
-// A shard that moves gets new OIDs for its enum and extension types. Clients cache those, and the
-// pooler hides the move from them, so the application's Deployments are rolled.
-//
-//   plan::reportTypeChanges(app, report.tag.typeChanges, observed.now, state);
-//   intents.patches = plan::rolloutsForTypeChanges(app, observed);
-//
-// Thread safety: pure functions.
+// A shard that moves gets new OIDs for its enum and extension types. Clients cache the OIDs, and
+// the pooler hides the move from them, so the operator restarts the application's Deployments.
 #pragma once
 
 #include <vector>
@@ -15,11 +10,12 @@
 
 namespace plan {
 
-// `count`: the mover's, which rises with each such move.
+// Records the mover's `count` of moves that changed type OIDs in the status.
 void reportTypeChanges(const api::ScalableApp& app, int64_t count, base::WallTime now,
                        TierState& out);
 
-// Patches, so that they also reach Deployments which wait for a migration.
+// Returns the patches that restart the Deployments. Unlike intents, patches also reach Deployments
+// that wait for a migration.
 std::vector<Patch> rolloutsForTypeChanges(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan
