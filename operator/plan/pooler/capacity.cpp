@@ -10,8 +10,8 @@ namespace plan {
 
 int64_t poolerNeedsMiB(const api::Pooler& pooler) {
     constexpr int64_t kBaseMiB = 64;
-    // An idle client with TLS takes 31 KiB. The rest is for buffers, and for the clients beyond the
-    // limit, which PgBouncer refuses only after their handshake.
+    // The memory per client. An idle client with TLS takes 31 KiB. The rest is for buffers, and for
+    // clients beyond the limit, which PgBouncer refuses only after their handshake.
     constexpr int64_t kClientKiB = 64;
     return kBaseMiB + pooler.maxClientConnections * kClientKiB / 1024;
 }

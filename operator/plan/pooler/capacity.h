@@ -1,6 +1,4 @@
 // The memory that a pooler's clients need.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +8,10 @@
 
 namespace plan {
 
-// For one pod with `maxClientConnections` clients.
+// Returns the memory that one pooler pod needs for `maxClientConnections` clients.
 int64_t poolerNeedsMiB(const api::Pooler& pooler);
 
-// Unless the spec has a memory limit, it is at least poolerNeedsMiB().
+// Returns the pooler's resources. The default memory limit is at least poolerNeedsMiB().
 base::Json poolerResources(const api::Pooler& pooler);
 
 }  // namespace plan

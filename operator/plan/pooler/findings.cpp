@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char* kPoolerFindingsPoll = "pooler/findings";
 
-// Separated by commas.
+// Returns the comma-separated names of the pooler pods that report this finding.
 std::string poolersReporting(const char* finding, const Observed& observed) {
     std::string out;
     for (const auto& [pod, answer] : answersTo(observed, kPoolerFindingsPoll)) {
@@ -66,7 +66,8 @@ void addPoolerClients(const Observed& observed, std::vector<Warning>& out) {
     }
 }
 
-// The members read both findings from PostgreSQL's log (operator/patroni/server_log.py).
+// Warns of clients that rely on session state under transaction pooling. The members read both
+// findings from PostgreSQL's log (operator/patroni/server_log.py).
 void addPooledSessionState(const api::ScalableApp& app, const Observed& observed,
                            std::vector<Warning>& out) {
     constexpr size_t kMostNames = 8;
@@ -78,7 +79,7 @@ void addPooledSessionState(const api::ScalableApp& app, const Observed& observed
         names += (names.empty() ? "" : ", ") + base::cutUtf8(base::oneLine(name), 63);
     }
     if (!names.empty()) {
-        // Shards need transaction pooling.
+        // Session mode is not suggested with sharding, because shards need transaction pooling.
         out.push_back(
             {.reason = "PooledSessionState",
              .message =

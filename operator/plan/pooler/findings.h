@@ -1,9 +1,5 @@
-// What pooler pods report about themselves and their clients (patroni/pooler), and what the members
-// report about pooled sessions, as warnings.
-//
-//   plan::addPoolerFindings(app, observed, state);   // from the answers to poolerPolls()
-//
-// Thread safety: pure functions.
+// Turns into warnings what the pooler pods report about themselves and their clients
+// (patroni/pooler), and what the database's members report about pooled sessions.
 #pragma once
 
 #include <vector>

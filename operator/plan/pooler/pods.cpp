@@ -17,11 +17,12 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Until no node sends new connections to a pod that is stopping.
+// How long a terminating pod keeps accepting connections, until no node sends it new ones.
 constexpr int64_t kPoolerDrainSeconds = 10;
 constexpr int64_t kTransactionGraceSeconds = 30;
 constexpr const char* kKeyVolume = "ca-key";
-// On the Deployment of each pooler, except one that keeps `Transaction` mode.
+// The annotation of every pooler Deployment, except one that keeps the earlier default mode
+// `Transaction`.
 constexpr const char* kDefaultModeAnnotation = "scalableapp.dev/default-mode";
 
 contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
@@ -32,7 +33,8 @@ contract::Pooler settingsOf(const ScalableApp& app, const api::Pooler& pooler) {
             .tlsRequired = tls && tls->required,
             .writeHost = hostOf(app, databaseWriteName(app)),
             .readHost = hostOf(app, databaseReadName(app)),
-            // For a pod that starts while cluster 0 is down. Not a reason to restart when it comes.
+            // A fallback for a pod that starts while cluster 0 is down. It is always set, so that
+            // adding cluster 1 restarts no pooler.
             .secondHost = hostOf(app, databaseWriteName(app, 1)),
             .peersHost = hostOf(app, poolerPeersName(app)),
             .tlsNames = tlsNamesOf(app, poolerName(app))};
@@ -49,7 +51,8 @@ Json containerFields() {
         {"lifecycle", {{"preStop", {{"sleep", {{"seconds", kPoolerDrainSeconds}}}}}}}};
 }
 
-// The only container with the CA's key (operator/patroni/pooler/signer.py).
+// Returns the sidecar that signs the pooler's certificate. It is the only container with the CA's
+// key (operator/patroni/pooler/signer.py).
 Json signerContainer(const ScalableApp& app, const std::string& image) {
     Json command = Json::array({kBundlePython, "-I", "-m", "pooler.signer"});
     for (const auto& name : tlsNamesOf(app, poolerName(app))) {
@@ -73,7 +76,7 @@ contract::Pooler settingsIn(const Json& deployment) {
     return contract::fromJson<contract::Pooler>(bundleSettingsOf(deployment));
 }
 
-// 0.8 could run `Transaction` mode without a reset.
+// Whether the pooler runs in `Transaction` mode without resetting sessions, as it could in 0.8.
 bool runsWithoutReset(const Json& deployment) {
     const auto settings = settingsIn(deployment);
     return settings.mode == api::kTransactionMode && !settings.protectsStatements;
@@ -100,7 +103,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     const auto db = clusterOf(app);
     const Json selector = selectorFor(app, kPoolerTier);
     auto settings = settingsOf(app, pooler);
-    // For the bundle of 0.8, which runs until the members have restarted.
+    // The bundle of 0.8 needs this setting, and runs until the database's members have restarted.
     if (pooler.mode == api::kTransactionMode) {
         settings.protectsStatements = true;
     }
@@ -156,7 +159,8 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
     if (api::hasRegions(app.geo)) {
         inputs["regions"] = true;
     }
-    // The next two are in the hash that running poolers have recorded, so removing one restarts them.
+    // The next two inputs are in the hash that running poolers have recorded, so removing one would
+    // restart them.
     if (hasShardsInTwoRegions(app)) {
         inputs["shardsInTwoRegions"] = true;
     }

@@ -1,8 +1,4 @@
-// The pooler's Deployment.
-//
-//   auto deployment = plan::poolerDeployment(app, observed);
-//
-// Thread safety: pure function.
+// Builds the pooler's Deployment.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -12,14 +8,16 @@
 
 namespace plan {
 
-// Whether the pooler has run in `Transaction` mode since that was the default. A tool that replaces
-// the resource, or takes over its fields, drops the default that the API server had stored in it.
+// Whether the pooler has run in `Transaction` mode since that was the default, and so keeps it. The
+// spec cannot show this, because a tool that replaces the resource or takes over its fields drops
+// the default that the API server had stored.
 bool keepsTransactionMode(const api::ScalableApp& app, const Observed& observed);
 
-// The spec's pooler, with the mode that it keeps.
+// Returns the spec's pooler, with `Transaction` as the default mode if keepsTransactionMode() is
+// true.
 api::Pooler poolerInForce(const api::ScalableApp& app, const Observed& observed);
 
-// Error: `pooler.overrides` cannot be applied.
+// Returns the Deployment, or an error if `pooler.overrides` cannot be applied.
 base::Result<base::Json> poolerDeployment(const api::ScalableApp& app, const api::Pooler& pooler,
                                           const Observed& observed);
 

@@ -60,7 +60,8 @@ Json serviceOf(const ScalableApp& app) {
     return out;
 }
 
-// A pod that is terminating still has queries to cancel.
+// Returns the headless Service of the pooler's pods. It includes unready pods, because a
+// terminating pod may still have queries to cancel.
 Json peersServiceOf(const ScalableApp& app) {
     Json out = childOf(app, "v1", "Service", poolerPeersName(app), kPoolerTier);
     out["spec"] = serviceOf(app)["spec"];
@@ -71,8 +72,9 @@ Json peersServiceOf(const ScalableApp& app) {
     return out;
 }
 
-// A pooler that is added after `rotate` must not accept the database's first password. A running
-// pooler without the annotation has that password, and a deleted Secret has to come back as it was.
+// Returns the purpose from which the pooler's password is derived. A new pooler has its own,
+// because one added after `rotate` must not accept the database's first password. A running pooler
+// without the annotation keeps the database's, so that a deleted Secret comes back unchanged.
 std::string passwordPurpose(const Json* running) {
     return running == nullptr || annotationOf(*running, kPurposeAnnotation) == kPoolerTier
                ? kPoolerTier
@@ -130,7 +132,8 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     out.settled = out.doing.empty();
     out.progress = countOf(ready, replicas);
     out.cause = rootCause(workload);
-    // Its pods get ready by a query, so without a primary the cause is the database's.
+    // The pooler's readiness probe runs a query, so without a primary the database tier reports the
+    // cause.
     if (out.cause && (out.cause->starting || out.cause->reason == "NotReady") &&
         !primaryTags(clusterOf(app), observed)) {
         out.cause.reset();
@@ -157,8 +160,9 @@ TierState poolerState(const ScalableApp& app, const Observed& observed) {
     return out;
 }
 
-// Without a timeline the database would count as new, and be bound to a pooler that is not ready.
-// A lost timeline returns only with the members' next answers, so a pooler can be added before it.
+// Recovers from the web pods whether they are bound to the pooler. A lost status has no timeline
+// until the members answer again, so the database would count as new and be bound at once to a
+// pooler that may not be ready.
 void recoverPooler(const ScalableApp& app, const Observed& observed, api::Remembered& out) {
     if (!poolerWanted(app)) {
         return;

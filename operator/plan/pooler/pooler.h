@@ -1,9 +1,5 @@
-// The pooler tier: PgBouncer between the application and its database.
-//
-//   static const std::vector<Tier> kTiers{databaseTier(), poolerTier(), ...};
-//
-// The members pause it around planned changes (operator/patroni/pooler), so the operator only has to
-// run it. Thread safety: pure functions.
+// The pooler tier: PgBouncer between the application and its database. The database's members pause
+// it around planned changes (operator/patroni/pooler), so the operator only has to run it.
 #pragma once
 
 #include "plan/database/bundle.h"
@@ -13,7 +9,7 @@ namespace plan {
 
 Tier poolerTier();
 
-// Members pause the poolers around a planned change.
+// Returns the feature that tells the members which pooler pods to pause around a planned change.
 DatabaseFeature poolerFeature();
 
 }  // namespace plan

@@ -8,7 +8,7 @@
 namespace plan {
 namespace {
 
-// Finds the database addresses that the settings of one process name.
+// Collects which database addresses, direct or pooled, the settings of one process refer to.
 class NamedAddresses {
   public:
     explicit NamedAddresses(const api::ScalableApp& app) : app_(app) {}
@@ -33,7 +33,8 @@ class NamedAddresses {
             const auto value = variable.value.value_or("");
             addText(value);
             isDirect_ |= variable.name == "DATABASE_URL" && value.contains("DATABASE_DIRECT_URL");
-            // A variable such as Prisma's DIRECT_URL is a second address beside DATABASE_URL.
+            // Variables such as Prisma's DIRECT_URL are ignored, because they are used in addition
+            // to DATABASE_URL.
             if (const auto& from = variable.secretKeyRef;
                 from && !variable.name.contains("DIRECT_") &&
                 (from->key == "host" || from->key.ends_with("uri"))) {
@@ -42,7 +43,8 @@ class NamedAddresses {
         }
     }
 
-    // A process that names no address is taken to read DATABASE_URL.
+    // Whether the process names only the direct address. A process that names no address is assumed
+    // to read DATABASE_URL.
     bool bypassesPooler() const { return isDirect_ && !isPooled_; }
 
   private:
@@ -81,7 +83,7 @@ class NamedAddresses {
 }  // namespace
 
 std::string unusedPoolerProblem(const api::ScalableApp& app) {
-    // Shards are reached only through the pooler.
+    // A sharded database always uses its pooler, because shards are reached only through it.
     if (!app.database || !app.database->pooler || app.database->sharding) {
         return "";
     }
