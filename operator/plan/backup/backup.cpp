@@ -25,7 +25,8 @@ using base::Json;
 
 constexpr std::chrono::seconds kPollEvery{15};
 
-// A region that follows takes no backups, and keeps those that it has.
+// Returns the backup objects that stay in a standby region. Such a region takes no new backups, but
+// keeps its existing ones.
 std::vector<const Json*> lingering(const ScalableApp& app, const Observed& observed) {
     if (!app.database || !app.database->backup) {
         return {};
@@ -52,7 +53,8 @@ Json serviceOf(const Cluster& db) {
     return out;
 }
 
-// Members of other applications in the namespace may restore from it, with this application's CA.
+// Returns the backup tier's NetworkPolicy. It admits the database pods of all applications in the
+// namespace, because they may restore from this repository with this application's CA.
 Json policyOf(const Cluster& db, const Observed& observed) {
     std::vector<Opening> openings{
         {.from = podsWith(selectorFor(db.app, backupTierOf(db)))},

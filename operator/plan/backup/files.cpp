@@ -37,7 +37,7 @@ Json copierService(const api::ScalableApp& app) {
     return out;
 }
 
-// It belongs to this tier, and opens one more port of the bucket's pod.
+// Returns a NetworkPolicy of the backup tier that opens the sidecar's port on the bucket's pod.
 Json copierPolicy(const api::ScalableApp& app, const Observed& observed) {
     Json out = openOnly(
         app, filesName(app.name), kBackupTier,
@@ -56,7 +56,8 @@ Json copiesIn(const Json& from) {
     return out;
 }
 
-// While the sidecar cannot list the repository, the status keeps what it listed last.
+// Returns `status.backup.files`. While the sidecar cannot list the repository, the status keeps the
+// last listing.
 Json filesSummary(const Cluster& db, const std::optional<Json>& report,
                   const std::string& location) {
     const auto* before = base::at(db.remembered.backup.summary, "/files");
@@ -84,7 +85,8 @@ std::optional<Cause> filesProblem(const Cluster& db, const std::optional<Json>& 
     return out;
 }
 
-// With cgroup v2 the kernel kills the sidecar together with restic, so only the pod's status tells.
+// Returns a cause if the sidecar ran out of memory after the last copy. With cgroup v2 the kernel
+// kills the sidecar together with restic, so only the pod's status shows the failure.
 std::optional<Cause> copierOutOfMemory(const api::ScalableApp& app, const Observed& observed,
                                        const Json& summary) {
     const auto* pod = findChild(observed, "Pod", bucketPodName(app));
@@ -131,7 +133,8 @@ void warnOfManyFiles(const api::ScalableApp& app, const Observed& observed, cons
     }
 }
 
-// If the volume was lost with its database, the time is that of the warning `EarlierDatabase`.
+// Returns the time to which the files of an earlier volume can be restored. If the volume was lost
+// together with the database, this is the time in the warning `EarlierDatabase`.
 std::string earlierFilesTime(const Json& files, const Json& database) {
     auto out = base::textAt(files, "/earlierUntil");
     const auto ownSince = base::textAt(files, "/earliest");
@@ -155,7 +158,8 @@ std::string filesProgress(const Json& summary, const std::optional<Json>& report
     return "no copy of the files yet, " + (waiting.empty() ? "taking the first one" : waiting);
 }
 
-// `restore` needs a backup of the database from that time too.
+// Returns the warning about copies of an earlier volume. It suggests `restore` only if the database
+// also has a backup from that time.
 Warning earlierFiles(const api::ScalableApp& app, const std::string& until, const Json& database) {
     const auto target = app.name + " -n " + app.namespace_;
     const auto toRestore = until < base::textAt(database, "/earliest")

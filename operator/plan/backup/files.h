@@ -1,9 +1,6 @@
-// The backup tier's part in the copies of the bucket's files: their schedule and their status. The
-// program that takes them is a sidecar of the bucket's pod (bucket/backup.h).
-//
-//   plan::reportFiles(db, observed, state);     // status.backup.files
-//
-// Thread safety: pure functions. They do nothing for a further cluster, or without an own bucket.
+// The schedule and the status of the backups of the bucket's files. A sidecar of the bucket's pod
+// takes these backups (bucket/backup.h). Only cluster 0 of an application with its own bucket has
+// them.
 #pragma once
 
 #include <chrono>
@@ -19,10 +16,10 @@ void addFileIntents(const Cluster& db, const Observed& observed, TierIntents& ou
 void addFilePolls(const Cluster& db, const Observed& observed, std::chrono::seconds every,
                   std::vector<PodRequest>& out);
 
-// The sidecar's answer, if it is about the repository of the spec.
+// Returns the sidecar's report, if the report is about the repository that the spec names.
 std::optional<base::Json> filesReport(const Cluster& db, const Observed& observed);
 
-// Adds to the state of the database's backups, whose problems come first.
+// Adds `status.backup.files` to `out`. A problem of the database's backups takes precedence.
 void reportFiles(const Cluster& db, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -22,17 +22,20 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// On the members' StatefulSet. On the ScalableApp it would get into Git, and hide the next loss.
+// With the value "ignore", this annotation of the database's StatefulSet accepts the empty
+// database. On the ScalableApp it would be committed to Git, and would hide the next data loss.
 constexpr const char* kEarlierBackupsAnnotation = "scalableapp.dev/earlier-backups";
 
-// "true" on the PVCs while the first release waits. PVCs outlive a deleted application.
+// This annotation is "true" on the PVCs while the first release waits. It is on the PVCs because
+// they outlive a deleted application.
 constexpr const char* kUnusedAnnotation = "scalableapp.dev/awaits-first-release";
 
 bool isMarkedUnused(const Json* claim) {
     return annotationOf(*claim, kUnusedAnnotation) == "true";
 }
 
-// Anybody who can write to the bucket chooses these names, and they become part of a command.
+// Returns the other repositories in a report, without those with unsafe names. Anybody who can
+// write to the bucket can choose these names, and they become part of a suggested command.
 Json neighborsIn(const Json& from) {
     constexpr size_t kMostNeighbors = 8;
     Json out = Json::array();
@@ -62,7 +65,8 @@ std::string commandToIgnoreBackups(const Cluster& db) {
            " " + kEarlierBackupsAnnotation + "=ignore";
 }
 
-// Whether a program may have used the data. Holding a release would then protect nothing.
+// Whether a program may already have used the database. Holding back a release would then protect
+// nothing.
 bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
     auto volumes = volumesOf(observed, kDatabaseTier);
     std::erase_if(volumes, isMarkedUnused);
@@ -71,7 +75,8 @@ bool hasHadRelease(const api::ScalableApp& app, const Observed& observed) {
            anyPredates(volumes, app);
 }
 
-// Of several, the newest may be the empty database of an earlier attempt, so none is proposed.
+// Returns the warning about the backups of earlier databases. If there are several, it proposes
+// none, because the newest may be the empty database of an earlier attempt.
 std::string earlierRepositoryText(const Cluster& db, const Json& earlier) {
     const auto in = " -n " + db.app.namespace_;
     const auto& newest = earlier.front();
@@ -86,7 +91,8 @@ std::string earlierRepositoryText(const Cluster& db, const Json& earlier) {
            ". To keep this database: " + commandToIgnoreBackups(db);
 }
 
-// Returns the warning's text if the user has to decide, and otherwise nothing.
+// Adds the other repositories to the summary. Returns the warning's text if the user has to decide
+// about them, and otherwise an empty string.
 std::string listNeighbors(const Cluster& db, const Observed& observed,
                           const std::optional<Json>& report, TierState& out) {
     const auto& before = db.remembered.backup;

@@ -1,9 +1,5 @@
-// The repositories that other applications of this name have in the bucket. A cluster that is rebuilt
-// from Git starts an empty database beside them.
-//
-//   plan::reportNeighbors(db, observed, report, state);
-//
-// Thread safety: pure functions.
+// Reports the repositories that other applications of the same name have in the backup bucket. A
+// Kubernetes cluster that is rebuilt from Git starts an empty database beside those backups.
 #pragma once
 
 #include <optional>
@@ -13,10 +9,11 @@
 
 namespace plan {
 
-// Keeps an empty database from counting as used when its application is deleted and applied again.
+// Annotates the PVCs of a database that no release has used yet, so that the database still counts
+// as unused after its application is deleted and applied again.
 void markUnusedVolumes(const Cluster& db, const Observed& observed, TierIntents& out);
 
-// Requires `location` in the summary of `out`.
+// Reports the other repositories in `out`, whose summary must already have `location`.
 void reportNeighbors(const Cluster& db, const Observed& observed,
                      const std::optional<base::Json>& report, TierState& out);
 

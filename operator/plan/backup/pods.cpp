@@ -17,7 +17,7 @@ namespace {
 using base::Json;
 
 constexpr int64_t kStartingDeadlineSeconds = 3600;
-// A finished pod keeps its PVC, which for a rehearsal is a full copy of the data.
+// How long a finished rehearsal Job stays. Its pod keeps a PVC with a full copy of the data.
 constexpr int64_t kKeepRehearsalSeconds = 3600;
 
 Json labelsOf(const Cluster& db, const char* role) {
@@ -30,7 +30,8 @@ Json dataMount() {
     return Json::array({{{"name", "data"}, {"mountPath", "/data"}}});
 }
 
-// The members' ServiceAccount, so that one cloud identity covers every pod that uses the bucket.
+// Returns the overrides of the backup pods. They default to the database's ServiceAccount, so that
+// one cloud identity covers every pod that uses the bucket.
 api::Overrides overridesOf(const Cluster& db) {
     auto out = db.spec.backup->overrides;
     if (out.serviceAccountName.empty()) {
@@ -39,7 +40,8 @@ api::Overrides overridesOf(const Cluster& db) {
     return out;
 }
 
-// It gets a newer operator's image only after the bucket's pod, so an upgrade restarts neither.
+// Returns the file server's image. The file server gets a newer operator's image only after the
+// bucket's pod has it, so that an operator upgrade restarts neither pod.
 std::string fileServerImage(const Cluster& db, const Observed& observed) {
     const auto* gateway = plannedContainer(observed, bucketServiceName(db.app), kBucketContainer);
     const auto* running = plannedContainer(observed, backupSet(db).name, "files");
@@ -49,7 +51,7 @@ std::string fileServerImage(const Cluster& db, const Observed& observed) {
     return follows ? newest : base::textAt(*running, "/image");
 }
 
-// Shares the volumes of the first container.
+// Returns the sidecar that stores the backups of the bucket's files on the backup pod's volumes.
 Json fileServer(const Cluster& db, const Observed& observed) {
     Json command =
         Json::array({kBundlePython, "-I", "-m", "scalableapp.backup.files.server", "/data/files"});
@@ -162,7 +164,8 @@ Json cronJobOf(const Cluster& db, const std::string& name, const std::string& sc
     return out;
 }
 
-// A StatefulSet cannot change its volumes, and its name has room for two more letters.
+// Returns the suffix of the backup StatefulSet's name. The name depends on the kind of store,
+// because a StatefulSet cannot change its volumes. There is room for only two more letters.
 const char* suffixOf(const api::Backup& backup) {
     if (!backup.bucket) {
         return "";
@@ -239,25 +242,29 @@ base::Result<std::vector<Json>> backupWorkloads(const Cluster& db, const Observe
     const auto set = backupSet(db);
     const int64_t processes = backupProcesses(proxyResources(backup.resources));
     setBackupProcesses(processes, kBackupContainer, *rehearsal);
-    // A running pod gets the variable with its next change, so that an operator upgrade restarts none.
+    // A running pod gets the variable with the process count only with its next template change, so
+    // that an operator upgrade restarts no pod.
     const auto* running = plannedContainer(observed, set.name, kBackupContainer);
     if (running == nullptr || hasBackupProcesses(*running) ||
         differs(*repository,
                 findChild(observed, "StatefulSet", set.name)->at("spec").at("template"))) {
-        // Each process of a backup has a counterpart in the primary's container.
+        // The primary's limit applies too, because each backup process has a counterpart in its
+        // container.
         setBackupProcesses(std::min(processes, backupProcessesOfMembers(db)), kBackupContainer,
                            *repository);
     }
     Json members =
         statefulSet(db.app, set, observeSet(set, observed),
                     {.replicas = 1, .pod = std::move(*repository), .keepsTemplate = false});
-    // Whatever `deletionPolicy` says: after the database's PVCs are deleted it has the only copy.
+    // The PVC is retained regardless of `deletionPolicy`, because it has the only copy of the data
+    // once the database's PVCs are deleted.
     if (!backup.bucket) {
         members["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] = "Retain";
     }
     const bool hasBackup = observed.assumeServing || db.remembered.backup.exists;
     const bool rehearses = backup.rehearsal.enabled && hasBackup;
-    // Nodes that were chosen for the backups may all be of another architecture.
+    // A rehearsal with a node selector is not pinned to the data's CPU architecture, because all
+    // the selected nodes may have another architecture.
     if (rehearses && backup.overrides.nodeSelector.empty()) {
         pinToData(db, observed, *rehearsal);
     }

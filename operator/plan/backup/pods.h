@@ -1,8 +1,4 @@
-// The backup pod and the CronJobs.
-//
-//   auto workloads = plan::backupWorkloads(db, observed);
-//
-// Thread safety: pure functions.
+// Builds the backup pod's StatefulSet and the CronJobs of the backup tier.
 #pragma once
 
 #include <string>
@@ -14,12 +10,13 @@
 
 namespace plan {
 
-// Values of the role label.
+// The values of the role label in the backup tier.
 inline constexpr const char* kRepositoryRole = "repository";
 inline constexpr const char* kScheduleRole = "schedule";
 inline constexpr const char* kRehearsalRole = "rehearsal";
 
-// A set of one pod. With `s3` it has no PVC and another name, because claim templates are immutable.
+// Returns the backup pod as a set with one member. With a bucket, the set has no PVC and a
+// different name, because claim templates are immutable.
 MemberSet backupSet(const Cluster& db);
 
 std::string rehearsalName(const Cluster& db);
@@ -27,11 +24,11 @@ std::string rehearsalName(const Cluster& db);
 // Whether the backup pod stores the copies of the bucket's files on its volume.
 bool servesFiles(const Cluster& db);
 
-// The error of these two: `backup.overrides` cannot be applied.
+// Both functions return an error if `backup.overrides` cannot be applied.
 base::Result<base::Json> filesCronJob(const Cluster& db, const Observed& observed);
 base::Result<std::vector<base::Json>> backupWorkloads(const Cluster& db, const Observed& observed);
 
-// A container in the template of an existing StatefulSet. Null: there is none.
+// Returns the named container in the template of an existing StatefulSet, or null if there is none.
 const base::Json* plannedContainer(const Observed& observed, const std::string& set,
                                    const char* name);
 

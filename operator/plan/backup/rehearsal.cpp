@@ -19,7 +19,7 @@ using base::textAt;
 constexpr size_t kLongestRehearsalMessage = 400;
 constexpr size_t kLongestLabel = 64;
 
-// The termination message of operator/patroni/backup/rehearsal.py.
+// Returns the report that operator/patroni/backup/rehearsal.py writes as its termination message.
 Json reportIn(const std::vector<const Json*>& pods) {
     for (const auto* pod : pods) {
         const auto end = api::containerStatus(*pod, kBackupContainer).exit;
@@ -71,7 +71,8 @@ Json lastRehearsal(const Cluster& db, const Observed& observed) {
             continue;
         }
         Json result = resultOf(*job, observed);
-        // The same Job replaces the record only while its pod still has the report.
+        // A Job that is already recorded replaces its record only while its pod still has the
+        // report.
         const bool same = textAt(result, "/job") == textAt(out, "/job");
         if (same ? result.contains("seconds")
                  : textAt(result, "/finishedAt") >= textAt(out, "/finishedAt")) {

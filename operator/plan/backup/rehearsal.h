@@ -1,8 +1,4 @@
 // The result of the last restore rehearsal.
-//
-//   Json last = plan::lastRehearsal(db, observed);    // status.backup.rehearsal
-//
-// Thread safety: pure function.
 #pragma once
 
 #include "base/json.h"
@@ -11,7 +7,8 @@
 
 namespace plan {
 
-// From the newest finished Job, or from the status once that Job is gone. Null: none has finished.
+// Returns `status.backup.rehearsal` from the newest finished Job, or from the previous status once
+// that Job is gone. Returns null if no rehearsal has finished.
 base::Json lastRehearsal(const Cluster& db, const Observed& observed);
 
 }  // namespace plan

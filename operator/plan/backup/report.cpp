@@ -13,7 +13,8 @@ using base::Json;
 using base::textAt;
 using namespace std::chrono_literals;
 
-constexpr auto kStartGrace = 10min;  // for a scheduled Job to get a node and its image
+// The time that a scheduled Job may need to get a node and pull its image.
+constexpr auto kStartGrace = 10min;
 constexpr auto kClockSkew = 1min;
 
 }  // namespace
@@ -64,14 +65,15 @@ std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const 
     if (!started || summary.contains("running")) {
         return std::nullopt;
     }
-    // An hour more, for a daily backup with a retention of one day.
+    // The extra hour allows for a daily backup with a retention of one day.
     auto due = *started + 24h * db.spec.backup->retentionDays + 1h;
     std::string why = "is older than `retentionDays`: shorten `database.backup.schedule`";
     const auto* cronJob = findChild(observed, "CronJob", schedule.cronJob);
     const auto scheduled =
         cronJob == nullptr ? std::nullopt : timeAt(*cronJob, "/status/lastScheduleTime");
     if (scheduled && *scheduled > *started + kClockSkew) {
-        // From the first run that was missed, or a frequent schedule would never be overdue.
+        // The delay counts from the first missed run. Otherwise a frequent schedule would never be
+        // overdue.
         const auto& before = schedule.missedSince;
         const auto missed = before && *before > *started ? *before : *scheduled;
         summary["missedSince"] = base::formatTime(missed);

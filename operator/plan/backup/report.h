@@ -1,8 +1,4 @@
-// Reads the answers of the programs that take backups: of the database, and of the bucket's files.
-//
-//   auto cause = plan::backups::reportedProblem(report);
-//
-// Thread safety: pure functions.
+// Reads the reports of the programs that back up the database and the bucket's files.
 #pragma once
 
 #include <chrono>
@@ -23,19 +19,20 @@ std::string messageAt(const base::Json& object, const char* pointer);
 
 std::optional<base::WallTime> timeAt(const base::Json& object, const char* pointer);
 
-// A pod's answer enters the status only within the bounds of the schema.
+// Copies the named fields of a pod's report, limited to the bounds of the status schema.
 base::Json bounded(const base::Json& from, std::initializer_list<const char*> texts,
                    std::initializer_list<const char*> counts);
 
 std::optional<Cause> reportedProblem(const base::Json& report);
 
 struct Schedule {
-    std::string what;  // for the message: "backup"
+    std::string what;  // The name of the work in messages, such as "backup".
     std::string cronJob;
-    std::optional<base::WallTime> missedSince;  // of the last status
+    std::optional<base::WallTime> missedSince;  // the first missed run, from the previous status
 };
 
-// By `last` and `running` of the summary, to which it adds `missedSince`.
+// Returns a cause if the next backup is overdue, judged by `last` and `running` in `summary`. Adds
+// `missedSince` to `summary` if a scheduled run was missed.
 std::optional<Cause> overdue(const Cluster& db, const Observed& observed, const Schedule& schedule,
                              base::Json& summary,
                              std::optional<std::chrono::milliseconds>& requeueAfter);

@@ -27,7 +27,8 @@ contract::Buckets bucketSettings(const api::Bucket& bucket, const std::string& p
                                           : contract::Buckets{.gcs = settings};
 }
 
-// Optional: a member must start even if one of these Secrets has been deleted.
+// Adds the Secret mounts for a bucket. They are optional, because a database pod must start even if
+// one of these Secrets has been deleted.
 void addBucketMounts(const std::string& prefix, const api::Bucket& bucket,
                      const std::string& encryption, std::vector<SecretMount>& out) {
     if (!bucket.secretName.empty()) {
@@ -44,7 +45,8 @@ std::string caOfSource(const api::Restore& restore) {
     return databaseCaName(source);
 }
 
-// Within that of cluster 0, so that one path restores all clusters.
+// Returns the cluster's folder inside the folder of cluster 0, so that one path restores all
+// clusters.
 std::string folderOf(const Cluster& db) {
     return db.number == 0 ? "" : "/" + db.id();
 }
@@ -54,8 +56,8 @@ bool repositoryIsWritable(const Cluster& db, const Observed& observed) {
     return report && base::boolAt(*report, "/writable").value_or(false);
 }
 
-// WAL that cannot be archived fills the volume, so the members keep their repository until the
-// backup pod has written to the new one.
+// Adds the settings for WAL archiving. WAL that cannot be archived fills the volume, so the members
+// keep their old repository until the backup pod has written to the new one.
 void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
     const auto& db = given.db;
     if (const auto& backup = db.spec.backup) {
@@ -63,8 +65,9 @@ void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
         out.member.archiveInstance = given.before.archiveInstance;
         if (given.observed != nullptr && repositoryIsWritable(db, *given.observed)) {
             out.member.archive = repositorySettings(db);
-            // Members that start from a snapshot have the original's repository, but another
-            // instance. They archive nothing until both are replaced here.
+            // Members restored from a snapshot still have the original's repository in their
+            // settings, but a different instance ID. They archive nothing until both settings are
+            // replaced here.
             if (const auto tags = primaryTags(db, *given.observed);
                 tags && !tags->instance.empty()) {
                 out.member.archiveInstance = tags->instance;
@@ -75,7 +78,7 @@ void addArchiveSettings(const SettingsInput& given, DynamicSettings& out) {
             out.member.mostWaitingMiB = db.spec.storage.sizeGiB * 1024 / 2;
         }
     }
-    // It stays on when `backup` goes, which would otherwise cost a restart.
+    // `archive_mode` stays on when `backup` is removed, because turning it off needs a restart.
     auto& parameters = out.patroni["postgresql"]["parameters"];
     if (given.hasNewDefaults || db.spec.backup ||
         base::viewAt(given.present, "/postgresql/parameters/archive_mode") == "on") {

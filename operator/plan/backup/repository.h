@@ -1,8 +1,4 @@
-// Where the members archive WAL, and where a restore reads.
-//
-//   const auto id = plan::repositorySettings(db).id;
-//
-// Thread safety: pure functions.
+// The backup repository to which the database archives WAL, and the source that a restore reads.
 #pragma once
 
 #include <optional>
@@ -20,13 +16,14 @@ namespace plan {
 inline constexpr const char* kBackupContainer = "backup";
 inline constexpr const char* kBackupPoll = "backup/status";
 
-// The copies of the files of the application's own bucket.
+// The poll, ports and module for the backups of the files in the application's own bucket.
 inline constexpr const char* kFilesPoll = "backup/files";
-inline constexpr int64_t kFilesPort = 8009;       // of the sidecar in the bucket's pod
-inline constexpr int64_t kFileServerPort = 8000;  // of a backup pod with a volume
+inline constexpr int64_t kFilesPort = 8009;       // the sidecar's port in the bucket's pod
+inline constexpr int64_t kFileServerPort = 8000;  // the file server's port in the backup pod
 inline constexpr const char* kFilesRequestModule = "scalableapp.backup.files.request";
 
-// Of their CronJob, the sidecar's Service, and the Secret with the password of both servers.
+// Returns the name of the file backups' CronJob, of the sidecar's Service, and of the Secret with
+// the password of the sidecar and the file server.
 inline std::string filesName(const std::string& app) {
     return app + "-files";
 }
@@ -35,52 +32,56 @@ inline std::string repositoryName(const Cluster& db) {
     return backupName(db.app.name) + numberInNames(db);
 }
 
-// The folder of cluster 0 in the bucket. With the UID, an application of the same name in another
-// Kubernetes cluster, such as a restored one, never writes into this one's archive.
+// Returns the folder of database cluster 0 in the bucket. The path includes the UID, so an
+// application of the same name in another Kubernetes cluster, such as a restored one, never writes
+// into this archive.
 std::string bucketPath(const api::ScalableApp& app, const api::Bucket& bucket);
 
-// The folder of this cluster.
+// Returns the folder of this database cluster in the bucket.
 std::string repositoryPath(const Cluster& db, const api::Bucket& bucket);
 
-// False in a region that follows.
+// Whether the spec asks for backups and this region takes them. A standby region takes none.
 bool takesBackups(const api::ScalableApp& app);
 
 inline bool copiesFiles(const api::ScalableApp& app) {
     return hasOwnBucket(app) && takesBackups(app);
 }
 
-// The variable with the password of filesName(app).
+// Returns the environment variable with the password from the Secret filesName(app).
 base::Json filesPassword(const std::string& app);
 
-// Empty without `database.restore`.
+// Returns the settings for a restore, or nothing if the spec has no `database.restore`.
 std::optional<contract::Restore> restoreSettings(const Cluster& db);
 
-// The Secrets with which a pod reads the bucket of `database.restore`; none for an application.
+// Returns the Secrets with which a pod reads the bucket of `database.restore`. The list is empty if
+// the restore reads from another application.
 std::vector<SecretMount> restoreMounts(const api::Restore& restore);
 
-// The rest requires `database.backup`.
+// The functions below require `database.backup`, unless noted otherwise.
 
-// The backup tier's work for one cluster. Sharding calls these for the further ones.
+// The backup tier's functions for one cluster. The sharding tier calls them for clusters 1 and up.
 TierIntents backupIntents(const Cluster& db, const Observed& observed);
 std::vector<PodRequest> backupPolls(const Cluster& db, const Observed& observed);
 TierState backupState(const Cluster& db, const Observed& observed);
 
 std::string encryptionSecretName(const api::ScalableApp& app);
 
-// Its `id` changes with the destination.
+// Returns the repository's settings. Their `id` changes whenever the destination changes.
 contract::Repository repositorySettings(const Cluster& db);
 
-// The Secrets with which a pod reaches the bucket; none for a volume.
+// Returns the Secrets with which a pod reaches the backup bucket, or none for backups on a volume.
 std::vector<SecretMount> bucketMounts(const Cluster& db);
 
-// The answer of the backup pod, if it is about the repository of the spec.
+// Returns the backup pod's report, if the report is about the repository that the spec names.
 std::optional<base::Json> repositoryReport(const Cluster& db, const Observed& observed);
 
-// Whether a new, empty database may not get its first release yet: the bucket has backups of an earlier
-// one and the user has not decided, or it has not been searched. Defined in neighbors.cpp.
+// Whether the first release on a new, empty database has to wait. It waits until the bucket has
+// been searched for backups of an earlier database, and until the user has decided about any that
+// were found. Defined in neighbors.cpp.
 bool firstReleaseAwaitsBackups(const api::ScalableApp& app, const Observed& observed);
 
-// WAL archiving and restores. Requires neither field.
+// Returns the feature that adds WAL archiving and restores to the database. It requires neither
+// `database.backup` nor `database.restore`.
 DatabaseFeature backupFeature();
 
 }  // namespace plan

@@ -65,7 +65,8 @@ contract::ArchiveTag archiveTag(const Cluster& db, const Observed& observed) {
     return tags && tags->archive ? *tags->archive : contract::ArchiveTag{};
 }
 
-// As each pod has found them: a webhook may have changed one pod and not the other.
+// Reports the kind of credentials that the backup pod and the primary each use. They can differ,
+// because a webhook may have changed only one of the pods.
 void reportCredentials(const Cluster& db, const Observed& observed,
                        const std::optional<Json>& report, TierState& out) {
     for (const auto& [field, kind] :
@@ -77,7 +78,8 @@ void reportCredentials(const Cluster& db, const Observed& observed,
     }
 }
 
-// While the pod cannot list the repository, the status keeps what it listed last.
+// Returns `status.backup`. While the backup pod cannot list the repository, the status keeps the
+// last listing.
 Json summaryOf(const Cluster& db, const std::optional<Json>& report) {
     const auto set = backupSet(db);
     const auto& bucket = db.spec.backup->bucket;
@@ -123,7 +125,8 @@ std::string timeOfTag(int64_t seconds) {
         base::WallTime(std::chrono::seconds(std::clamp<int64_t>(seconds, 0, UINT32_MAX))));
 }
 
-// The member rounds down to a power of two, so that the status does not change with every write.
+// Describes how long WAL can still pile up. The member rounds the minutes down to a power of two,
+// so that the status does not change with every write.
 std::string timeLeftIn(const contract::ArchiveTag& tag) {
     constexpr int64_t kFirstInHours = 128;
     constexpr int64_t kMostMinutes = 1 << 20;
@@ -152,7 +155,8 @@ ExtraCondition archiveOf(const Cluster& db, const Observed& observed, TierState&
                         "kubectl scalableapp restart " +
                         db.app.name + " -n " + db.app.namespace_ + " --tier database"});
     }
-    // The backup pod cannot see that gap while the repository is away.
+    // The primary reports discarded WAL itself, because the backup pod cannot see the gap while the
+    // repository is unreachable.
     if (const auto dropped = tag.discardedAt;
         dropped && timeOfTag(*dropped) > textAt(out.summary, "/last/startedAt")) {
         return {.type = kArchiveCondition,
@@ -207,7 +211,8 @@ std::string progressOf(const Cluster& db, const Json& summary, const std::option
            (db.spec.backup->bucket ? "" : ", on a PVC that does not survive the cluster");
 }
 
-// Ready stays True, so these are the only events about backups.
+// Adds a warning event when the reason of a backup condition changes. Backup problems leave Ready
+// True, so no other event reports them.
 void warnOnce(const ScalableApp& app, const char* type, const std::string& reason,
               const std::string& message, TierState& out) {
     const auto* before = api::findCondition(app.conditions, type);

@@ -1,9 +1,8 @@
-// What can be restored, and whether backups and the WAL archive keep up.
+// The state of the backup tier: what can be restored, and whether backups and WAL archiving keep
+// up.
 //
-//   TierState state = plan::backupState(db, observed);
-//
-// The tier is always settled: the application works without backups, and a first one can take hours.
-// Its conditions and the message of Ready report what is wrong. Thread safety: pure function.
+// The tier counts as settled even without a backup, because the application works without one, and
+// a first backup can take hours. Its conditions and the message of Ready report problems.
 #pragma once
 
 #include "plan/backup/repository.h"

@@ -1,8 +1,5 @@
-// Whether the backups fit on their PVC. Once it is full, waiting WAL fills the primary's volume too.
-//
-//   plan::reportBackupVolume(db, report, state);
-//
-// Thread safety: pure functions.
+// Reports whether the backups fit on their PVC. Once that PVC is full, unarchived WAL fills the
+// primary's volume too.
 #pragma once
 
 #include <optional>
@@ -17,7 +14,7 @@ void reportBackupVolume(const Cluster& db, const std::optional<base::Json>& repo
 
 StatusMetric backupVolumeMetric();
 
-// A warning about the spec; empty if the PVC is at least as large as the database may become.
+// Returns a warning if the backup PVC is smaller than the database may become, or an empty string.
 std::string smallBackupVolume(const api::ScalableApp& app);
 
 }  // namespace plan
