@@ -1,12 +1,5 @@
-// Objects that somebody else made and whose owner has given them to an application in writing. They
-// become the application's (reconcile/apply.h); what clients know of them stays as it was.
-//
-//   if (plan::isGivenTo(object, app.name)) { ... }     // also once it is the application's
-//   if (const auto* had = plan::givenChild(app, observed, "Service")) {
-//       plan::keepForClients(app, *had, service);
-//   }
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// Adoption of existing objects that their owner has annotated for an application. The application
+// takes them over (reconcile/apply.h), and keeps the settings that their clients depend on.
 #pragma once
 
 #include <string>
@@ -17,23 +10,25 @@
 
 namespace plan {
 
-// On a Service or an Ingress, with the name of the ScalableApp that may have it.
+// The annotation of a Service or an Ingress that names the ScalableApp that may adopt the object.
 inline constexpr const char* kAdoptAnnotation = "scalableapp.dev/adopt";
 
+// Whether the object is annotated for adoption by `app`. This stays true after the adoption.
 bool isGivenTo(const base::Json& object, const std::string& app);
 
-// The application's own pods can answer in place of those that a given Service leads to now.
+// Whether the application's own pods can replace the pods that an adopted Service selects now.
 bool canServeAdopted(const Plan& plan);
 
-// That of the application's own name; null: there is none, or it was made for the application.
+// Returns the adopted child of this kind that has the application's name. Returns null if there is
+// no such child, or if the operator created it.
 const base::Json* givenChild(const api::ScalableApp& app, const Observed& observed,
                              const std::string& kind);
 
-// `had`: the Service as it is; `service`: as the operator would make it. Its type and its ports
-// stay, and lead to what the old ones led to.
+// Copies the type and the ports of the existing Service `had` into the planned `service`, so that
+// clients reach the same container ports as before.
 void keepForClients(const api::ScalableApp& app, const base::Json& had, base::Json& service);
 
-// The controller that takes care of the Ingress stays, and so do the ports of its paths.
+// Copies the ingress class and the backend ports of the existing Ingress `had` into `ingress`.
 void keepForVisitors(const base::Json& had, base::Json& ingress);
 
 }  // namespace plan

@@ -12,17 +12,18 @@ namespace {
 
 using api::ScalableApp;
 
-// Connections from each pod to one server.
+// The number of connections from each pod to one server.
 struct PodConnections {
     int64_t web = 0;
-    int64_t others = 0;  // of a worker or a job
+    int64_t others = 0;  // for each worker or job pod
     bool isMeasured = false;
 };
 
 // The default pools of most frameworks have 5 to 10 connections, and a worker needs few at a time.
 constexpr PodConnections kAssumedPool{.web = 10, .others = 2};
 constexpr PodConnections kAssumedOfBroker{.web = 2, .others = 2};
-// PostgreSQL keeps three for superusers. The check of the login and a migration need one each.
+// The connections that the application's pods cannot use. PostgreSQL reserves three for superusers,
+// and the login check and a migration need one each.
 constexpr int64_t kOwnDatabaseConnections = 5;
 constexpr int64_t kPodsOfADnsName = 500;
 
@@ -43,7 +44,8 @@ int64_t podsBesideWeb(const ScalableApp& app) {
     return out;
 }
 
-// A canary's pods stay while the web tier rolls out its release.
+// Returns the most web replicas that fit into `pods` together with the surge of a rollout and with
+// the canary, whose pods stay while the web tier rolls out.
 int64_t webPodsWithin(const ScalableApp& app, int64_t pods) {
     const int64_t percent = app.web.canary ? app.web.canary->percent : 0;
     int64_t out = std::max<int64_t>(pods * 100 / (125 + percent), 0);
@@ -53,7 +55,8 @@ int64_t webPodsWithin(const ScalableApp& app, int64_t pods) {
     return out;
 }
 
-// Pools open their connections on demand, so a low count proves nothing until the pods were busy.
+// Returns the measured or the assumed connections per pod. Pools open their connections on demand,
+// so a low measurement counts only if the pods were under load.
 PodConnections databaseConnectionsOf(const ScalableApp& app, const api::Database& database) {
     const auto& scaling = app.remembered.scaling;
     const int64_t web = base::intAt(scaling, "/connections/web").value_or(0);
@@ -84,7 +87,7 @@ PodLimit databaseLimit(const ScalableApp& app, const api::Database& database) {
         return connectionLimit(app, maxConnections(database) - kOwnDatabaseConnections, each,
                                "database connections", kMoreConnectionsRemedy);
     }
-    // There a client keeps its server connection.
+    // In session mode each client keeps a server connection, so the pool size is the limit.
     if (pooler->mode != api::kTransactionMode && pooler->poolSize < pooler->maxClientConnections) {
         return connectionLimit(
             app, pooler->replicas * pooler->poolSize, each, "the pooler's sessions",

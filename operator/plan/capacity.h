@@ -1,8 +1,5 @@
-// How many web pods the servers behind them have room for (docs/sizing.md).
-//
-//   if (const auto limit = plan::exceededPodLimit(app)) { warn(limit->text(app)); }
-//
-// Only a warning follows from it: a guess must not cap an autoscaler. Thread safety: pure functions.
+// Estimates how many web pods the database and the other servers have room for (docs/sizing.md).
+// The result only causes a warning, because an estimate must not cap an autoscaler.
 #pragma once
 
 #include <cstdint>
@@ -18,20 +15,22 @@ inline constexpr const char* kNoRoomForPods = "NoRoomForMaxReplicas";
 
 struct PodLimit {
     int64_t webPods = 0;  // the highest `maxReplicas` that fits
-    std::string what;     // "database connections"
-    std::string basis;    // "assuming 10 for each web pod"; empty: it follows from the spec
+    std::string what;     // the limited resource, such as "database connections"
+    // The basis of the estimate, such as "assuming 10 for each web pod". It may be empty.
+    std::string basis;
     std::string edit;
 
-    // "room for 7 of 30 web pods: database connections, assuming 10 for each web pod"
+    // Returns a text like "room for 7 of 30 web pods: database connections, assuming 10 for each
+    // web pod".
     std::string problem(const api::ScalableApp& app) const;
     std::string text(const api::ScalableApp& app) const { return problem(app) + "; " + edit; }
 };
 
-// Lowest first. They leave room for workers, jobs, a canary and the extra pods of a rollout, and use
-// the connections that `status.web.scaling` has measured.
+// Returns the limits on web pods, lowest first. They leave room for workers, jobs, a canary and the
+// extra pods of a rollout, and use the connections measured in `status.web.scaling`.
 std::vector<PodLimit> podLimitsOf(const api::ScalableApp& app);
 
-// The lowest limit, if the spec allows more web pods.
+// Returns the lowest limit if the spec allows more web pods than that limit.
 std::optional<PodLimit> exceededPodLimit(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -15,7 +15,7 @@ namespace {
 using api::CommonMetadata;
 using base::Json;
 
-// Each is a request, and the reconcile must not take long.
+// The most metadata patches in one plan. Each is an API request, and a reconcile must stay short.
 constexpr size_t kMostMetadataPatches = 50;
 
 bool hasEntries(const CommonMetadata& common) {
@@ -27,7 +27,8 @@ CommonMetadata commonEntriesOf(const Json* object) {
     return metadata == nullptr ? CommonMetadata() : api::commonMetadataIn(*metadata);
 }
 
-// A tier may have copied the object, or its template, from the cluster.
+// Sets the common labels and annotations of an object. The old ones are removed first, because a
+// tier may have copied the object or its template from the cluster.
 void replaceCommonEntries(Json& object, const CommonMetadata& common) {
     if (object.contains("metadata")) {
         api::removeCommonMetadata(object["metadata"]);
@@ -46,7 +47,8 @@ const Json* scratchClaimIn(const Json& podTemplate, std::string_view volumeName)
     return nullptr;
 }
 
-// With `kept`, the template gets the entries that this one has instead of `common`.
+// Sets the common labels and annotations of a pod template. If `kept` is not null, they are copied
+// from that template instead of `common`.
 void setEntriesOfTemplate(Json& podTemplate, const CommonMetadata& common, const Json* kept) {
     replaceCommonEntries(podTemplate, kept == nullptr ? common : commonEntriesOf(kept));
     if (base::at(podTemplate, "/spec/volumes") == nullptr) {
@@ -62,7 +64,8 @@ void setEntriesOfTemplate(Json& podTemplate, const CommonMetadata& common, const
     }
 }
 
-// A StatefulSet reports a refused PVC also as the failure of its pod, and then names the PVC.
+// Whether the report says that a policy denied a PVC (if `claim` is true) or a pod. A StatefulSet
+// also reports a denied PVC as a failure of its pod, but that message names the PVC.
 bool isDenialOf(bool claim, const Json& report) {
     const auto message = base::textAt(report, "/message");
     return contains(message, "denied") && (contains(message, "failed to create pvc") ||
@@ -75,7 +78,8 @@ bool hasDenialEvent(bool claim, const Json& workload) {
     });
 }
 
-// The new entries may be what the policy asks for, and a patch cannot reach a pod that is refused.
+// Whether an admission policy refuses the workload's pods. The template then needs the new labels
+// and annotations, because the policy may require them, and a refused pod cannot be patched.
 bool policyRefusesPods(const Json& workload) {
     const auto* failure = api::conditionOf(workload, "ReplicaFailure");
     return (failure != nullptr && base::viewAt(*failure, "/status") == api::kTrue &&
@@ -83,7 +87,8 @@ bool policyRefusesPods(const Json& workload) {
            hasDenialEvent(false, workload);
 }
 
-// Resources alone may change without a restart.
+// Whether the workload's pods are replaced even without a metadata change. Resources do not count,
+// because they may change without a restart.
 bool replacesPodsAnyway(Json wanted, const Json& live) {
     setEntriesOfTemplate(wanted, {}, nullptr);
     return differs({{"spec", {{"template", withoutResources(wanted)}}}}, live) ||
@@ -94,7 +99,7 @@ void addToWorkload(Json& object, const CommonMetadata& common, const Json* live)
     const bool isJob = base::viewAt(object, "/kind") == "Job";
     auto& podTemplate = object["spec"]["template"];
     const auto* running = live == nullptr ? nullptr : base::at(*live, "/spec/template");
-    // The template of a Job cannot be changed, and neither can the claims of a StatefulSet.
+    // A Job's template is immutable, and so are a StatefulSet's claim templates.
     const bool keeps = running != nullptr && (isJob || !replacesPodsAnyway(podTemplate, *live));
     setEntriesOfTemplate(podTemplate, common, keeps ? running : nullptr);
     if (live == nullptr && object["spec"].contains("volumeClaimTemplates")) {
@@ -112,12 +117,13 @@ Json labelsAndAnnotationsOf(const Json& object) {
     return out;
 }
 
-// Empty: the child is up to date.
+// Returns the merge patch that updates the child's common metadata. It is empty if none is needed.
 Json mergePatchFor(const Json& child, const CommonMetadata& common) {
     const auto before = labelsAndAnnotationsOf(child);
     auto after = before;
     api::removeCommonMetadata(after);
-    // Only a pod can have such a key from a more specific field. Others were labelled by hand.
+    // On a PVC, the common labels overwrite labels with the same key, which were set by hand. Only
+    // a pod can have such a label from a more specific field of the spec.
     if (base::viewAt(child, "/kind") == "PersistentVolumeClaim") {
         for (const auto& label : common.labels) {
             if (after.contains("labels")) {

@@ -8,7 +8,7 @@
 
 namespace plan {
 
-// Their mounts are in this order in the pod template, so a new feature goes last.
+// Add a new feature at the end, because this order is also that of the mounts in the pod template.
 const std::vector<DatabaseFeature>& databaseFeatures() {
     static const std::vector<DatabaseFeature> kFeatures{backupFeature(),   poolerFeature(),
                                                         shardingFeature(), regionsFeature(),

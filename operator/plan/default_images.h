@@ -1,10 +1,5 @@
-// The images of tiers whose `image` the application does not set: built in, or chosen when the
-// operator was installed, and optionally from a mirror.
-//
-//   plan::useDefaultImages(app, object, {.registry = "registry.example/mirror"});
-//   plan::imagesSeen(liveObject, children);   // what a running operator uses
-//
-// Thread safety: pure functions.
+// The default images of tiers whose spec names no `image`. They are built in or chosen when the
+// operator is installed, and may come from a mirror.
 #pragma once
 
 #include <array>
@@ -20,7 +15,7 @@
 namespace plan {
 
 struct Server {
-    const char* name;  // in the operator's flags and the chart's values
+    const char* name;  // the server's name in the operator's flags and the chart's values
     const char* tier;
     const char* image;
 };
@@ -32,33 +27,36 @@ inline constexpr std::array<Server, 5> kServers{{{"postgres", "database", api::k
                                                  {"nginx", "cdn", api::kNginxImage}}};
 
 struct DefaultImages {
-    std::string registry = {};  // for names without one; empty: the container runtime's default
-    std::map<std::string, std::string> byTier = {};  // instead of the built-in images
+    // The registry for image names without one. If it is empty, the container runtime chooses.
+    std::string registry = {};
+    std::map<std::string, std::string> byTier = {};  // images that replace the built-in ones
 };
 
-// `object`: the resource that `app` was parsed from. It tells a version that the user pinned from the
-// built-in default of the same name.
+// Puts the default images into `app`. `object` is the resource that `app` was parsed from. It shows
+// whether the user named an image that happens to equal the built-in default.
 void useDefaultImages(api::ScalableApp& app, const base::Json& object, const DefaultImages& images);
 
-// After useDefaultImages(). CRI-O refuses short names, so built-in images get their full one. An
-// image that already runs keeps its spelling, also that of the mirror `registry`, because a new one
-// would restart its servers.
+// Gives built-in images their fully qualified names, because CRI-O refuses short ones. Call it
+// after useDefaultImages(). An image that already runs keeps its spelling, including the mirror
+// `registry`, because a new spelling would restart its servers.
 void useFullImageNames(api::ScalableApp& app, const base::Json& object,
                        const std::vector<base::Json>& children, const std::string& registry = "");
 
 struct KeptImages {
-    std::optional<api::ScalableApp> app;      // with the images that fit; empty: all defaults do
+    // The application with the images that fit its data. It is empty if all default images fit.
+    std::optional<api::ScalableApp> app;
     std::map<std::string, Warning> warnings;  // by tier
 };
 
-// For the tiers whose default image cannot use their stored data. A database gets the default of its
-// data's major version if there is one, and then no warning.
+// Chooses another image for each tier whose default image cannot use its stored data. A database
+// gets the default of its data's major version if there is one, and then no warning.
 KeptImages keepImagesOfData(const api::ScalableApp& app, const Observed& observed);
 
-// HAProxy beside other programs, whose configuration is written for the default version.
+// Returns the image for HAProxy as a sidecar, whose configuration is written for the default
+// version.
 std::string proxyImage(const api::ScalableApp& app);
 
-// The defaults that the operator gave the workloads of this resource.
+// Reads back the default images that the operator gave the workloads of this resource.
 DefaultImages imagesSeen(const base::Json& object, const std::vector<base::Json>& children);
 
 }  // namespace plan

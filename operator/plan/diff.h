@@ -1,11 +1,9 @@
-// Whether an object is as its intent wants it: what keeps a steady cluster free of writes.
+// Compares an observed object with its intent, so that the operator writes nothing in a steady
+// state.
 //
-//   if (plan::differs(intent, observed)) { client.apply(type, intent, stop); }
-//
-// Only what the intent names counts; everything else belongs to others (an autoscaler, defaults,
-// people's annotations). A field that an older intent had and this one has not is caught by the
-// hash that every intent carries as an annotation: it is one of the fields that differ then. Thread
-// safety: pure functions.
+// Only the fields in the intent count. Other fields belong to autoscalers, defaults or users. A
+// field that was removed from the intent is still detected, because every intent carries its own
+// hash as an annotation, and that hash then differs.
 #pragma once
 
 #include <string>
@@ -19,22 +17,22 @@ inline constexpr const char* kHashAnnotation = "scalableapp.dev/intent-hash";
 
 bool differs(const base::Json& intent, const base::Json& observed);
 
-// An apply puts the rules of an Ingress in the place of all that were there. Paths that lead to
-// other Services than the intent's are somebody else's, though: by one of them cert-manager answers
-// the challenge for a certificate. `intent` with those, which is what has to be applied.
+// Returns the Ingress `intent` with the observed paths that lead to other Services. An apply
+// replaces all rules of an Ingress, and would remove paths that others have added, such as the one
+// for cert-manager's challenge.
 base::Json withPathsOfOthers(base::Json intent, const base::Json& observed);
 
 struct Difference {
-    std::string pointer;  // within the observed object
+    std::string pointer;  // the field's JSON pointer in the observed object
     base::Json wanted;
-    base::Json seen;  // null: nothing is there
+    base::Json seen;  // null if the field is missing
     bool operator==(const Difference&) const = default;
 };
 
-// Where they differ, as deep as it can be told; empty: nowhere.
+// Returns the deepest fields in which the observed object differs from the intent.
 std::vector<Difference> differences(const base::Json& intent, const base::Json& observed);
 
-// Over everything but the annotation itself; the order of fields does not count.
+// Returns a hash of the intent without kHashAnnotation. The order of fields does not affect it.
 std::string intentHash(const base::Json& intent);
 
 }  // namespace plan

@@ -1,11 +1,6 @@
-// How pods fail to start or to serve: Kubernetes' words for it, ours, and what to do.
-//
-//   if (const auto* found = plan::failureOf(plan::Source::Event, "FailedMount", message)) {
-//       cause.fix = found->fix;   // "make that ConfigMap, or correct ..."
-//   }
-//
-// One table has them all, for the planner and the plugin; what only one tier can suffer from is told
-// by that tier (Tier::remedies). Thread safety: constants and pure functions.
+// The table of the ways in which pods fail to start or to serve. Each entry has Kubernetes' reason,
+// the operator's reason and the fix. The planner and the plugin share the table. Failures that only
+// one tier can have are in Tier::remedies.
 #pragma once
 
 #include <string>
@@ -13,54 +8,59 @@
 
 namespace plan {
 
-// Where Kubernetes says it, the deepest first: of several pods' causes the first is told.
+// Where Kubernetes reports a failure, from the most fundamental source to the least. If pods have
+// different causes, the one with the earliest source is reported.
 enum class Source {
     Creation,   // the message with which a pod was refused
     Config,     // a container that waits to be created
     Image,      // a container that waits for its image
-    Event,      // a warning of a pod that waits without a reason in its status
+    Event,      // a warning event of a pod that waits without a reason in its status
     Start,      // a program that could not be started
-    End,        // one that ended: its reason and exit code
-    Node,       // a pod that a node gave up
-    Placement,  // the scheduler
-    Probe,      // the answers to probes, as events tell them
-    Log,        // what a program wrote before it ended: the plugin reads it
-    Nowhere,    // nothing is wrong yet: a pod starts
-    Spec,       // no pod's: the operator says it of what it is to make
+    End,        // the reason and exit code of a program that ended
+    Node,       // a pod that its node has evicted or rejected
+    Placement,  // the scheduler's message
+    Probe,      // probe failures, as events report them
+    Log,        // a program's last log lines, which the plugin reads
+    Nowhere,    // no failure: the pod is still starting
+    Spec,       // not a pod: the operator cannot build the objects from the spec
 };
 
-// In `fix` stand $TIER (its clause in the spec), $RESOURCES and $MEMORY (the fields for them), $ENV
-// (the fields that name Secrets), $USER (for the user ID), $QUOTA (for what a quota demands). In `command` stand $NS, $APP, $POD (a pod that fails so), $LOGS
-// (the same with its container) and $NODE.
+// One entry of the table. `fix` may contain the placeholders $TIER (the tier's field in the spec),
+// $RESOURCES, $MEMORY, $ENV (the fields that name Secrets), $USER (the field for the user ID) and
+// $QUOTA (the fields that a quota demands). `command` may contain $NS, $APP, $POD (a failing pod),
+// $LOGS (that pod with its container) and $NODE.
 struct Failure {
     Source source;
-    const char* kubernetes;  // its reason; empty: any
-    const char* words;       // in its message, in upper or lower case; empty: any
-    const char* reason;      // of the condition; of Log and Probe: that of the cause it explains
-    const char* detail;      // in place of Kubernetes' message; empty: that message
-    const char* fix;         // empty: that depends, and the command shows on what
-    const char* command;     // that shows more; empty: there is nothing more
-    bool needsHelp = false;  // no retry of the platform can heal it
-    // An image was refused. It may still be pushed or permitted, so only the deadline stalls it.
+    const char* kubernetes;  // the reason that Kubernetes reports; empty: any
+    const char* words;       // text in its message, in any case; empty: any message
+    const char* reason;      // the condition's reason; for Log and Probe, the reason explained
+    const char* detail;      // replaces Kubernetes' message, unless empty
+    const char* fix;         // empty if the fix depends on the output of `command`
+    const char* command;     // a command that shows more; may be empty
+    bool needsHelp = false;  // no retry by Kubernetes can fix the failure
+    // Whether the registry refused the image. It may still be pushed or permitted, so the rollout
+    // is Stalled only after the deadline.
     bool permanent = false;
 };
 
-// For a member of a StatefulSet, root_cause.cpp adds what to do if the node is gone.
+// The fix for a pod that cannot run where its volume is. For a member of a StatefulSet,
+// root_cause.cpp adds what to do if the node is gone.
 inline constexpr const char* kRunAtVolume =
     "let the pod run where its volume is: uncordon or bring back a node there, or add room";
 
 const std::vector<Failure>& failures();
 
-// The first that fits; null: none does.
+// Returns the first entry that matches, or null if none does.
 const Failure* failureOf(Source source, const std::string& reason, const std::string& message);
 
-// That of a cause as a condition tells it; where it tells no more than the reason, the last of it.
+// Returns the entry for a condition's reason and its message `told`. If the message matches no
+// entry, it returns the last entry with that reason.
 const Failure* failureIn(const std::string& reason, const std::string& told);
 
-// A fix in the words of the tier.
+// Returns `fix` with its placeholders replaced by the tier's fields.
 std::string fixFor(const std::string& fix, const std::string& tier);
 
-// Whatever the case of letters.
+// Whether `text` contains `part`, ignoring case.
 bool contains(const std::string& text, const std::string& part);
 
 }  // namespace plan

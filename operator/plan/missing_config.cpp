@@ -12,7 +12,8 @@ using base::Json;
 
 void addRequiredConfigMap(const Json& holder, const char* reference, std::set<std::string>& out) {
     const auto* found = base::at(holder, reference);
-    // The operator does not watch the one that Kubernetes keeps in every namespace.
+    // kube-root-ca.crt is skipped, because Kubernetes keeps it in every namespace and the operator
+    // does not watch it.
     if (found != nullptr && base::boolAt(*found, "/optional") != true &&
         base::viewAt(*found, "/name") != "kube-root-ca.crt") {
         out.insert("ConfigMap/" + base::textAt(*found, "/name"));
@@ -38,10 +39,11 @@ void addConfigMapsOfPod(const Json& pod, std::set<std::string>& out) {
     }
 }
 
-// A pod that never became ready is of a release that does not serve, and is the root cause itself.
+// Returns the ConfigMaps that the tier's serving pods need. Unready pods are skipped, because their
+// release does not serve and they report the missing ConfigMap themselves.
 std::set<std::string> configMapsOfTier(const std::vector<Json>& children, const std::string& tier) {
     std::set<std::string> out;
-    std::set<std::string_view> owners;  // their pods have the same template
+    std::set<std::string_view> owners;  // one pod per owner is enough
     for (const auto& child : children) {
         const auto kind = base::viewAt(child, "/kind");
         if (kind == "Pod" && tier != kJobsTier && tierOf(child) == tier && api::isReadyPod(child) &&
@@ -53,7 +55,7 @@ std::set<std::string> configMapsOfTier(const std::vector<Json>& children, const 
             }
         } else if (kind == "Deployment" && tierOf(child) == tier &&
                    base::intAt(child, "/spec/replicas") == 0 && tier == "workers") {
-            // The next message scales it up.
+            // A worker that is scaled to zero counts too, because the next message scales it up.
             if (const auto* pod = base::at(child, "/spec/template")) {
                 addConfigMapsOfPod(*pod, out);
             }

@@ -1,9 +1,5 @@
-// Warns of a ConfigMap that is gone while a serving release still needs it for its next pod. A GitOps
-// tool prunes the ConfigMap of a release as soon as the next one is committed.
-//
-//   environment.missingConfig = watch.missing(key, plan::configMapsInUse(children));
-//
-// Thread safety: pure functions.
+// Warns of a ConfigMap that is gone while a serving release still needs it for its next pod. A
+// GitOps tool prunes the ConfigMap of a release as soon as the next release is committed.
 #pragma once
 
 #include <set>
@@ -15,8 +11,8 @@
 
 namespace plan {
 
-// By kind and name, "ConfigMap/shop": what the ready web pods and workers and the scheduled jobs
-// cannot start without.
+// Returns the ConfigMaps that the ready web pods, the workers and the scheduled jobs need to start,
+// in the form "ConfigMap/shop".
 std::set<std::string> configMapsInUse(const std::vector<base::Json>& children);
 
 std::vector<Warning> missingConfigWarnings(const std::string& tier, const Observed& observed);

@@ -26,7 +26,8 @@ std::set<std::string> olderServers(const std::vector<base::Json>& children) {
     const auto isOlder = [](const base::Json& workload) {
         return !isScaledToZero(workload) && !isManageableRelease(templateRelease(workload));
     };
-    // A pooler runs its members' bundle, which 0.8 does not record on the pooler.
+    // A pooler counts as old if the database's members are, because it runs their bundle, and 0.8
+    // does not record that version on the pooler.
     const bool hasOlderMembers = std::ranges::any_of(children, [&](const base::Json& child) {
         return base::viewAt(child, "/kind") == "StatefulSet" && tierOf(child) == kDatabaseTier &&
                isOlder(child);

@@ -1,7 +1,5 @@
-// Servers that are older than the previous release. The operator has no code for their protocols, so
-// it only observes their application.
-//
-// Thread safety: pure functions.
+// Finds servers that were set up by an operator older than the previous release. This operator has
+// no code for their protocols, so it only observes their application.
 #pragma once
 
 #include <set>
@@ -15,11 +13,11 @@ namespace plan {
 
 inline constexpr const char* kServersTooOld = "ServersTooOld";
 
-// Returns the workloads of such servers among one application's children, as "statefulset/shop-pg".
-// A workload without pods does not count, because it gets the current template before it starts.
+// Returns the workloads of an application's outdated servers, in the form "statefulset/shop-pg". A
+// workload without pods does not count, because it gets the current template before it starts.
 std::set<std::string> olderServers(const std::vector<base::Json>& children);
 
-// Returns the message of the status, with both ways out. Empty: there are no such servers.
+// Returns the status message with the two ways to recover, or "" if there are no such servers.
 std::string stepsForOlderServers(const api::ScalableApp& app,
                                  const std::vector<base::Json>& children);
 

@@ -53,7 +53,8 @@ std::vector<Json> labelsOfPrograms(const api::ScalableApp& app) {
             continue;
         }
         out.push_back(*labels);
-        // No lasting object has the template of these pods.
+        // The pods of these tiers have no lasting template, so their labels are derived from the
+        // web pods'.
         for (const std::string other : {kCopyTier, api::kRunTier, "canary"}) {
             if (tier == "web" && (other != "canary" || app.web.canary)) {
                 out.emplace_back(*labels).update(labelsFor(app, other));

@@ -1,9 +1,5 @@
-// Finds the NetworkPolicies that undo the isolation of a copy. Policies add up, so any other policy that
-// allows egress from one of the copy's programs is enough.
-//
-//   environment.openingPolicies = plan::policiesThatOpen(app, policiesOfTheNamespace);
-//
-// Thread safety: a pure function.
+// Finds the NetworkPolicies that undo the isolation of a copy. Policies add up, so any other policy
+// that allows egress from one of the copy's programs is enough.
 #pragma once
 
 #include <string>
@@ -14,7 +10,8 @@
 
 namespace plan {
 
-// Returns their sorted names. `app` is the whole spec, with the programs that have not started yet.
+// Returns the sorted names of those policies. `app` must have the whole spec, including the
+// programs that have not started yet.
 std::vector<std::string> policiesThatOpen(const api::ScalableApp& app,
                                           const std::vector<base::Json>& policies);
 

@@ -40,7 +40,8 @@ const Json* setNamed(const Json& status, std::string_view name) {
     return found == sets.end() ? nullptr : &*found;
 }
 
-// Members that were added and have never served take nothing away from visitors.
+// Returns the size of a set without the new members that have never served, whose absence does not
+// affect visitors.
 int64_t establishedMembers(const Json& set) {
     return base::intAt(set, "/size").value_or(0) - base::intAt(set, "/starting").value_or(0);
 }
@@ -82,7 +83,8 @@ bool oneRegionWrites(const TierInStatus& tier) {
     return reportsFlag(tier.summary, "/writable") || reportsFlag(tier.summary, "/peerWrites");
 }
 
-// A full cache or queue refuses only some requests, which the error rate shows.
+// A full cache or queue still counts as serving. It refuses only some requests, which the error
+// rate shows.
 bool cacheServesVisitors(const TierInStatus& tier) {
     bool allHaveReadyPods = true;
     bool allHavePrimaries = true;
@@ -107,7 +109,8 @@ bool brokersHaveMajority(const TierInStatus& tier) {
     });
 }
 
-// The summary of an external bucket says so, and that of an external database has only its Secret.
+// Whether a tier's summary describes an external server. An external bucket has the summary
+// "external", and an external database has only `secretName`.
 bool isExternalServer(const Json& summary) {
     return base::viewAt(summary, "/summary") == "external" ||
            (summary.contains("secretName") && !summary.contains("summary"));
@@ -121,12 +124,13 @@ struct NeededTier {
     const char* name;
     bool (*serves)(const TierInStatus& tier);
     bool isDatabase = false;
-    // It has started once its condition is True, and not as soon as it serves.
+    // Whether the tier counts as started only once its condition is True, instead of as soon as it
+    // serves.
     bool startsByCondition = false;
 };
 
-// Workers, jobs and backups are missing, because no request waits for them. The web tier is last,
-// because its start depends on the database's.
+// The tiers that visitors depend on. Workers, jobs and backups are not listed, because no request
+// waits for them. The web tier is last, because its start depends on the database's start.
 constexpr auto kNeededTiers = std::to_array<NeededTier>(
     {{.name = "database", .serves = clusterServesVisitors, .isDatabase = true},
      {.name = "geo", .serves = oneRegionWrites, .startsByCondition = true},
@@ -171,7 +175,8 @@ bool isListedAsStarting(const Json& status, std::string_view tier) {
                                [&](const Json& one) { return base::viewAt(one, "") == tier; });
 }
 
-// The application writes to the primary region's database, or until a cutover to the import's source.
+// Whether the application writes to another database: the primary region's, or an import's source
+// before the cutover.
 bool writesGoElsewhere(const Json& status) {
     const auto step = base::viewAt(status, "/database/import/step");
     return base::boolAt(status, "/geo/writable") == false || step == "Checking" ||
@@ -187,7 +192,8 @@ bool wasStoppedByHand(const Json& status) {
            });
 }
 
-// The interruption of a failed release is an outage, because it needs intervention.
+// Whether a `Recreate` rollout interrupts the application as planned. The interruption of a failed
+// release counts as an outage, because it needs intervention.
 bool isInterruptedAsExpected(const Json& status) {
     const auto& releases = base::arrayAt(status, "/web/releases");
     return reportsFlag(status, "/recreate/interrupted") &&
@@ -195,7 +201,7 @@ bool isInterruptedAsExpected(const Json& status) {
            (releases.empty() || !releases.back().contains("cause"));
 }
 
-// Empty: the tier has no workload.
+// Returns the number of ready pods in the tier's workloads, or nothing if the tier has no workload.
 std::optional<int64_t> readyInWorkloadsOf(std::string_view tier,
                                           const std::vector<Json>& children) {
     std::optional<int64_t> out;
@@ -222,7 +228,8 @@ void markTierWithoutPods(Json& status, const char* tier) {
     }
 }
 
-// The members of `set` that have never served, given its entry in the previous status.
+// Returns how many members of `set` have never served. `before` is its entry in the previous
+// status.
 int64_t startingMembers(const Json& set, const Json* before, bool tierServes) {
     const int64_t size = base::intAt(set, "/size").value_or(0);
     const int64_t established = before == nullptr ? 0 : establishedMembers(*before);
@@ -251,7 +258,8 @@ void recordStartingMembers(Json& status, const Json* before) {
     }
 }
 
-// Also a server of our own that replaces an external one.
+// Whether the tier has not served before. This includes a managed server that replaces an external
+// one.
 bool isNewTier(const Json* before, const Json& summary, const char* tier) {
     const auto* earlier = before == nullptr ? nullptr : tierSummaryIn(*before, tier);
     return earlier == nullptr || isListedAsStarting(*before, tier) ||
@@ -272,7 +280,8 @@ void recordStartingTiers(Json& status, const Json& app) {
         const auto tier = tierInStatus(status, *summary, needed.name);
         const bool isNew = isNewTier(before, *summary, needed.name);
         bool hasStarted = needed.startsByCondition ? tier.isTrue() : needed.serves(tier);
-        // Web pods can be ready hours before a restored database is.
+        // The web tier starts only after the database, because web pods can be ready hours before a
+        // restored database is.
         if (needed.name == std::string_view("web") && !writesGoElsewhere(status)) {
             hasStarted = hasStarted && std::ranges::count(starting, "database") == 0;
         }

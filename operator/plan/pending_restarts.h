@@ -1,6 +1,4 @@
 // The condition RestartPending: servers keep a pod template that is older than the operator's.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <chrono>
@@ -18,16 +16,16 @@ namespace plan {
 using TierWarning = std::pair<std::string, Warning>;
 
 struct PendingRestarts {
-    std::optional<TierWarning> warning;  // the restart is overdue
+    std::optional<TierWarning> warning;  // set if the restart is overdue
     std::optional<std::chrono::milliseconds> requeueAfter;
 };
 
-// Sets or removes the condition in `conditions`.
+// Sets or removes the condition RestartPending in `conditions`.
 PendingRestarts reportPendingRestarts(const api::ScalableApp& app,
                                       const std::vector<TierReport>& reports, base::WallTime now,
                                       api::Conditions& conditions);
 
-// The command that restarts every pending tier of the application.
+// Returns the command that restarts every tier of the application with a pending restart.
 std::string restartPendingAdvice(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -1,12 +1,9 @@
-// The heart: what must be so, given what is asked and what is seen. Pure: no I/O, no clock, no
-// randomness; the same input gives the same output, so every decision is a table test, and
-// `kubectl scalableapp plan` shows offline exactly what the operator would do.
+// The planner computes the desired objects and the status from the spec and the observed state. It
+// uses no I/O, clock or randomness, so the same input gives the same output. Every decision can be
+// tested with a table, and `kubectl scalableapp plan` shows offline what the operator would do.
 //
 //   plan::Observed seen{.children = snapshot, .now = clock.wall()};
-//   plan::Plan plan = plan::planApp(app, seen);
-//   // reconcile/ applies plan.intents, sets plan.scales, removes plan.removals, writes plan.status
-//
-// Thread safety: pure functions.
+//   plan::Plan plan = plan::planApp(app, seen);   // reconcile/ carries it out
 #pragma once
 
 #include <string>
@@ -16,18 +13,18 @@
 
 namespace plan {
 
-// The polls whose answers planApp() needs. `observed` has no answers yet.
+// Returns the polls whose answers planApp() needs. `observed` has no answers yet.
 std::vector<PodRequest> pollsOf(const api::ScalableApp& app, const Observed& observed);
 
 Plan planApp(const api::ScalableApp& app, const Observed& observed);
 
 struct Objects {
     std::vector<Intent> intents;
-    std::vector<std::string> refusals;  // as Plan's: the objects of those tiers are missing
+    std::vector<std::string> refusals;  // as in Plan; the refused tiers have no objects here
 };
 
-// Only the objects, without any cluster and with the counts written into them: what `plan -f`
-// prints and `kubectl apply` would take.
+// Returns the application's objects for an empty cluster, with their replica counts filled in.
+// `plan -f` prints them in a form that `kubectl apply` accepts.
 Objects objectsOf(const api::ScalableApp& app);
 
 }  // namespace plan

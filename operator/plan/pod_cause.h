@@ -1,9 +1,5 @@
-// Why a single pod does not serve, from its status and what its events say. root_cause.h makes one
-// cause of those of all pods.
-//
-//   if (auto found = podCause(pod)) { causes[found->depth] = found->cause; }
-//
-// Thread safety: pure functions.
+// Finds why a single pod does not serve, from its status and its events. root_cause.h combines the
+// causes of all pods into one.
 #pragma once
 
 #include <optional>
@@ -15,19 +11,19 @@
 
 namespace plan {
 
-// `depth`: of several causes the smallest is told.
+// The cause of one pod. Of several causes, the one with the smallest `depth` is reported.
 struct PodCause {
     Source depth;
     Cause cause;
 };
 
-// Nothing: it is ready.
+// Returns why the pod does not serve, or nothing if it is ready.
 std::optional<PodCause> podCause(const base::Json& pod);
 
-// As the table tells it; `message` is Kubernetes'.
+// Builds a cause from an entry of the failure table and from Kubernetes' `message`.
 Cause causeOf(const Failure& failure, const std::string& message);
 
-// Null: there is none.
+// Returns the object's event with this reason, or null if there is none.
 const base::Json* eventOf(const base::Json& object, const char* reason);
 
 }  // namespace plan

@@ -45,7 +45,8 @@ std::vector<Workload> workloadsIn(const Observed& observed, const char* tier,
     return out;
 }
 
-// Kubernetes does not say when a pod first became ready. One that flaps gets no further than this.
+// Estimates when a pod first became ready, which Kubernetes does not record. The result is capped
+// at the pod's creation plus the deadline, so that a flapping pod does not keep making progress.
 Moment firstReadiness(const Json& pod, std::chrono::seconds deadline) {
     const auto created = creationOf(pod);
     return created && api::isReadyPod(pod)
@@ -53,8 +54,9 @@ Moment firstReadiness(const Json& pod, std::chrono::seconds deadline) {
                : std::nullopt;
 }
 
-// Other tiers wait for servers and migrations. An autoscaler may add other pods at any time, so
-// those are progress only in their own tier.
+// Returns the time of the last progress that counts for all tiers, which wait for servers and
+// migrations. Other pods count only in their own tier, because an autoscaler may add them at any
+// time.
 Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
     Moment out;
     for (const auto& child : observed.children) {
@@ -74,7 +76,8 @@ Moment lastSharedStep(const Observed& observed, std::chrono::seconds deadline) {
                : out;
 }
 
-// How much longer than the deadline a pod may take to start. A default says nothing about the program.
+// Returns how much longer than the progress deadline a pod may take to start. Only a raised
+// `startupSeconds` counts, because the default says nothing about the program.
 std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, const Json& workload) {
     const auto beyondDeadline = [&]<class Health>(const Health& health) {
         const bool isRaised =
@@ -91,7 +94,7 @@ std::chrono::seconds furtherStartupTime(const api::ScalableApp& app, const Json&
     return worker == app.workers.end() ? std::chrono::seconds(0) : beyondDeadline(worker->health);
 }
 
-// A singleton's successor waits until then.
+// Returns when the tier's terminating pods must be gone. A singleton's successor waits until then.
 Moment endOfGracePeriods(const Observed& observed, const char* tier) {
     Moment out;
     for (const auto* child : childrenOf(observed, tier)) {
@@ -102,7 +105,8 @@ Moment endOfGracePeriods(const Observed& observed, const char* tier) {
     return out;
 }
 
-// Kubernetes dates the last progress of a rollout, which an autoscaler's pods do not change.
+// Returns the last progress of any Deployment's rollout, as Kubernetes records it. Pods that an
+// autoscaler adds do not change that time.
 Moment lastStepOfRollouts(const Observed& observed) {
     Moment out;
     for (const auto& child : observed.children) {
@@ -116,8 +120,8 @@ Moment lastStepOfRollouts(const Observed& observed) {
     return out;
 }
 
-// The step is the start of the pod that has waited longest. Without one, the tier may wait for
-// another, as a new zone does for the load balancers.
+// Returns when the tier's current step began: the start of the pod that has waited longest. Without
+// such a pod, the tier may be waiting for another tier, as a new zone waits for the load balancers.
 Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, const char* tier) {
     const std::chrono::seconds deadline(app.progressDeadlineSeconds);
     Moment waitsSince;
@@ -126,7 +130,8 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
         for (const auto& workload : workloadsIn(observed, tier, kind)) {
             for (const auto* pod : workload.pods) {
                 lastReady = std::max(lastReady, firstReadiness(*pod, deadline));
-                // A pod that fails is the tier's cause, unless its Deployment is on its way out.
+                // Only starting pods count. A failing pod is reported as the tier's cause instead,
+                // unless its Deployment is being removed.
                 if (const auto cause = causeOfPod(*pod); cause && cause->starting) {
                     const auto begin = creationOf(*pod).value_or(base::WallTime()) +
                                        furtherStartupTime(app, *workload.deployment);
@@ -140,7 +145,8 @@ Moment beginOfOwnStep(const api::ScalableApp& app, const Observed& observed, con
                                   lastStepOfRollouts(observed)});
 }
 
-// A release adds such a server, so its entry has not ended.
+// Whether a server is starting for the first time. Only a release adds such a server, so this is
+// false once the latest release has served.
 bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& observed,
                               const std::vector<TierReport>& reports) {
     const auto& history = app.remembered.release.history;
@@ -157,7 +163,8 @@ bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& obser
                                    !base::parseTime(before->lastTransitionTime, downSince)))) {
             return false;
         }
-        // The condition of a tier that has never served is no younger than its servers.
+        // If the tier has never served, its condition has not changed since its StatefulSet was
+        // created.
         return std::ranges::any_of(
             workloadsIn(observed, report.tier->name, "StatefulSet"), [&](const Workload& servers) {
                 return creationOf(*servers.deployment) >= downSince - std::chrono::seconds(2);
@@ -165,11 +172,12 @@ bool awaitsFirstStartOfServer(const api::ScalableApp& app, const Observed& obser
     });
 }
 
-// A terminating pod still counts against the quota. The ReplicaSet doubles its pause with each
-// refusal, so it tries again within as long as that pod took.
+// Returns until when a refusal by a quota may still resolve itself. A terminating pod counts
+// against the quota, and the ReplicaSet doubles its backoff with each refusal, so it retries at the
+// latest after twice the pod's grace period.
 Moment endOfQuotaWait(const Observed& observed, const char* tier, const Cause& cause) {
     constexpr std::chrono::seconds kRetryMargin{5};
-    // A pod may have ended between the refusal and this plan.
+    // One retry is always awaited, because a pod may have ended between the refusal and this plan.
     constexpr std::chrono::seconds kFirstRetry{2};
     base::WallTime since;
     if (!base::parseTime(cause.since, since)) {

@@ -1,10 +1,5 @@
-// What a change has achieved so far, and which of its failures pass by themselves. Both keep
-// `Stalled` from a change that is only slow.
-//
-//   plan::excusePassingFailures(app, observed, reports);
-//   plan::dateProgress(app, observed, reports);
-//
-// Thread safety: pure functions.
+// Tracks the progress of a change, and finds the failures that resolve themselves. Both keep a
+// change that is only slow from being reported as `Stalled`.
 #pragma once
 
 #include <vector>
@@ -14,8 +9,8 @@
 
 namespace plan {
 
-// A crash while a server starts for the first time, a quota that an outgoing pod still fills, and the
-// failure of a server's pod that is about to be replaced.
+// Marks these failures as temporary: a crash while a server starts for the first time, a quota that
+// a terminating pod still fills, and the failure of a server's pod that is about to be replaced.
 void excusePassingFailures(const api::ScalableApp& app, const Observed& observed,
                            std::vector<TierReport>& reports);
 

@@ -1,10 +1,7 @@
-// Who may reach load balancers and edges, where the operator was told to close them
-// (Environment::metricsReaders). Not by default: a policy also lets in whom an administrator's own
-// policies keep out, and keeps people from what they have put beside a proxy.
-//
-//   plan::closeBalancers(app, observed, out);
-//
-// Web pods get none: nobody but their owner knows what else they answer. Thread safety: pure functions.
+// The NetworkPolicies of load balancers and edges, which exist only if the operator is configured
+// for them (Environment::metricsReaders). They are off by default, because a policy also admits
+// clients that an administrator's policies keep out, and blocks access to the user's sidecars. Web
+// pods get no policy, because only their owner knows what else they serve.
 #pragma once
 
 #include <vector>
@@ -15,13 +12,14 @@
 
 namespace plan {
 
-// Visitors reach them where the public Service leads to them, and edges always.
+// Adds the load balancers' NetworkPolicy. It always admits the edges, and admits visitors while the
+// public Service leads to the load balancers.
 void closeBalancers(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
 void closeEdges(const api::ScalableApp& app, const Observed& observed,
                 std::vector<base::Json>& objects);
 
-// Environment::metricsReaders of the operator that made these children.
+// Reads Environment::metricsReaders back from the NetworkPolicies that the operator has created.
 base::Json metricsReadersSeen(const std::vector<base::Json>& children);
 
 }  // namespace plan

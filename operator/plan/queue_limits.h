@@ -1,6 +1,4 @@
 // The limits of an application's queues, for metrics that are compared with those of the brokers.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <map>
@@ -10,8 +8,8 @@
 
 namespace plan {
 
-// The `maxLength` of each queue, by its name in RabbitMQ. It is infinite for a queue without one,
-// because alerts also use the metric to tell the queues of the spec from others.
+// Returns the `maxLength` of each queue, by its name in RabbitMQ. A queue without one has an
+// infinite limit, because alerts also use the metric to tell the spec's queues from others.
 std::map<std::string, double> queueLimits(const api::ScalableApp& app);
 
 }  // namespace plan

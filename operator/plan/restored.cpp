@@ -30,10 +30,12 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Velero creates the ScalableApp before the StatefulSets, and skips those that exist by then.
+// How long adoption waits for restored StatefulSets. Velero creates the ScalableApp before the
+// StatefulSets, and skips those that exist by then.
 constexpr std::chrono::seconds kTimeForStatefulSets{30};
 
-// Not `backup`: its Secret has the passphrase of the existing backups.
+// The tiers whose Secrets are replaced in a new namespace. The backup tier is not listed, because
+// its Secret has the passphrase of the existing backups.
 constexpr std::array<std::string_view, 5> kTiersWithLogins{"database", "pooler", "cache", "queue",
                                                            "bucket"};
 
@@ -45,8 +47,9 @@ bool isIntended(const Plan& plan, const Json& object) {
     });
 }
 
-// What the plan leaves in place, such as the workers of a release that still serves. Also a canary
-// or a migration that it would start again, which must not run unobserved until then.
+// Whether the plan leaves the object in place, like the workers of a release that still serves.
+// This includes a canary or a migration that the plan would start again, which must not run
+// unobserved until then.
 bool isWorkInProgress(const ScalableApp& app, const Plan& plan, const Json& object) {
     const auto name = base::viewAt(object, "/metadata/name");
     const auto kind = base::viewAt(object, "/kind");
@@ -69,7 +72,8 @@ bool lacksRestoredSet(const Plan& plan, const Observed& observed,
     });
 }
 
-// A backup's release store may lack the namespace, which PostgreSQL's and Redis's templates have.
+// Returns the namespace written into a PostgreSQL or Redis pod template, or "". It is the fallback
+// for a restored release store that lacks the namespace.
 std::string namespaceInTemplate(const Json& set) {
     const auto* pod = base::at(set, "/spec/template");
     if (base::viewAt(set, "/kind") != "StatefulSet" || pod == nullptr) {
@@ -82,7 +86,8 @@ std::string namespaceInTemplate(const Json& set) {
     return patroni ? base::textAt(*patroni, "/kubernetes/namespace") : "";
 }
 
-// Returns whether it is stopped. A kept pod template would still name the original namespace.
+// Scales a workload to zero, and returns whether it has stopped. It also requests a restart,
+// because a kept pod template would still name the original namespace.
 bool stopWorkload(const ScalableApp& app, const Json& workload, const Observed& observed,
                   Plan& out) {
     if (auto patches = retentionPatches(app, workload, observed); !patches.empty()) {
@@ -100,7 +105,7 @@ bool stopWorkload(const ScalableApp& app, const Json& workload, const Observed& 
     return base::intAt(workload, "/spec/replicas") == 0 && hasOnlyCurrentPods(workload);
 }
 
-// Returns whether no pod is left, and none can start.
+// Stops all workloads. Returns whether no pod is left and none can start.
 bool stopEveryPod(const ScalableApp& app, const Observed& observed, Plan& out) {
     bool stopped = true;
     for (const auto& child : observed.children) {
@@ -121,7 +126,8 @@ bool stopEveryPod(const ScalableApp& app, const Observed& observed, Plan& out) {
     return stopped;
 }
 
-// By the names of the fields, so that a new one is covered too.
+// Whether any field in `value` refers to a Secret. It matches field names, so that new fields are
+// covered too.
 bool refersToSecret(const Json& value) {
     if (!value.is_structured()) {
         return false;

@@ -1,17 +1,11 @@
-// Why a workload is not as it should be: the deepest cause that its objects tell.
+// Finds the most fundamental reason why a workload is not ready. Cause::text() gives a message
+// like:
 //
-//   plan::Workload web = plan::workloadOf(deployment, children);
-//   if (auto cause = plan::rootCause(web)) {
-//       cause->text("web");
-//       // web: ImagePullBackOff "shop:1.9": not found (3 pods, since 10:21:05Z); correct `web.image`
-//       // or push it
-//   }
-//   status["rootCause"] = plan::statusOfCause(cause->told("web"));   // the same as fields
+//   web: ImagePullBackOff "shop:1.9": not found (3 pods, since 10:21:05Z); correct `web.image`
 //
-// Messages hold a time ("since"), never a duration: a state that does not change writes nothing.
-// For the same reason a pull error and its back-off, or a crash and the pause after it, are one
-// cause.
-// Thread safety: pure functions.
+// Messages contain a start time instead of a duration, so that an unchanged state causes no status
+// write. For the same reason, a pull error and its back-off count as one cause, and so do a crash
+// and the pause after it.
 #pragma once
 
 #include <optional>
@@ -31,46 +25,49 @@ struct Told {
     std::string node = {};
     std::string cause = {};  // the condition's message without the fix
     std::string fix = {};
-    std::optional<bool> permanent = {};  // only of ImagePullBackOff
+    std::optional<bool> permanent = {};  // set only for ImagePullBackOff
 };
 
 base::Json statusOfCause(const Told& told);
 Told causeInStatus(const base::Json& fields);
 
 struct Cause {
-    std::string reason;     // CamelCase
-    std::string part = {};  // of the tier, as a zone; may be empty
-    std::string subject;    // what it is about, quoted after the reason; may be empty
+    std::string reason;     // in CamelCase
+    std::string part = {};  // the affected part of the tier, such as a zone; may be empty
+    std::string subject;    // the thing that failed, quoted after the reason; may be empty
     std::string detail;     // may be empty
-    int64_t pods = 0;       // 0: not about particular pods
-    std::string since;      // RFC 3339; empty: not known
-    // True: no retry of the platform can heal it, a person (or a quota) must.
+    int64_t pods = 0;       // the number of affected pods; 0 if not about particular pods
+    std::string since;      // an RFC 3339 time; empty if unknown
+    // Whether no retry by Kubernetes can fix the problem, so that a person or a quota change has
+    // to.
     bool needsHelp = false;
-    // True: the ordinary way of a pod that starts; told only while nothing else is wrong.
+    // Whether this is only the normal start of a pod. It is reported only while nothing else is
+    // wrong.
     bool starting = false;
-    // Where the pod has several.
+    // The affected container, if the pod has several.
     std::string container = {};
-    // What mends it, as in the table of failures; empty: that depends.
+    // The remedy, as in the table in failures.h. It is empty if no single remedy fits.
     std::string fix = {};
-    // Of the affected pods the first by name, so that the status does not depend on their order.
+    // The first affected pod by name, so that the status does not depend on the pods' order.
     std::string pod = {};
     std::string node = {};
-    bool permanent = false;  // as in the table of failures
+    bool permanent = false;  // see Failure::permanent
 
     Told told(const std::string& tier) const;
     std::string text(const std::string& tier) const;
 };
 
 struct Workload {
-    const base::Json* deployment = nullptr;  // or a StatefulSet
-    // The ReplicaSet of the Deployment's present revision; a StatefulSet itself.
+    const base::Json* deployment = nullptr;  // the Deployment or StatefulSet
+    // The ReplicaSet of the Deployment's current revision, or the StatefulSet itself.
     const base::Json* current = nullptr;
-    std::vector<const base::Json*> pods;     // the current ReplicaSet's, those that leave excluded
-    std::vector<const base::Json*> givenUp;  // by their nodes: others take their places
-    std::vector<const base::Json*> pendingClaims;  // of `pods`
+    std::vector<const base::Json*> pods;     // the pods of `current`, without terminating ones
+    std::vector<const base::Json*> givenUp;  // failed pods, such as evicted ones, that get replaced
+    std::vector<const base::Json*> pendingClaims;  // the pending PVCs of `pods`
     // Every pod that serves, whatever its revision.
     std::vector<const base::Json*> readyPods;
-    // False: the Deployment's controller has not yet seen the last change; nothing is known of it.
+    // Whether the workload's controller has seen the last change. Until then its status says
+    // nothing.
     bool upToDate = false;
 };
 
@@ -78,12 +75,12 @@ Workload workloadOf(const std::string& deployment, const std::vector<const base:
 
 std::optional<Cause> rootCause(const Workload& workload);
 
-// Of a single pod; nothing: it is ready.
+// Returns why a single pod does not serve, or nothing if it is ready.
 std::optional<Cause> causeOfPod(const base::Json& pod);
 
-// Its status does not say enough: a pod that only starts or only is not ready, a StatefulSet whose
-// pods are refused, a pending claim. What its events say then belongs into the object, under
-// `events`: a list of {"reason": ..., "message": ...}.
+// Whether the object's status does not explain its problem, as with a pod that is merely starting
+// or unready, a StatefulSet whose pods are refused, or a pending PVC. The caller then adds the
+// object's events under the key `events`, as a list of {"reason": ..., "message": ...}.
 bool needsEvents(const base::Json& object);
 
 }  // namespace plan

@@ -1,10 +1,7 @@
-// The record that `rotate` has replaced the passwords of a tier. Their derived values are earlier
-// passwords from then on, so a Secret that has to be generated again gets a random one.
-//
-//   client.create(configMaps, plan::rotationRecord(app, "cache"), stop);
-//
-// The record is an empty ConfigMap. Like the Secrets it has no owner, and goes with the namespace.
-// Thread safety: pure functions.
+// Records that `rotate` has replaced the passwords of a tier. The passwords that the operator
+// derives are outdated from then on, so a Secret that has to be generated again gets a random one.
+// The record is an empty ConfigMap. Like the Secrets it has no owner, and is deleted with the
+// namespace.
 #pragma once
 
 #include <set>
@@ -16,16 +13,19 @@
 
 namespace plan {
 
-// `rotate` sets it on the servers' pods, which makes the kubelet refresh their Secrets.
+// `rotate` sets this annotation on the servers' pods, which makes the kubelet refresh their
+// Secrets.
 inline constexpr const char* kSecretChangedAnnotation = "scalableapp.dev/secret-changed";
 
-// Returns the value of `rotate --tier` that replaces the password of this purpose. Empty: none does.
+// Returns the value of `rotate --tier` that replaces the password of this purpose, or "" if none
+// does.
 std::string rotatedWith(const std::string& purpose);
 
 std::string rotationRecordName(const std::string& app, const std::string& tier);
 base::Json rotationRecord(const api::ScalableApp& app, const std::string& tier);
 
-// Returns the tiers whose servers show a rotation. The plugin of 0.8 writes no record.
+// Returns the tiers whose servers show that they were rotated. This covers rotations by the 0.8
+// plugin, which writes no record.
 std::set<std::string> visiblyRotatedTiers(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

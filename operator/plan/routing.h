@@ -1,15 +1,10 @@
-// The way into an application: which pods the public Service leads to.
+// Decides which pods the application's public Service selects.
 //
-//   Json service = plan::publicService(app, observed);
-//
-// Behind an edge tier there is a second such Service, <app>-origin, which the edges ask: it leads
-// to where the public one would lead without them.
-//
-// It leads to the outermost tier that is asked for and serves, and changes over only when all pods
-// of the next one are ready; what it led to before goes only when it does so no longer. When no
-// load balancer is left, it leads to the web pods: less resilience is better than no answer,
-// except in maintenance.
-// Thread safety: pure functions.
+// The Service selects the outermost tier that is in the spec and serves. It switches to a new tier
+// only when all of that tier's pods are ready, and the previous tier is removed only after the
+// switch. When no load balancer is left, it selects the web pods (except in maintenance), because
+// less resilience is better than no response. With an edge tier, the edges use a second Service,
+// <app>-origin, which selects what the public Service would select without them.
 #pragma once
 
 #include <cstdint>
@@ -23,42 +18,44 @@
 
 namespace plan {
 
-// "true" on a ScalableApp that serves a host together with another one on purpose.
+// With the value "true", this annotation marks a ScalableApp that shares a host with another on
+// purpose.
 inline constexpr const char* kSharedHostAnnotation = "scalableapp.dev/shared-host";
 
 inline constexpr int64_t kPublicPort = 80;
 
-// The tier whose pods the Service leads to now; empty: there is no Service yet.
+// Returns the tier that the public Service selects now, or "" if the Service does not exist yet.
 std::string entryOf(const api::ScalableApp& app, const Observed& observed);
 
-// The same of what is behind the edges, where the public Service leads to them.
+// Like entryOf(), but returns the tier behind the edges if the public Service selects the edges.
 std::string innerEntryOf(const api::ScalableApp& app, const Observed& observed);
 
-// Whether any of the two Services leads to this tier's pods.
+// Whether the public Service or the origin Service selects this tier's pods.
 bool leadsTo(const api::ScalableApp& app, const Observed& observed, const std::string& tier);
 
-// The spec asks for a Gateway, or an earlier one did and its objects have to be found and removed.
+// Whether the spec asks for a Gateway, or an earlier spec did and its objects have to be removed.
 bool concernsGateway(const api::ScalableApp& app, const base::Json& object);
 
-// The Secret with the certificate of the way in; empty: none.
+// Returns the name of the Secret with the public TLS certificate, or "" if there is none.
 const std::string& tlsSecretOf(const api::ScalableApp& app);
 
-// Puts `loadBalancer.annotations` onto the object by which requests come in.
+// Puts `loadBalancer.annotations` on the object that exposes the application, such as a Gateway.
 void annotateWayIn(const api::ScalableApp& app, base::Json& object);
 
 base::Json publicService(const api::ScalableApp& app, const Observed& observed);
 
-// Of the edge tier.
+// Returns the Service <app>-origin, through which the edges reach the tier behind them.
 base::Json originService(const api::ScalableApp& app, const Observed& observed);
 
-// Until when web pods may be asked by balancers that are on their way out and learn of no change;
-// empty: there are none.
+// Returns until when terminating load balancers, which get no more updates, may send requests to
+// web pods. Returns nothing if there are no such load balancers.
 std::optional<base::WallTime> webAskedUntil(const api::ScalableApp& app, const Observed& observed);
 
-// Whether a balancer is terminating, or will be once the balancers' rollout gets to it.
+// Whether a load balancer pod is terminating, or will be once their rollout reaches it.
 bool balancersAreReplaced(const api::ScalableApp& app, const Observed& observed);
 
-// Whether nothing leads to the leaving Deployments of the web tier any more, nor asks them.
+// Whether the web tier's leaving Deployments may be removed, because the others have their capacity
+// and no load balancer sends them requests.
 bool mayLeave(const api::ScalableApp& app, const Observed& observed, const Handover& handover);
 
 }  // namespace plan

@@ -20,7 +20,7 @@ namespace {
 
 using base::Json;
 
-// The conditions under which a Ready application is too weak or too busy for a restart.
+// The conditions that show that an application is too unhealthy or too busy for a restart.
 constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const char*>>({
     {"Ready", api::kFalse},
     {"Paused", api::kTrue},
@@ -33,12 +33,13 @@ constexpr auto kRestartObstacles = std::to_array<std::pair<const char*, const ch
     {"DatabaseImported", api::kFalse},
 });
 
-// The conditions that protect the data, and do not affect Ready. None may be False before a restart,
+// The conditions that protect the data but do not affect Ready. None may be False before a restart
 // or after it.
 constexpr std::array kRedundancyConditions{"ReplicationHealthy", "ShardsReplicated",
                                            "ArchiveHealthy", "ShardsBackedUp"};
 
-// A broken archive shows only once WAL has waited for 90 s, so the turn lasts longer than that.
+// How long the WAL archive is watched after a restart. A broken archive shows only once WAL has
+// waited for 90 s.
 constexpr std::chrono::seconds kArchiveTrial{120};
 
 bool isServerReport(const TierReport& report) {
@@ -142,7 +143,8 @@ class SafetyRestart {
         return out;
     }
 
-    // Returns the servers whose restart was requested in this turn.
+    // Returns the servers' workloads whose restart was requested during the application's current
+    // turn.
     std::vector<const Json*> requestedWorkloads() const {
         std::vector<const Json*> out;
         if (!was(kSafetyRestartRunning) && !was(kSafetyRestartFailed)) {
@@ -170,7 +172,8 @@ class SafetyRestart {
         return nullptr;
     }
 
-    // The backup pods restart with their members. They affect no condition at once, not even Ready.
+    // The backup pods restart with the database's members. They are checked directly, because their
+    // failure affects no condition at once, not even Ready.
     bool backupPodsAreReady() const {
         return std::ranges::all_of(observed_.children, [](const Json& child) {
             const auto tier = tierOf(child);
@@ -192,7 +195,8 @@ class SafetyRestart {
                });
     }
 
-    // Ready is not required, so that one team's broken release does not hold up every other team.
+    // Whether the restart has finished and the servers work. Ready is not required, so that one
+    // team's broken release does not hold up every other team.
     bool hasRecovered(const std::vector<const Json*>& requested) const {
         const auto works = [](const TierReport& report) {
             const auto& state = report.state;
@@ -210,7 +214,8 @@ class SafetyRestart {
                (having("Ready", api::kTrue) != nullptr || std::ranges::all_of(reports_, works));
     }
 
-    // The planner's Stalled misses what does not affect Ready, and a template that the API server
+    // Whether the restart has passed the progress deadline. The condition Stalled is not enough,
+    // because it misses failures that do not affect Ready, and a template that the API server
     // refuses.
     bool isOverdue(const std::vector<const Json*>& requested) const {
         const auto* ready = api::findCondition(conditions_, "Ready");
@@ -247,7 +252,7 @@ class SafetyRestart {
         }
     }
 
-    // Returns why the application must not restart now. Empty: nothing speaks against it.
+    // Returns why the application must not restart now, or "" if it may.
     std::string obstacle() const {
         for (const auto& [type, status] : kRestartObstacles) {
             if (having(type, status) != nullptr) {
@@ -309,7 +314,8 @@ class SafetyRestart {
         }
     }
 
-    // The request is the time at which the turn began, so a plan that repeats it restarts nothing twice.
+    // Requests the restart of a tier. The annotation's value is the time at which the turn began,
+    // so repeating the request restarts nothing twice.
     void request(const UnfixedTier& tier, const std::string& lacking) {
         if (was(kSafetyRestartRunning)) {
             for (const auto* workload : tier.workloads) {
@@ -343,7 +349,7 @@ class SafetyRestart {
     const std::vector<TierReport>& reports_;
     const Observed& observed_;
     api::Conditions& conditions_;
-    const api::Condition* recorded_;  // in the last status; null: none
+    const api::Condition* recorded_;  // the condition in the last status, or null
     base::WallTime began_;
     SafetyRestartStep out_;
 };

@@ -1,16 +1,14 @@
 // Restarts the servers and poolers that lack a safety fix, as `kubectl scalableapp restart` would:
-// one tier at a time, by a request on its workloads.
+// one tier at a time, by annotating its workloads.
 //
-// The reason of the condition SafetyFixPending is the record of the restart. reconcile::RestartTurns
-// reads it from all applications, and answers with Environment::restartTurn.
+// The reason of the condition SafetyFixPending records the restart's state. reconcile::RestartTurns
+// reads that reason from all applications, and answers with Environment::restartTurn.
 //
 //   SafetyRestartDelayed  the application is unhealthy or busy, and needs no turn
 //   SafetyRestartQueued   it waits for its turn; SafetyRestartsHalted while another has failed
-//   SafetyRestartManual   the team restarts it
-//   SafetyRestartRunning  it has the turn. This is in the status before the first request is made
+//   SafetyRestartManual   the application's team has to restart it
+//   SafetyRestartRunning  it has the turn, which is stored before the first restart is requested
 //   SafetyRestartFailed   it stalled or was paused in the restart, and has not recovered since
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <chrono>
@@ -29,7 +27,7 @@ inline constexpr const char* kSafetyRestartsHalted = "SafetyRestartsHalted";
 inline constexpr const char* kSafetyRestartRunning = "SafetyRestartRunning";
 inline constexpr const char* kSafetyRestartFailed = "SafetyRestartFailed";
 
-// The fixes of this release.
+// Returns the safety fixes that this operator release contains.
 const std::vector<SafetyFix>& safetyFixes();
 
 struct SafetyRestartStep {
@@ -39,7 +37,8 @@ struct SafetyRestartStep {
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };
 
-// Sets or removes the condition in `conditions`, which are otherwise those of this plan.
+// Advances the restart, and sets or removes SafetyFixPending in `conditions`, which must hold the
+// other conditions of this plan.
 SafetyRestartStep stepSafetyRestart(const api::ScalableApp& app,
                                     const std::vector<TierReport>& reports,
                                     const Observed& observed, api::Conditions& conditions);

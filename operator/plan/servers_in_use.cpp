@@ -33,10 +33,10 @@ using base::Json;
 using base::viewAt;
 
 struct DroppedServer {
-    std::string part;  // as people know it from the spec
+    std::string part;  // the server's name in messages, as users know it from the spec
     std::vector<const Json*> objects;
     std::function<bool(const std::string& secret)> isBoundBy;
-    std::vector<const Json*> alongside = {};  // further clusters, and backups
+    std::vector<const Json*> alongside = {};  // further clusters and backups that stay with it
     bool hasData = true;
 };
 
@@ -46,7 +46,8 @@ auto isOneOf(std::vector<std::string> names) {
     };
 }
 
-// The two sets of the cache share a tier and its NetworkPolicy.
+// Returns the cache tier's objects except those of one Redis set. The two sets share the tier and
+// its NetworkPolicy.
 std::vector<const Json*> cacheObjectsExcept(std::string_view set, const Observed& observed) {
     auto out = childrenOf(observed, kCacheTier);
     std::erase_if(out, [&](const Json* child) {
@@ -122,7 +123,7 @@ std::set<std::string> secretsOfPrograms(const std::vector<Intent>& intents) {
     return out;
 }
 
-// Null: it neither runs nor starts a pod.
+// Returns the pod spec of an object that runs or starts pods, and otherwise null.
 const Json* runningPodSpecOf(const Json& object, base::WallTime now) {
     const auto kind = viewAt(object, "/kind");
     if (kind == "Pod") {
@@ -133,7 +134,8 @@ const Json* runningPodSpecOf(const Json& object, base::WallTime now) {
     return startsPods ? base::at(object, "/spec/template/spec") : nullptr;
 }
 
-// The watch of the pods can lag behind that of their Deployment.
+// Whether a Deployment may have old pods that are not observed yet, because the pod watch can lag
+// behind the Deployment watch.
 bool mayHaveUnseenOldPods(const Json& object, const std::vector<const Json*>& programs) {
     if (viewAt(object, "/kind") != "Deployment" || hasOnlyCurrentPods(object)) {
         return false;
@@ -148,11 +150,13 @@ bool mayHaveUnseenOldPods(const Json& object, const std::vector<const Json*>& pr
                countAt(&object, "/metadata/generation");
 }
 
-// To follow "until". Empty: nothing uses the server.
+// Describes what a dropped server waits for, as a clause that follows "until". Returns "" if
+// nothing uses the server.
 std::string endOfUse(const DroppedServer& server, const Observed& observed,
                      const std::vector<Intent>& intents) {
-    // No rollout ends a reference that the spec itself has. A server with data must not run on
-    // without backups and checks, and then go at some unrelated moment.
+    // A reference in the spec itself keeps only a server without data, because no rollout ends such
+    // a reference. A server with data must not keep running without backups and checks, and then be
+    // removed at some unrelated moment.
     const auto planned = secretsOfPrograms(intents);
     if (const auto named = std::ranges::find_if(planned, server.isBoundBy);
         named != planned.end() && !server.hasData) {
@@ -186,7 +190,8 @@ std::vector<ServerInUse> droppedServersInUse(const ScalableApp& app, const Obser
                                              const std::vector<Intent>& intents) {
     std::vector<ServerInUse> out;
     for (auto& server : droppedServers(app, observed)) {
-        // Deleting its workload is how a user removes a server sooner.
+        // A server without a workload is not kept, so a user can remove it sooner by deleting the
+        // workload.
         const auto* workload = liveWorkloadIn(server.objects);
         if (workload == nullptr || hasNeverRun(server.objects)) {
             continue;

@@ -1,10 +1,8 @@
-// A server that is no longer planned stays while a pod of the application names its Secret.
+// Keeps a server that is no longer in the spec while a pod of the application still uses its
+// Secret.
 //
-//   for (const auto& server : plan::droppedServersInUse(app, observed, intents)) { ... }
-//
-// release/outgoing.h keeps planning what a stored release needs. This covers the pods that belong to no such
-// release: those of an earlier candidate, a running job, and the clients of a dropped pooler.
-// Thread safety: a pure function.
+// release/outgoing.h keeps the servers that a stored release needs. This file covers the other
+// pods: those of an earlier candidate release, a running job, and the clients of a dropped pooler.
 #pragma once
 
 #include <vector>
@@ -21,7 +19,7 @@ struct ServerInUse {
     Warning warning;
 };
 
-// `intents`: what all tiers ask for.
+// Returns the dropped servers that have to stay. `intents` are the planned objects of all tiers.
 std::vector<ServerInUse> droppedServersInUse(const api::ScalableApp& app, const Observed& observed,
                                              const std::vector<Intent>& intents);
 

@@ -21,7 +21,7 @@ void warnOfSilentPods(const std::vector<const base::Json*>& readyPods, const std
         if (since == observed.silentSince.end()) {
             continue;
         }
-        // Silence while it was starting does not count.
+        // The time before the pod became ready does not count as silence.
         base::WallTime began = since->second;
         const auto* ready = api::conditionOf(*pod, "Ready");
         if (base::WallTime changed;

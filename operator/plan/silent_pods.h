@@ -1,8 +1,4 @@
-// Names the pods that pass their readiness probe and do not answer the operator.
-//
-//   plan::warnOfSilentPods(readyPods, "queue/backlog", observed, state);
-//
-// Thread safety: a pure function.
+// Warns of pods that pass their readiness probe but do not answer the operator.
 #pragma once
 
 #include <string>
@@ -12,7 +8,7 @@
 
 namespace plan {
 
-// The poll of each pod has the id "`poll`/POD". Also sets when to look again.
+// `poll` is the prefix of the poll ids, which have the form "`poll`/POD". Also sets `requeueAfter`.
 void warnOfSilentPods(const std::vector<const base::Json*>& readyPods, const std::string& poll,
                       const Observed& observed, TierState& state);
 

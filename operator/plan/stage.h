@@ -1,8 +1,5 @@
-// The furthest stage of growth that a spec describes, by name; examples/stages has one of each.
-//
-//   plan::stageOf(app);    // "SingleServer", "DatabaseApart", ... "Queue"
-//
-// Thread safety: pure function.
+// Names the furthest stage of growth that a spec describes, such as "SingleServer" or "Queue".
+// examples/stages has an example of each stage.
 #pragma once
 
 #include <string>

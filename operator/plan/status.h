@@ -1,23 +1,19 @@
-// The status of an app from the states of its tiers: conditions, root cause, events.
+// Builds an application's conditions, root cause and events from the states of its tiers.
 //
-// The contract, so that kubectl wait, helm --wait, Argo CD and Flux agree:
-//   Ready        True: the app is as the spec asks for. During a rollout it is False, although old
-//                pods may serve. Its message carries the deepest cause, as soon as one is known.
-//                While it is False, `rootCause` has that cause as fields.
-//   <Tier>Ready  True: the tier serves with at least the capacity asked for, whatever is under way.
-//   Reconciling  True while something is left to do and may still succeed; else absent. The time of
-//                its transition is the beginning of the present step.
-//   Stalled      True when it cannot go on without help: at once for a cause that no retry heals (a
-//                missing Secret, a quota), else after `progressDeadlineSeconds` in one step.
-//                Never together with Reconciling; absent otherwise.
-//   Paused       True while the operator only observes; else absent. What is not as the spec asks
-//                for then stays so: Ready is False for it, whatever serves, and neither Reconciling
-//                (nothing is under way) nor Stalled (nothing is wrong) is there.
-//   ChaosRunning True while a chaos run puts the app to the test; else absent.
-//   RestartPending True while servers run with the pod template of an earlier operator version;
-//                else absent. It does not affect Ready.
-//   SafetyFixPending True until such servers have restarted for a safety fix; else absent.
-// Thread safety: pure functions.
+// The conditions follow these rules, so that kubectl wait, helm --wait, Argo CD and Flux agree. All
+// but the first two are absent unless they are True.
+//   Ready        The application matches the spec. It is False during a rollout, although old pods
+//                may serve. Its message and `rootCause` then have the cause, once one is known.
+//   <Tier>Ready  The tier serves with at least the requested capacity, even during a change.
+//   Reconciling  Work is left and may still succeed. The transition time is the step's start.
+//   Stalled      Progress needs help: at once for a cause that no retry fixes (a missing Secret, a
+//                quota), otherwise after `progressDeadlineSeconds` in one step. It never appears
+//                together with Reconciling.
+//   Paused       The operator only observes. Any difference from the spec then makes Ready False,
+//                and neither Reconciling nor Stalled is set.
+//   ChaosRunning A chaos run is testing the application.
+//   RestartPending   Servers run the pod template of an earlier operator. Ready is not affected.
+//   SafetyFixPending Such servers have yet to restart for a safety fix.
 #pragma once
 
 #include <chrono>
@@ -32,7 +28,7 @@
 
 namespace plan {
 
-inline constexpr size_t kMostWarnings = 32;  // that the CRD takes
+inline constexpr size_t kMostWarnings = 32;  // the CRD's limit on `status.warnings`
 
 struct Verdict {
     base::Json status;
@@ -41,10 +37,12 @@ struct Verdict {
     std::vector<AnnotationPatch> restartRequests;
 };
 
-// The reason of what waits for the operator to go on, and the condition that says that it does not.
+// The type of the condition that shows that the operator only observes. It is also the reason of
+// conditions that wait for the operator to resume.
 inline constexpr const char* kPaused = "Paused";
 
-// `undone`: what the operator would do and does not, because it only observes; empty: nothing.
+// Builds the status from the tiers' reports. `undone` describes the work that the operator skips
+// because it only observes, or is empty.
 Verdict judge(const api::ScalableApp& app, const std::vector<TierReport>& reports,
               const std::string& undone, const Observed& observed);
 

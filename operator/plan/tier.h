@@ -1,11 +1,5 @@
-// What a tier of an application is to the planner. A tier is a folder that fills in a Tier; it is
-// registered in tiers.cpp, and nothing else knows of it.
-//
-//   for (const Tier& tier : plan::tiers()) {
-//       if (tier.wanted(app)) { TierIntents intents = tier.intents(app, observed); ... }
-//   }
-//
-// Thread safety: constants and pure functions.
+// The interface between the planner and the tiers of an application. Each tier is a folder that
+// fills in a Tier and registers it in tiers.cpp. The planner needs no other knowledge of a tier.
 #pragma once
 
 #include <chrono>
@@ -27,25 +21,27 @@ namespace plan {
 
 struct TierIntents {
     std::vector<base::Json> objects;
-    // Where they may be missing (see stateful/secrets.h): each costs a request.
+    // The Secrets that may be missing (stateful/secrets.h). List only those, because each costs a
+    // request.
     std::vector<SecretIntent> secrets = {};
-    // To its pods, once its objects are applied. The next reconcile sees what came of them.
+    // Commands for the tier's pods, sent once its objects are applied. The next reconcile sees the
+    // result.
     std::vector<PodRequest> commands = {};
     std::vector<Scale> scales;
     std::vector<AnnotationPatch> annotations = {};
     std::vector<Patch> patches = {};
     std::vector<EventIntent> events = {};
-    // Pods of a StatefulSet that are to be made anew, with its present template. A StatefulSet in
-    // this list leaves its pods running, for its successor to adopt.
+    // StatefulSet pods to delete, so that they are recreated with the current template. A
+    // StatefulSet in this list is deleted without its pods, which its successor adopts.
     std::vector<const base::Json*> replaced = {};
-    // Children that nothing asks for any more and that have to stay for now, as they are.
+    // Children that are no longer planned, but have to stay unchanged for now.
     std::vector<const base::Json*> staying;
-    // Set: the tier cannot be built from this spec. What there is of it stays as it is.
+    // Set if the tier cannot be built from this spec. Its existing objects then stay unchanged.
     std::optional<Cause> problem;
-    // Set: one set, cluster or worker cannot be built, and the other fields are about the rest. They
-    // are carried out, but no object of the tier is removed until the spec is corrected.
+    // Set if one set, cluster or worker cannot be built. The other fields cover the rest and are
+    // carried out, but no object of the tier is removed until the spec is corrected.
     std::optional<Cause> problemOfPart = {};
-    // When time alone may change the answer.
+    // When to reconcile again, because the intents may change with time alone.
     std::optional<std::chrono::milliseconds> requeueAfter = {};
 };
 
@@ -55,17 +51,17 @@ struct SinglePoint {
     std::string why;
 };
 
-// Something that works, but not as its user would assume. It does not affect Ready.
+// A report of something that works, but not as the user would assume. It does not affect Ready.
 struct Warning {
-    std::string reason;   // CamelCase
-    std::string message;  // with the remedy
+    std::string reason;   // in CamelCase
+    std::string message;  // includes the remedy
     std::string pod = {};
 };
 
-// What a tier runs instead of a default image that cannot use its data.
+// The image that a tier runs instead of a default image that cannot use its data.
 struct KeptImage {
     std::string image;
-    std::string step;  // what the user can do
+    std::string step;  // what the user can do to get the default image
 };
 
 struct Endpoint {
@@ -73,34 +69,35 @@ struct Endpoint {
     std::string address;
 };
 
-// A condition beside the tier's own.
+// A condition that a tier sets in addition to its own Ready condition.
 struct ExtraCondition {
     std::string type;
     bool value = false;
     std::string reason;
     std::string message;
-    bool unknown = false;  // whatever the value
+    bool unknown = false;  // the status is Unknown, and `value` is ignored
 };
 
-// The reason of what has no pods, as it was asked for.
+// The condition reason of a tier that has no pods because the spec asks for none.
 inline constexpr const char* kScaledToZero = "ScaledToZero";
-// Before that, while its last pods terminate.
+// The reason that precedes kScaledToZero, while the last pods terminate.
 inline constexpr const char* kScalingToZero = "ScalingToZero";
 
 struct TierState {
-    bool serving = false;  // with at least the capacity that is asked for
+    bool serving = false;  // the tier has at least the requested capacity
     bool settled = false;  // nothing is left to do: no rollout, no missing pod
-    // The tier would serve, but it refuses new work until the application has caught up.
+    // Whether the tier would serve, but refuses new work until the application has caught up.
     bool backpressure = false;
-    // The tier serves, but lacks something of the spec that a migration may need.
+    // Whether the tier serves, but still lacks a part of the spec that a migration may need.
     bool preparing = false;
-    // Its present work ends by a timeout of its own, so `progressDeadlineSeconds` does not run.
+    // Whether the tier's current work has its own timeout, so that `progressDeadlineSeconds` does
+    // not apply.
     bool hasOwnTimeout = false;
-    std::string progress;  // where it stands, in words: "2 of 3 pods ready"
-    std::string doing;     // CamelCase, while not settled: "RollingOut"
+    std::string progress;  // a short text, such as "2 of 3 pods ready"
+    std::string doing;     // the reason while not settled, such as "RollingOut"
     std::optional<Cause> cause;
-    base::Json summary;                  // status.<tier>
-    base::Json effective;                // status.effective.<tier>; null: nothing was resolved
+    base::Json summary;                  // published as status.<tier>
+    base::Json effective;                // published as status.effective.<tier>, unless null
     std::vector<base::Json> sets;        // items of status.sets (stateful/member_set.h)
     std::vector<base::Json> operations;  // items of status.operations (stateful/operation.h)
     std::vector<SinglePoint> singlePoints;
@@ -108,56 +105,60 @@ struct TierState {
     std::vector<Endpoint> endpoints;
     std::vector<ExtraCondition> conditions;
     std::vector<EventIntent> events;
-    // When time alone may change the answer.
+    // When to reconcile again, because the state may change with time alone.
     std::optional<std::chrono::milliseconds> requeueAfter;
-    // A shorter interval for its polls, except the reusable ones, while it waits for a change.
+    // A shorter interval for the tier's polls, except the reusable ones, while it waits for a
+    // change.
     std::optional<std::chrono::milliseconds> pollEvery;
 };
 
-// A station of a request's way through the application, as people are shown it.
+// One step on a request's path through the application, as the plugin shows it to users.
 struct Hop {
-    std::string name;    // "load balancer", "web"
-    std::string detail;  // "2/2 ready, LeastConnections"
+    std::string name;    // such as "load balancer" or "web"
+    std::string detail;  // such as "2/2 ready, LeastConnections"
     bool works = false;
-    std::string condition = {};  // that says why it does not; empty: the tier's own
-    std::string tier = {};       // filled in by who asks for it
+    std::string condition = {};  // the condition that explains a failure; empty: the tier's own
+    std::string tier = {};       // filled in by the caller of Tier::hop
 };
 
 struct HopEvidence {
-    const base::Json& app;  // with its status
+    const base::Json& app;  // the ScalableApp with its status
     const api::Conditions& conditions;
-    int64_t pods = 0;  // of the tier
+    int64_t pods = 0;  // the number of the tier's pods
     int64_t readyPods = 0;
-    bool restWorks = true;   // the stations behind it
-    std::string image = {};  // that a ready pod runs; empty: none is ready
+    bool restWorks = true;   // whether the hops behind this one work
+    std::string image = {};  // the image of a ready pod; empty if none is ready
 };
 
-// What a tier publishes to the pods that run the application's own programs: one Secret, mounted
-// under /bindings/<type> and given as environment.
+// The connection details that a tier gives the application's pods: one Secret, which is mounted
+// under /bindings/<type> and passed as environment variables.
 struct Binding {
-    std::string type;    // "database"
-    std::string secret;  // its name
-    // Variables, each with the key of the Secret that has its value.
+    std::string type;    // such as "database"
+    std::string secret;  // the Secret's name
+    // Environment variables, each with the key of the Secret that has its value.
     std::vector<std::pair<std::string, std::string>> environment;
-    // Variables with values that are no secret and may change: a Secret that was made stays as it is.
+    // Variables with literal values. Values that may change belong here, because an existing Secret
+    // is never updated.
     std::vector<std::pair<std::string, std::string>> values = {};
-    // If `secret` leads through a pooler: the Secret that migrations get instead, and its variables
-    // for all pods.
+    // If `secret` points to a pooler, `directSecret` is the Secret that migrations get instead, and
+    // all pods get the variables in `directEnvironment` from it.
     std::string directSecret = {};
     std::vector<std::pair<std::string, std::string>> directEnvironment = {};
-    std::string caSecret = {};                // its `ca.crt` is added to the files; empty: none
-    std::vector<std::string> addresses = {};  // HOST:PORT of its servers that have a NetworkPolicy
-    bool mounted = true;                      // false: only as environment
+    // A Secret whose `ca.crt` is added to the mounted files. It may be empty.
+    std::string caSecret = {};
+    // The HOST:PORT addresses of the tier's servers that have a NetworkPolicy.
+    std::vector<std::string> addresses = {};
+    bool mounted = true;  // false: only as environment variables
 };
 
-// $NS, $APP, $PODS and $WEB (the labels of the pods of the tier and of the web tier) are filled in.
+// The advice for one reason. In `text`, the placeholders $NS, $APP, $PODS (the selector of the
+// tier's pods) and $WEB (that of the web pods) are filled in.
 struct Remedy {
     const char* reason;
-    const char* text;  // with the command to type where there is one
+    const char* text;  // includes the command to run, if there is one
 };
 
-// A metric that is 1 while a condition is True and 0 while it is False; absent where neither is
-// known.
+// A metric that is 1 while a condition is True and 0 while it is False. Otherwise it is absent.
 struct ConditionMetric {
     const char* condition;
     const char* name;
@@ -172,12 +173,12 @@ struct StatusMetric {
     std::map<std::string, double> (*values)(const base::Json& status);
 };
 
-// A metric that grows with what pods count. Its label tells the series apart.
+// A counter metric that adds up counters of the pods. Its label distinguishes the series.
 struct CountMetric {
     struct Series {
-        const char* value;           // of the label
-        const char* counter;         // of the pods
-        const char* less = nullptr;  // another counter, which is taken off
+        const char* value;           // the label's value
+        const char* counter;         // the name of the pods' counter
+        const char* less = nullptr;  // another counter, which is subtracted
     };
     const char* name;
     const char* help;
@@ -185,82 +186,90 @@ struct CountMetric {
     std::vector<Series> series;
 };
 
-// A tier that passes requests on. While it cannot, Services lead to the tier behind it.
+// Describes a tier that forwards requests. While it cannot, Services select the tier behind it.
 struct ProxyRole {
-    const char* behind;  // the name of that tier
-    // All its pods are current and ready: a Service may change over to them.
+    const char* behind;  // the name of the tier behind the proxy
+    // Whether all of the proxy's pods are current and ready, so that a Service may switch to them.
     bool (*rolledOut)(const api::ScalableApp& app, const Observed& observed);
-    // One of them is left: a Service that leads to them stays.
+    // Whether at least one of the proxy's pods is left, so that a Service keeps selecting them.
     bool (*serves)(const api::ScalableApp& app, const Observed& observed);
 };
 
 struct Tier {
-    const char* name;                   // "web": the label's value and the field of spec and status
-    const char* condition;              // "WebReady"
-    std::optional<TierPods> pods = {};  // unset: it has none
-    std::optional<TierDiagram> diagram = {};  // unset: the live page does not show it
-    const char* field = nullptr;              // its path in the spec, if that is not `name`
-    std::vector<const char*> alsoSets = {};   // further conditions that it may have
-    // While a release is held, its functions get that release instead of the one that serves.
+    // The value of the tier label, and the tier's field in the spec and the status, such as "web".
+    const char* name;
+    const char* condition;                    // the type of its condition, such as "WebReady"
+    std::optional<TierPods> pods = {};        // unset if the tier has no pods
+    std::optional<TierDiagram> diagram = {};  // unset if the live page omits the tier
+    const char* field = nullptr;              // the tier's path in the spec, if not `name`
+    std::vector<const char*> alsoSets = {};   // other condition types that the tier may set
+    // Whether the tier's functions get a held-back release instead of the release that serves.
     bool plansCandidate = false;
     bool (*wanted)(const api::ScalableApp& app);
     TierIntents (*intents)(const api::ScalableApp& app, const Observed& observed);
     TierState (*state)(const api::ScalableApp& app, const Observed& observed);
-    // Adds to `out` what the last status lacks and the children or their answers show
-    // (common/lost_status.h). Runs before the rest, also if the tier is not wanted; null: nothing.
+    // Adds to `out` the facts that the last status lacks but the children or their answers show
+    // (common/lost_status.h). It runs first, even if the tier is not wanted, and may be null.
     void (*recover)(const api::ScalableApp& app, const Observed& observed,
                     api::Remembered& out) = nullptr;
-    // What of a tier that is wanted no longer has to stay for now; null: nothing ever.
+    // Returns the children that have to stay for now although the tier is no longer wanted. May be
+    // null.
     std::vector<const base::Json*> (*lingering)(const api::ScalableApp& app,
                                                 const Observed& observed) = nullptr;
-    // Asked while the spec names no image (stateful/data_image.h); null: the tier has no data.
+    // Returns the image to keep when the spec names none and the default does not fit the data
+    // (stateful/data_image.h). It is null for a tier without data.
     std::optional<KeptImage> (*keptImage)(const api::ScalableApp& app,
                                           const Observed& observed) = nullptr;
-    // Null, or no answer: requests do not come by it.
+    // Returns the tier's hop. A null function or an empty result means that requests do not pass
+    // the tier.
     std::optional<Hop> (*hop)(const HopEvidence& seen) = nullptr;
-    bool outside = false;  // requests come by it before they come to the application's Service
+    bool outside = false;  // requests pass this tier before the application's Service
     std::optional<ProxyRole> proxy = {};
-    // The name of a container port that the operator may connect to, in pods that a Service routes
-    // to (unreachable.h); null: the tier has no such pods.
+    // The name of a container port that the operator may probe, in pods that a Service routes to
+    // (unreachable.h). It is null if the tier has no such pods.
     const char* probePort = nullptr;
-    // The polls whose answers it needs; null: none. Tiers may share a poll by using the same id.
+    // Returns the polls whose answers the tier needs. May be null. Tiers share a poll by using the
+    // same id.
     std::vector<PodRequest> (*polls)(const api::ScalableApp& app,
                                      const Observed& observed) = nullptr;
-    // What its pods count, by pod, out of their answers; null: nothing.
+    // Reads each pod's counters from the answers to the polls. May be null.
     std::map<std::string, Counts> (*counts)(const Observed& observed) = nullptr;
-    // Of what all its pods have counted lately. A change of the answer causes a reconcile, so that
-    // counts which grow with ordinary traffic need none; null: never.
+    // Whether the recent counts of all the tier's pods indicate a problem. Only a change of the
+    // result causes a reconcile, so counters that grow with ordinary traffic cause none. May be
+    // null.
     bool (*countsAreAlarming)(const Counts& lately) = nullptr;
     std::vector<CountMetric> countMetrics = {};
     std::vector<ConditionMetric> conditionMetrics = {};
     std::vector<StatusMetric> statusMetrics = {};
-    std::vector<Binding> (*bindings)(const api::ScalableApp& app) = nullptr;  // null: none
-    // What to do about the reasons that only this tier gives; those of pods are in failures.cpp.
+    std::vector<Binding> (*bindings)(const api::ScalableApp& app) = nullptr;  // may be null
+    // Advice for the reasons that only this tier reports. The advice for pod failures is in
+    // failures.cpp.
     std::vector<Remedy> remedies = {};
 };
 
-// A tier in one plan.
+// The result of one tier in one plan.
 struct TierReport {
     const Tier* tier = nullptr;
     TierState state;
     bool restartPending = false;
-    bool isRefused = false;       // the operator cannot build it, or a part of it, from the spec
-    bool podsAreApplied = false;  // its workloads are as the operator asks for them
-    bool podsAreSettled = false;  // `state.settled` as the tier gave it
-    // Its pods run the release before a held one, or serve only the outgoing release. Their trouble
-    // does not stall this generation.
+    bool isRefused = false;       // the tier, or a part of it, cannot be built from the spec
+    bool podsAreApplied = false;  // the tier's workloads match their intents
+    bool podsAreSettled = false;  // `state.settled` as the tier itself reported it
+    // Whether the tier's pods run the release before a held one, or serve only the outgoing
+    // release. Their problems then do not stall the current generation.
     bool runsEarlierRelease = false;
-    // Its cause is of a server that this generation replaces or removes, which may be the fix.
+    // Whether the cause concerns a server that this generation replaces or removes, which may fix
+    // it.
     bool causeIsOutdated = false;
-    std::optional<base::WallTime> stepBeganAt = {};  // as its pods show it (progress.h)
+    std::optional<base::WallTime> stepBeganAt = {};  // the start of the current step (progress.h)
 };
 
-// The web pods and the workers.
+// Whether the tier is the web tier or the workers tier.
 bool runsRelease(const Tier& tier);
 
 const std::vector<Tier>& tiers();
 
-// For advice: "database.pooler" for the tier "pooler".
+// Returns the tier's path in the spec for messages, such as "database.pooler" for "pooler".
 std::string fieldOfTier(const std::string& name);
 
 }  // namespace plan

@@ -1,6 +1,4 @@
-// What the kubectl plugin needs to know about a tier. It has no list of tiers of its own.
-//
-// Thread safety: plain values and pure functions.
+// Describes a tier to the kubectl plugin, which has no list of tiers of its own.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +9,25 @@
 
 namespace plan {
 
-// Lists are sorted by rank, because their order differs from the one in which tiers are planned.
+// The default rank. The plugin sorts its lists by rank, because their order differs from the order
+// in which tiers are planned.
 inline constexpr int kLastRank = 100;
 
 enum class PodRole : std::uint8_t {
     Program,  // the application's own long-running programs; `restart` rolls them by default
     Task,     // the application's own programs that run to completion
-    Server,   // what programs log in to; the operator restarts them on request, in a safe order
-    Support,  // the others; of these, `restart` offers only the proxies
+    Server,   // servers that programs log in to; restarted on request, in a safe order
+    Support,  // all other pods; of these, `restart` offers only the proxies
 };
 
 struct TierPods {
     PodRole role = PodRole::Support;
     bool statefulSets = false;    // `restart` patches StatefulSets instead of Deployments
-    int logsRank = kLastRank;     // among the values of `logs --tier`
-    int restartRank = kLastRank;  // among the values of `restart --tier`
+    int logsRank = kLastRank;     // the position among the values of `logs --tier`
+    int restartRank = kLastRank;  // the position among the values of `restart --tier`
 };
 
-// A row of the live page.
+// A row in the diagram of the plugin's live page.
 struct TierRow {
     std::string title;
     std::string engine;
@@ -39,16 +38,17 @@ struct TierRow {
 
 struct TierDiagram {
     int rank = kLastRank;
-    // The tiers that may send it traffic, all of a lower rank. The first that has a row does.
+    // The tiers that may send traffic to this tier, all of a lower rank. The first one that has a
+    // row is shown as the sender.
     std::vector<const char*> after = {};
-    // `app` is the ScalableApp with its status.
+    // Returns the tier's rows. `app` is the ScalableApp with its status.
     std::vector<TierRow> (*rows)(const base::Json& app) = nullptr;
 };
 
-// `row`, if the status has a summary of the tier.
+// Returns `row` if the status has a summary of the tier, and otherwise no rows.
 std::vector<TierRow> rowIfReported(const base::Json& app, const std::string& tier, TierRow row);
 
-// A row for each of the tier's entries in status.sets.
+// Returns a row for each of the tier's entries in `status.sets`.
 std::vector<TierRow> rowsOfSets(const base::Json& app, const std::string& tier,
                                 TierRow (*rowOf)(const std::string& id));
 

@@ -1,4 +1,4 @@
-// The input and the output of a plan (plan.h). Thread safety: plain values.
+// The input and the output of a plan (plan.h).
 #pragma once
 
 #include <chrono>
@@ -28,7 +28,7 @@ enum class Presence { Unknown, There, Missing };
 struct GatewaySettings {
     int64_t httpPort = 80;
     int64_t httpsPort = 443;
-    bool routeTimeouts = false;  // a controller without them refuses the whole route
+    bool routeTimeouts = false;  // a controller without timeout support refuses such a route
 };
 
 // A change of a tier's pods that prevents a wrong result, a loss or a leak (safety_fixes.cpp).
@@ -36,45 +36,49 @@ struct SafetyFix {
     std::string tier;
     std::string release;  // the first version that has the fix
     std::string harm;     // what can happen without the fix
-    // Whether a workload of the tier needs the fix. Null: all do.
+    // Whether a workload of the tier needs the fix. If the function is null, every workload does.
     bool (*affects)(const api::ScalableApp& app, const base::Json& workload) = nullptr;
 };
 
 // Whether an application may begin a restart for a safety fix.
 enum class RestartTurn {
     Queued,   // other applications come first
-    Granted,  // now
-    Halted,   // the restart of an application has failed
-    Manual,   // the team restarts its applications itself
+    Granted,  // the application may restart now
+    Halted,   // the restart of some application has failed
+    Manual,   // automatic restarts are turned off
 };
 
-// What is so outside of an app and decides about it: how the operator was set up, what the cluster
-// offers, and what the app refers to.
+// The facts outside an application that affect its plan: the operator's configuration, the
+// cluster's features, and the objects that the application refers to.
 struct Environment {
-    int64_t operatorReplicas = 0;          // 0: nobody said
-    std::string operatorNamespace = {};    // empty: not known
-    std::string ingressClass = {};         // empty: the cluster's default
-    bool gatewayApi = false;               // the cluster knows Gateway and HTTPRoute
-    std::string sharedGateway = {};        // "namespace/name": routes go there, no Gateway is made
-    std::string gatewayClass = {};         // of the Gateways that are made; empty: see below
-    std::string gatewayClassProblem = {};  // why none could be chosen, and the remedy
+    int64_t operatorReplicas = 0;        // 0 if unknown
+    std::string operatorNamespace = {};  // empty if unknown
+    std::string ingressClass = {};       // empty: the cluster's default
+    bool gatewayApi = false;             // the cluster has Gateway and HTTPRoute
+    // An existing Gateway as "namespace/name". If it is set, routes attach to it and no Gateway is
+    // created.
+    std::string sharedGateway = {};
+    std::string gatewayClass = {};         // the class of the Gateways that are created
+    std::string gatewayClassProblem = {};  // why `gatewayClass` is empty, with the remedy
     GatewaySettings gateway = {};
     Presence tlsSecret = Presence::Unknown;
-    // The resourceVersions of Secrets and ConfigMaps that its pods use, as far as they are known, by
-    // kind and name: "ConfigMap/shop".
+    // The known resourceVersions of the Secrets and ConfigMaps that the pods use, with keys such as
+    // "ConfigMap/shop".
     std::map<std::string, std::string> configVersions = {};
-    // Those of them that are known not to exist.
+    // The Secrets and ConfigMaps that the pods use and that are known not to exist.
     std::set<std::string> missingConfig = {};
-    // Other applications of the namespace that serve one of its addresses, by that address.
+    // The other applications in the namespace that serve one of this application's addresses, by
+    // address.
     std::map<std::string, std::set<std::string>> sharedAddresses = {};
-    // Of a copy: the names of the NetworkPolicies that undo its isolation (opening_policies.h).
+    // For a copy, the names of the NetworkPolicies that undo its isolation (opening_policies.h).
     std::vector<std::string> openingPolicies = {};
     std::string policiesProblem = {};  // why the NetworkPolicies could not be listed
 
-    bool resizeInPlace = false;     // pods may get other resources while they run
-    std::string patroniImage = {};  // databases get Patroni from it; empty: the usual one
-    std::string bucketImage = {};   // with versitygw and the tool that backs it up; likewise
-    // Null: proxies get no NetworkPolicy. Else they do, and these peers may read their metrics.
+    bool resizeInPlace = false;     // the resources of running pods may be changed
+    std::string patroniImage = {};  // the image that provides Patroni; empty: the default
+    std::string bucketImage = {};   // the image with versitygw and restic; empty: the default
+    // The NetworkPolicy peers that may read the proxies' metrics. If null, proxies get no
+    // NetworkPolicy.
     base::Json metricsReaders = nullptr;
     // Peers that may read the metrics of databases, poolers, caches and queues.
     base::Json scrapers = base::Json::array();
@@ -83,48 +87,51 @@ struct Environment {
     RestartTurn restartTurn = RestartTurn::Queued;
 };
 
-// The operator's own log-in at a pod. Its password is derived where it is used: no plan holds one.
+// The operator's own login at a pod. The password is derived when the request is sent, so that no
+// plan contains one.
 struct Login {
     std::string user;
-    std::string purpose;  // "patroni": each has a password of its own
+    std::string purpose;  // selects the derived password, such as "patroni"
 };
 
 struct PodAnswer {
     int status = 0;
     std::string body;
-    bool tooLong = false;  // the body is incomplete: it had more than `mostBytes`
+    bool tooLong = false;  // the body was cut off at `mostBytes`
 };
 
-// The part of an answer that a plan depends on. Runs on the poller's thread, long after the plan,
-// so it must be pure and capture by value.
+// Returns the part of an answer that a plan depends on. It runs on the poller's thread, long after
+// the plan, so it must be pure and capture by value.
 using Digest = std::function<std::string(const PodAnswer&)>;
 
-// The totals of one pod since its start.
+// The numbers of requests at one pod since its start.
 struct RequestTotals {
     int64_t arrived = 0;
     int64_t served = 0;
 };
 
-// Requests a second, added up over the pods.
+// Requests per second, summed over the pods.
 struct RequestRates {
     static constexpr std::chrono::seconds kOver{2};
 
     double pending = 0;  // the gauge's latest reading
     double arriving = 0;
     double served = 0;
-    // The lowest of three intervals in a row. A spike of one second reaches at most two of them.
+    // The lowest arrival rate of three intervals in a row. A spike of one second affects at most
+    // two.
     double leastArriving = 0;
-    // Of the minute before those intervals.
+    // The rates in the minute before those three intervals.
     double arrivingBefore = 0;
     double servedBefore = 0;
 };
 
 // The recent readings of a Gauge, added up over the pods.
 struct Level {
-    double mean = 0;  // of the last kMeanOver
-    // The highest mean of the last `peakOver`. Empty: it has not been read for that long.
+    double mean = 0;  // the mean over the last Gauge::kMeanOver
+    // The highest mean within the last `peakOver`. It is empty until the gauge has been read for
+    // that long.
     std::optional<double> peak = {};
-    std::optional<RequestRates> rates = {};  // empty: no pod has reported totals for long enough
+    std::optional<RequestRates> rates = {};  // empty until a pod has reported for long enough
 };
 
 // A number in a poll's answers that rises and falls, such as the requests in flight. The functions
@@ -135,59 +142,60 @@ struct Gauge {
     std::string name;  // the same in the polls of all pods
     std::function<std::optional<int64_t>(const PodAnswer&)> read;
     std::chrono::seconds peakOver{0};
-    std::function<std::string(const Level&)> digest;  // a change causes a reconcile
+    std::function<std::string(const Level&)> digest;  // a change of the result causes a reconcile
     std::function<std::optional<RequestTotals>(const PodAnswer&)> totals = {};
 };
 
-// As a request's method: only open a TCP connection, which counts as an answer with status 200.
+// A value of PodRequest::method that only opens a TCP connection. Success counts as status 200.
 inline constexpr const char* kConnectOnly = "TCP";
 
 // A request to a pod: a poll, which only reads, or a command.
 struct PodRequest {
-    std::string id;  // names its answer, unique within the app: "database/shop-pg-0/cluster"
+    std::string id;  // the key of the answer, unique in the app: "database/shop-pg-0/cluster"
     std::string address = {};
     int64_t port = 0;
     std::string path;
     std::string method = "GET";
-    std::string body = {};  // JSON
+    std::string body = {};  // the request's body, as JSON text
     // A JSON pointer to the one string of the body in which "${password:PURPOSE}" is replaced. The
     // rest may hold text from the spec, which must never expand to a password.
     std::string passwordAt = {};
     std::optional<Login> login = {};
     std::chrono::milliseconds within{2000};
-    // What every answer of such a pod has in it. Without it something else answered in the pod's
-    // place, such as the proxy of a mesh, and the pod counts as silent.
+    // Text that every answer of the pod contains. Without it, something else has answered in the
+    // pod's place, such as a service mesh's proxy, and the pod counts as silent.
     std::string expects = {};
-    std::string tier = {};     // the planner fills it in
-    size_t mostBytes = 65536;  // of the answer's body
+    std::string tier = {};     // filled in by the planner
+    size_t mostBytes = 65536;  // the size limit of the answer's body
 
-    // The rest applies to polls. The poller repeats them between reconciles, and enqueues the
-    // application when the status code or the digest changes.
+    // The remaining fields apply only to polls. The poller repeats a poll between reconciles, and
+    // enqueues the application when the status code or the digest changes.
     std::chrono::milliseconds every{5000};
-    Digest digest = {};  // null: the whole body
-    // A reconcile normally sends the poll again. For one that is expensive, and on which no
-    // destructive step depends, it may use the poller's last answer instead.
+    Digest digest = {};  // null: the whole body is compared
+    // Whether a reconcile may use the poller's last answer instead of sending the poll again. Set
+    // it only for an expensive poll on which no destructive step depends.
     bool reusable = false;
-    bool hasCounts = false;  // every answer goes to Tier::counts
+    bool hasCounts = false;  // every answer is passed to Tier::counts
     std::optional<Gauge> gauge = {};
 };
 
-// What a pod has counted since it started, by the name of the counter.
+// A pod's counters since its start, by name.
 using Counts = std::map<std::string, int64_t>;
 
-// A chaos run that puts the app to the test right now.
+// A chaos run that is testing the application now.
 struct ChaosRun {
     std::string name;
-    std::string fault;         // CamelCase
-    base::WallTime mustEndBy;  // should nobody be left to end it: it counts no longer then
+    std::string fault;         // the fault's name, in CamelCase
+    base::WallTime mustEndBy;  // after this time the run is ignored, even if nothing ended it
 };
 
-// Everything the operator's caches hold about one app: every child that carries its label, pods and
-// ReplicaSets included, as the API server gave them, with `events` where needsEvents() asks for it.
+// Everything that the operator has observed about one application. `children` has every object with
+// the application's label, including pods and ReplicaSets, with `events` added where needsEvents()
+// asks for them.
 struct Observed {
     std::vector<base::Json> children;
     base::WallTime now;
-    // What has to wait for something to serve waits for nothing: the plan is what it all ends in.
+    // Plans the final state, by treating everything that a step would wait for as already serving.
     bool assumeServing = false;
     Environment environment = {};
     std::optional<ChaosRun> chaos = {};
@@ -195,39 +203,41 @@ struct Observed {
     std::map<std::string, std::string> refusedPatches = {};
     // Answers to the polls, by id. A poll that was not answered in time is missing.
     std::map<std::string, PodAnswer> answers = {};
-    // Since when a poll has had no answer, by id.
+    // The time since which a poll has had no answer, by id.
     std::map<std::string, base::WallTime> silentSince = {};
-    // What came to the counts of the tiers' pods in the last ten to twenty seconds, by pod.
+    // The increase of each pod's counters in the last ten to twenty seconds, by pod name.
     std::map<std::string, Counts> countedLately = {};
-    // Nodes of the app's pods whose kubelet has missed a renewal of its Lease.
+    // The nodes of the application's pods whose kubelet has missed a renewal of its Lease.
     std::set<std::string> overdueNodes = {};
-    // By the name of the gauge. One that has not been read for kMeanOver is missing.
+    // The level of each gauge, by name. A gauge is missing until it has been read for kMeanOver.
     std::map<std::string, Level> levels = {};
-    // The zones of timeZonesOf(), if they were looked up. Empty: there is none of that name.
+    // The time zones from timeZonesOf(), if they were looked up. An empty value marks an unknown
+    // name.
     std::map<std::string, std::optional<base::TimeZone>> timeZones = {};
 };
 
-// The names of the time zones that planApp() needs.
+// Returns the names of the time zones that planApp() needs.
 std::set<std::string> timeZonesOf(const api::ScalableApp& app);
 
-// One object in full, as our field manager wants it (server-side apply): identity, owner reference,
-// labels and exactly the fields we own.
+// One desired object for server-side apply: its identity, owner reference, labels and exactly the
+// fields that the operator owns.
 struct Intent {
     base::Json object;
 };
 
-// A Secret that is created where there is none of its name, and never read, changed or removed: the
-// operator has no right to. "${password:PURPOSE}" in a value stands for that password of the app.
+// A Secret that is created if it does not exist. The operator has no permission to read, change or
+// remove it. "${password:PURPOSE}" in a value is replaced with the application's password for that
+// purpose.
 struct SecretIntent {
     base::Json object;
-    // Not empty: the Secret also gets `ca.crt` and `ca.key` of a new CA with this common name.
+    // If not empty, the Secret also gets `ca.crt` and `ca.key` of a new CA with this common name.
     std::string authority = {};
 };
 
-// A pod count that the spec fixes. It is set with a merge patch, after the intents and only where
-// it differs, and never is part of an intent: what server-side apply owns and no longer sends it
-// takes away, and a Deployment without `replicas` falls to 1. So an autoscaler that takes over
-// finds the count that was, and nothing has to be handed over.
+// A replica count that the spec fixes. It is set with a merge patch after the intents, and only if
+// it differs. It is never part of an intent, because server-side apply removes a field that it no
+// longer sends, and a Deployment without `replicas` falls to 1. So an autoscaler that takes over
+// starts from the existing count.
 struct Scale {
     std::string apiVersion;
     std::string kind;
@@ -237,7 +247,8 @@ struct Scale {
     bool operator==(const Scale&) const = default;
 };
 
-// An annotation on an object that somebody else made and that is ours all the same: a pod.
+// Sets an annotation on an object of the application that the operator does not apply, such as a
+// pod.
 struct AnnotationPatch {
     std::string apiVersion;
     std::string kind;
@@ -255,7 +266,7 @@ struct MetadataPatch {
     std::string kind;
     std::string namespace_;
     std::string name;
-    base::Json metadata;  // with the UID as the precondition
+    base::Json metadata;  // includes the UID as the precondition
 };
 
 // A JSON patch of a child that the operator does not apply, such as a pod's resources or readiness.
@@ -266,8 +277,8 @@ struct Patch {
     std::string namespace_;
     std::string name;
     std::string subresource;  // may be empty
-    base::Json operations;    // RFC 6902; they test the UID
-    std::string tier = {};    // the planner fills it in
+    base::Json operations;    // RFC 6902 operations that include a test of the UID
+    std::string tier = {};    // filled in by the planner
     bool operator==(const Patch&) const = default;
 };
 
@@ -277,8 +288,8 @@ struct Removal {
     std::string namespace_;
     std::string name;
     std::string uid;            // the delete's precondition
-    bool afterItsPods = false;  // it stays until they have ended, and so they stay in `children`
-    bool leavesPods = false;    // its pods run on without an owner
+    bool afterItsPods = false;  // the object stays until its pods have ended, so they stay observed
+    bool leavesPods = false;    // the object's pods keep running without an owner
 };
 
 struct EventIntent {
@@ -289,20 +300,20 @@ struct EventIntent {
 };
 
 struct Plan {
-    std::vector<SecretIntent> secrets;  // before everything else: pods refer to them
+    std::vector<SecretIntent> secrets;  // created first, because pods refer to them
     std::vector<Intent> intents;        // in the order of creation
-    std::vector<Scale> scales;          // those that hold already included
-    std::vector<Removal> removals;      // what nothing asks for any more, pods that are replaced
-    std::vector<AnnotationPatch> annotations;  // those that are missing
-    std::vector<Patch> patches;                // to be sent once their tier's objects are applied
-    std::vector<PodRequest> commands;          // likewise
-    std::vector<MetadataPatch> metadata;       // last, because nothing depends on them
+    std::vector<Scale> scales;          // includes counts that are already correct
+    std::vector<Removal> removals;      // children that are no longer needed, and replaced pods
+    std::vector<AnnotationPatch> annotations;  // only annotations that are missing
+    std::vector<Patch> patches;                // sent once their tier's objects are applied
+    std::vector<PodRequest> commands;          // also sent after their tier's objects
+    std::vector<MetadataPatch> metadata;       // sent last, because nothing depends on them
     base::Json status;                         // the whole `status`, ready to write
     std::vector<EventIntent> events;
-    std::vector<std::string> refusals;  // what of the spec cannot be built, and why
-    // When time alone may change the answer (a deadline): look again then.
+    std::vector<std::string> refusals;  // the parts of the spec that cannot be built, and why
+    // When to reconcile again, because the plan may change with time alone, as at a deadline.
     std::optional<std::chrono::milliseconds> requeueAfter;
-    // By tier: a shorter interval for its polls, while it waits for a change.
+    // A shorter poll interval for each tier that is waiting for a change.
     std::map<std::string, std::chrono::milliseconds> pollEvery;
 };
 

@@ -23,12 +23,13 @@ using base::textAt;
 using namespace std::chrono_literals;
 
 constexpr const char* kReason = "NodeUnreachable";
-constexpr auto kProbeTimeout = 1200ms;  // TCP repeats a lost SYN after a second
+// The timeout allows for TCP repeating a lost SYN after one second.
+constexpr auto kProbeTimeout = 1200ms;
 constexpr size_t kWitnesses = 3;
 
 struct Probe {
     const Json* pod = nullptr;
-    std::string group;  // pods that stand in for each other
+    std::string group;  // pods in one group can replace each other
     int64_t port = 0;
     bool suspect = false;
     bool runsApplication = false;
@@ -38,7 +39,8 @@ std::string pollId(const Json& pod) {
     return "reachable/" + textAt(pod, "/metadata/name");
 }
 
-// Empty: not known. Kubernetes copies a node's zone to its pods from 1.35 on.
+// Returns the pod's zone, or "" if unknown. Kubernetes copies a node's zone label to its pods from
+// 1.35 on.
 std::string zoneLabelOf(const Json& pod) {
     const auto* labels = base::at(pod, "/metadata/labels");
     return labels == nullptr ? "" : labels->value(kZoneDomain, labels->value(api::kZoneLabel, ""));
@@ -77,7 +79,8 @@ std::string groupOf(const Tier& tier, const Json& pod) {
     return owner.kind == "StatefulSet" ? std::string(owner.name) : tier.name;
 }
 
-// The zones in which Kubernetes still sends traffic to a node that has missed its renewal.
+// Returns the zones in which Kubernetes still sends traffic to a node that has missed a Lease
+// renewal.
 std::set<std::string> suspectZones(const Observed& observed) {
     std::set<std::string> out;
     for (const auto& child : observed.children) {
@@ -89,7 +92,8 @@ std::set<std::string> suspectZones(const Observed& observed) {
     return out;
 }
 
-// The suspects, a few witnesses for each group that has one, and marked pods that may be back.
+// Returns the pods to probe: the suspect pods, a few other pods from each suspect's group as
+// witnesses, and pods marked unreachable that may be back.
 std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
     const auto zones = suspectZones(observed);
     std::vector<Probe> out;
@@ -122,13 +126,14 @@ std::vector<Probe> probesOf(const ScalableApp& app, const Observed& observed) {
             out.push_back(std::move(probe));
         }
     }
-    // Patches are sent one at a time. A lost proxy gets a large share of all connections, and must
-    // not wait behind hundreds of web pods.
+    // Proxies and servers go first, because patches are sent one at a time. A lost proxy gets a
+    // large share of all connections, and must not wait behind hundreds of web pods.
     std::ranges::stable_partition(out, [](const Probe& probe) { return !probe.runsApplication; });
     return out;
 }
 
-// The tests make it fail if the kubelet has written the condition since the plan saw it.
+// Returns a patch of the pod's Ready condition. Its test operations make it fail if the kubelet has
+// written the condition since it was observed.
 Patch readinessPatch(const Json& pod, Json condition, base::WallTime now) {
     const auto* present = api::conditionOf(pod, "Ready");
     const auto index = present - &base::arrayAt(pod, "/status/conditions").front();
@@ -154,7 +159,8 @@ Patch readinessPatch(const Json& pod, Json condition, base::WallTime now) {
             .operations = std::move(operations)};
 }
 
-// A readiness gate belongs to another controller, so the kubelet has to decide about such a pod.
+// Whether the operator may mark the pod Ready again. A pod with a readiness gate is left to the
+// kubelet, because the gate belongs to another controller.
 bool wouldBeReady(const Json& pod) {
     const auto* containers = api::conditionOf(pod, "ContainersReady");
     return containers != nullptr && base::viewAt(*containers, "/status") == "True" &&

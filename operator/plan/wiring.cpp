@@ -19,7 +19,8 @@ struct VariableUse {
     char bracket;  // '(', '{', or 0 for $NAME
 };
 
-// Only upper-case names count, because `$(date)` and `$host` are meant for other programs.
+// Finds the references to variables in `text`. Only upper-case names count, because `$(date)` and
+// `$host` are meant for other programs.
 std::vector<VariableUse> variableUsesIn(const std::string& text) {
     constexpr size_t kLongestVariable = 100;
     std::vector<VariableUse> out;
@@ -46,10 +47,11 @@ bool isShellName(const std::string& word) {
     return name == "sh" || name == "bash" || name == "ash" || name == "dash" || name == "zsh";
 }
 
-// The variables that a container has at some point of its `env`.
+// The variables that are defined at some position in a container's `env`.
 struct VariableScope {
     VariableNames names = {};
-    std::vector<std::string> prefixes = {"KUBERNETES_"};  // of those that it may have
+    // The name prefixes of variables that the container may get in other ways, such as `envFrom`.
+    std::vector<std::string> prefixes = {"KUBERNETES_"};
     std::string patches = {};
 
     void addSources(const std::vector<api::EnvSource>& sources) {
@@ -84,7 +86,7 @@ class WiringCheck {
     std::vector<WiringMistake> run() {
         VariableScope shared{.names = bound_};
         shared.addSources(app_.envFrom);
-        // The variables of shards depend on where the shards are.
+        // The shard variables are accepted by prefix, because they depend on where the shards are.
         if (app_.database && app_.database->sharding) {
             shared.prefixes.insert(shared.prefixes.end(), {"DATABASE_SHARD", "DATABASE_DIRECT_"});
         }
@@ -148,7 +150,8 @@ class WiringCheck {
         return out;
     }
 
-    // People expect these of a tier that the operator runs, so their own Secrets hardly have them.
+    // Whether users expect the operator to set this variable for a server that it runs. Such a
+    // variable is unlikely to come from their own Secrets.
     bool isExpectedOfOperator(const std::string& name) const {
         static const VariableNames kPartsOfLogin{"DATABASE_HOST",     "DATABASE_PORT",
                                                  "DATABASE_NAME",     "DATABASE_USER",
@@ -178,8 +181,9 @@ class WiringCheck {
                         ")" + (scope.lacks(use.name) ? ", and define it earlier in `env`" : ""));
     }
 
-    // Only names are known here. So the Secret counts as another application's if this one generates
-    // its like, and either the two names are related or the key decides which server is reached.
+    // Warns if a Secret seems to belong to another application, judged only by its name. That is
+    // the case if this application generates a Secret with the same suffix, and either the two
+    // applications' names are related or the key decides which server is reached.
     void checkOwnerOfSecret(const std::string& field, const std::string& secret,
                             const std::string& key = "") {
         const auto dash = secret.rfind('-');
@@ -213,7 +217,7 @@ class WiringCheck {
 
     void checkKey(const std::string& field, const api::KeyReference& reference) {
         checkOwnerOfSecret(field, reference.name, reference.key);
-        // A copy is planned without its pooler until it has its data.
+        // A copy gets no warning, because it is planned without its pooler until it has its data.
         if (reference.name == app_.name + "-pooler" && app_.database && !app_.database->pooler &&
             !app_.copy) {
             warn(field, "needs the Secret " + reference.name +
@@ -247,7 +251,7 @@ class WiringCheck {
         }
     }
 
-    // These URLs already end in the name or the number of a database.
+    // Warns of a path appended to a bound URL, which already ends in a database's name or number.
     void checkUrlSuffix(const std::string& field, const std::string& text) {
         for (const auto& name : bound_) {
             const bool isRedis = name == "SESSION_URL" || name == "CACHE_URL";
@@ -266,7 +270,8 @@ class WiringCheck {
                     const VariableScope& scope) {
         const auto value = variable.value.value_or("");
         checkUrlSuffix(field, value);
-        // These frameworks expand ${NAME} themselves, and several words may be a script or a template.
+        // Spring and Quarkus expand ${NAME} themselves, and a value with several words may be a
+        // script or a template.
         const bool isTemplate = variable.name.starts_with("SPRING_") ||
                                 variable.name.starts_with("QUARKUS_") || hasSeveralWords(value);
         for (const auto& use : variableUsesIn(value)) {
@@ -280,7 +285,8 @@ class WiringCheck {
         }
     }
 
-    // Adds them to the scope, in the order of pod/environment.h.
+    // Checks the variables and adds them to the scope, in the order that pod/environment.h gives
+    // them.
     void checkVariables(const std::string& list, const std::vector<api::EnvVar>& variables,
                         VariableScope& scope) {
         for (const auto& variable : variables) {
@@ -299,7 +305,8 @@ class WiringCheck {
         }
     }
 
-    // A shared variable may be meant for the one process whose `envFrom` completes it.
+    // Checks `spec.env` against the sources of all processes, because a shared variable may be
+    // meant for the one process whose `envFrom` defines what it refers to.
     void checkShared(VariableScope& shared) {
         auto widest = shared;
         widest.addSources(app_.web.parts.envFrom);
@@ -318,7 +325,8 @@ class WiringCheck {
         for (const auto& use : variableUsesIn(word)) {
             const bool isPort = use.name == "PORT";
             if (use.bracket == '(') {
-                // In a script, $(NF) may belong to awk.
+                // In a script, a short name such as $(NF) may be meant for awk, so it causes no
+                // warning.
                 if (isMissing(use.name, scope) && (!isScript || isPort || use.name.contains('_'))) {
                     warnOfMissing(field, use.name, scope);
                 }
@@ -349,7 +357,8 @@ class WiringCheck {
         }
     }
 
-    // Its own variables come before those that it shares with the application (pod/pod_parts.h).
+    // Checks an init container or a sidecar. Its own variables come before those that it shares
+    // with the application (pod/pod_parts.h).
     void checkContainer(const std::string& field, const api::Container& container,
                         const VariableScope& application) {
         VariableScope scope{.patches = application.patches};
@@ -389,7 +398,8 @@ class WiringCheck {
         checkVolumeGroup(field, scope.patches);
     }
 
-    // Migrations and jobs have the web pods' volumes, but not their patch.
+    // Warns if a task mounts a writable PVC without the web pods' `fsGroup`. Migrations and jobs
+    // get the web pods' volumes, but not their patch.
     void checkVolumeGroup(const std::string& field, const std::string& patch) {
         const auto setsGroup = [](const std::string& text) { return text.contains("\"fsGroup\""); };
         if (app_.fsGroup || !setsGroup(app_.web.overrides.podTemplatePatch) || setsGroup(patch)) {
@@ -409,8 +419,8 @@ class WiringCheck {
     std::string tier_ = "web";
     VariableNames bound_;
     std::set<std::string> bindingSecrets_;
-    VariableNames redefined_;                          // by `env`
-    std::map<std::string, const Tier*> tierOfSecret_;  // which may generate it
+    VariableNames redefined_;                          // the variables that `env` sets
+    std::map<std::string, const Tier*> tierOfSecret_;  // the tier that may generate each Secret
     std::map<const Tier*, std::vector<SecretIntent>> secretsOfTier_;
     std::vector<WiringMistake> found_;
 };

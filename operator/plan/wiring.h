@@ -1,9 +1,6 @@
 // Finds variables, commands, references and rate limits that are valid but cannot work as written.
-//
-//   for (const auto& one : plan::wiringMistakes(app)) { ... one.warning.message ... }
-//
-// They are warnings, because an image or a webhook may supply what the spec lacks. No message quotes
-// a variable's value. Thread safety: a pure function.
+// The findings are only warnings, because an image or a webhook may supply what the spec lacks. No
+// message quotes a variable's value.
 #pragma once
 
 #include <string>
