@@ -1,5 +1,5 @@
-"""Finds what an old database runs out of: transaction IDs, multixacts, and the values of small keys. It also publishes the findings
-of `holders` and `extension_versions`. Percentages come in steps, because each change of a tag causes a reconcile."""
+"""Warns before a database runs out of transaction IDs, multixacts, and the values of small keys. It also publishes the findings of
+`holders` and `extension_versions`. Percentages come in steps, because each change of a tag causes a reconcile."""
 import contextlib
 import os
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ WARNING_AGE = 1_000_000_000
 # Autovacuum begins only at its freeze_max_age, which may be set above WARNING_AGE.
 ROOM_TO_FREEZE = 200_000_000
 LATEST_WARNING_AGE = 1_800_000_000
-REFUSED_MEMBER_FILES = 82_039  # of pg_multixact/members, whose offsets have 32 bits before PostgreSQL 19
+REFUSED_MEMBER_FILES = 82_039  # the file limit of pg_multixact/members, whose offsets have 32 bits before PostgreSQL 19
 WARNING_PERCENT = 75
 PERCENT_STEP = 5
 
@@ -50,7 +50,7 @@ def percent_of(used: int, available: int) -> int:
 
 
 def advice(cursor: Any, database: str, of_multixacts: bool) -> str:
-    """PostgreSQL does not show which transaction holds a multixact, so there any long one counts."""
+    """Returns the remedy for old IDs. PostgreSQL does not show which transaction holds a multixact, so any long one is a suspect."""
     for holder in holders.likeliest_first(cursor):
         if holder.age >= WARNING_AGE // 2 or (of_multixacts and holder.open_seconds > 3600):
             return f"{holder.remedy()}. Then run `VACUUM` in the database {database}"
@@ -76,11 +76,12 @@ def of_ids(data: str) -> Iterator[contract.Finding]:
 
 
 def sequences_in(cursor: Any, database: str) -> list[tuple[int, str]]:
-    """Reading a sequence locks it. One transaction for each can neither fill the lock table nor deadlock with a migration."""
+    """Returns how full the small sequences are. Reading one locks it, so each gets its own transaction, which can neither fill the lock
+    table nor deadlock with a migration."""
     found = []
     cursor.execute("SET jit = off")
     for oid, name, column, ascends, least, most in sql.rows(cursor, SMALL_SEQUENCES):
-        with contextlib.suppress(errors.InternalError_, errors.UndefinedTable):  # it was dropped meanwhile
+        with contextlib.suppress(errors.InternalError_, errors.UndefinedTable):  # the sequence was dropped meanwhile
             last = sql.rows(cursor, "SELECT pg_sequence_last_value(%s::oid)", oid)[0][0]
             percent = 0 if last is None else percent_of(last - least if ascends else most - last, most - least)
             if percent >= WARNING_PERCENT:

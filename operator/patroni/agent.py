@@ -1,5 +1,5 @@
-"""Checks a member by its effect, on behalf of the operator, which runs no SQL. The results are Patroni tags, so they reach the
-operator with the answer that it polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
+"""Checks that a member really works, on behalf of the operator, which runs no SQL. The results are Patroni tags, so they reach the operator
+with the answer that it polls anyway. Nothing that may block runs in Patroni's own loop, which renews the leader lock."""
 import dataclasses
 import logging
 import threading
@@ -13,8 +13,8 @@ from .patching import Method, add_route, after_start, patch
 
 CHECKING = "Checking"  # the operator does not report Ready before the first result
 LOGIN_EVERY_SECONDS = 10
-LEADER_ROLES = ("primary", "standby_leader")  # the second is that of a region which follows another
-# A clone that is outrun by the primary's WAL must not be repeated without a pause.
+LEADER_ROLES = ("primary", "standby_leader")  # a standby leader leads a region that follows another region
+# The least time between two clones. A clone that cannot keep up with the primary's WAL would otherwise repeat without a pause.
 CLONE_EVERY_SECONDS = 300
 NEW_CONNECTION_SECONDS = 3
 ASK_WHY_STILL_SECONDS = 3
@@ -43,7 +43,7 @@ class Agent:
                                    unreachable=self._unreachable if self._lacks_stream else None)
 
     def after_cycle(self, ha: Any, outcome: str) -> None:
-        """outcome: Patroni's words for what it has done, or what it waits for."""
+        """Records the member's state after a cycle of Patroni. `outcome` is Patroni's message about what it did or waits for."""
         server, cluster = ha.state_handler, ha.cluster
         if cluster.is_unlocked():
             self._waiting = contract.Tags(waiting=outcome, no_data=bool(cluster.initialize and server.data_directory_empty()) or None)
@@ -76,7 +76,8 @@ class Agent:
         self._next_login = now + (LOGIN_EVERY_SECONDS if result == login_check.WORKS else LOGIN_EVERY_SECONDS / 3)
 
     def try_archive(self, ha: Any, timeline: int, position: int) -> bool:
-        """False: there is no archive, or the last attempt has not got past this position. A region that follows archives nothing."""
+        """Starts reading WAL from the archive. Returns False if there is no archive or the last attempt did not get past this position. A
+        region that follows archives nothing."""
         server, leader = ha.state_handler, ha.cluster.leader
         if position == self._catch_up_from or leader.data.get("role") != "primary" or \
                 not contract.member_settings(ha.patroni.config.dynamic_configuration).archive:
@@ -90,7 +91,7 @@ class Agent:
 
     def clone_if_wal_is_gone(self, ha: Any, now: float) -> None:
         if self._catch_up:
-            if not self._catch_up.is_alive():  # its effect takes a moment to show
+            if not self._catch_up.is_alive():  # the catch-up has ended, but its effect takes a moment to show
                 self._catch_up, self._next_clone = None, now + standby.STALLED_SECONDS
             return
         server, cluster = ha.state_handler, ha.cluster
@@ -134,7 +135,6 @@ class Agent:
 
 
 def install(ha_class: Any, api_class: Any) -> Agent:
-    """ha_class, api_class: Patroni's."""
     agent = Agent()
 
     def start(ha: Any) -> None:
@@ -144,7 +144,7 @@ def install(ha_class: Any, api_class: Any) -> Agent:
         outcome = run_cycle(ha)
         try:
             agent.after_cycle(ha, outcome)
-        except Exception as error:  # the server has stopped since the cycle looked
+        except Exception as error:  # the server has stopped since the cycle checked it
             logger.debug("could not observe this member: %r", error)
         return outcome
 

@@ -25,15 +25,15 @@ def unreachable(cause: object) -> OSError:
 
 
 def require_connection() -> None:
-    """Patroni would retry in silence until its startup probe ends it."""
+    """Raises an error if the API server is unreachable. Patroni would retry silently until its startup probe fails."""
     host, port = address()
     if host and not network.await_server(host, port):
         raise unreachable(f"no connection in {network.LONGEST_WAIT_SECONDS} s")
 
 
 def without_strict_checks(context: ssl.SSLContext) -> ssl.SSLContext:
-    """Python also demands extensions such as the authority key identifier, which the certificates of long-lived clusters lack.
-    Kubernetes' own clients accept those certificates. The chain and the name are still verified."""
+    """Turns off Python's strict mode, which demands extensions such as the authority key identifier, which the certificates of long-lived
+    clusters lack. Kubernetes' own clients accept those certificates. The chain and the name are still verified."""
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     return context
 

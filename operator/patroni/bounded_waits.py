@@ -10,9 +10,9 @@ import psutil
 
 from .patching import Method, patch
 
-ARCHIVER_SECONDS = 1  # after a clean shutdown; the member sends the rest after its next start
-REGION_ARCHIVER_SECONDS = 5  # a region that follows sends nothing
-POD_ARCHIVER_SECONDS = 30  # a terminating pod may never return
+ARCHIVER_SECONDS = 1  # the wait for the archiver after a clean shutdown; the member sends the rest after its next start
+REGION_ARCHIVER_SECONDS = 5  # longer, because a region that follows will archive nothing later
+POD_ARCHIVER_SECONDS = 30  # longest, because a terminating pod may never return
 POLL_SECONDS = 0.25
 # A source that is cut off is noticed after 20 s. A copy that makes progress may take any time.
 TO_SOURCE = {"keepalives_idle": 5, "keepalives_interval": 5, "keepalives_count": 3, "tcp_user_timeout": 20000}
@@ -22,7 +22,7 @@ logger = logging.getLogger(__name__)
 
 
 def only_archives(server: Any, postmaster: Any) -> bool:
-    """WAL senders outlive the shutdown checkpoint until their standbys have it, and must not be interrupted."""
+    """Whether only archiving delays the shutdown. WAL senders must not be interrupted until their standbys have the last checkpoint."""
     try:
         titles = [" ".join(child.cmdline()) for child in postmaster.children()]
     except psutil.Error:
@@ -32,7 +32,7 @@ def only_archives(server: Any, postmaster: Any) -> bool:
 
 @contextlib.contextmanager
 def archiver_limited(server: Any, seconds: float) -> Iterator[None]:
-    """PostgreSQL exits only after its archiver, which retries for minutes. The remaining segments stay marked as ready."""
+    """Limits a shutdown's wait for the archiver, which retries for minutes. The remaining segments stay marked as ready."""
     postmaster, done = server.is_running(), threading.Event()
 
     def watch() -> None:
@@ -74,7 +74,7 @@ def limit_shutdown(ha_class: Any, postgresql_class: Any, rewind_class: Any) -> N
 
 def limit_silence(rewind_class: Any, config_class: Any) -> None:
     def with_keepalives(format_dsn: Method, config: Any, values: dict[str, Any]) -> str:
-        """Patroni blanks the password only for command lines: those of pg_rewind and pg_basebackup."""
+        """Adds timeouts for pg_rewind and pg_basebackup, the only callers for which Patroni blanks the password."""
         more = {**TO_SOURCE, "connect_timeout": CONNECT_SECONDS} if values.get("password", "") is None else {}
         return " ".join([format_dsn(config, values), *(f"{name}={value}" for name, value in more.items())])
 

@@ -23,7 +23,7 @@ logger = logging.getLogger(__name__)
 
 
 def issue(names: list[str], now: float, mount: str = "ca", is_client: bool = True) -> str:
-    """A client's certificate opens pgBackRest's servers, and so the database's files and the backups on a PVC."""
+    """Signs a certificate. A client certificate gives access to pgBackRest's servers, and so to the data and the backups on a PVC."""
     authority = os.path.join(paths.MOUNTS, mount, "ca")
     result = subprocess.run(
         [os.path.join(paths.BIN, "openssl"), "req", "-config", os.devnull, "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
@@ -38,7 +38,7 @@ def issue(names: list[str], now: float, mount: str = "ca", is_client: bool = Tru
 
 
 def loads(pem: str) -> bool:
-    """A server that starts with a broken certificate would not run at all."""
+    """Whether the key and certificate can be loaded. A server would not start with broken ones."""
     paths.write_private("candidate.pem", pem)
     try:
         ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(os.path.join(paths.WORK, "candidate.pem"), password="")
@@ -48,7 +48,7 @@ def loads(pem: str) -> bool:
 
 
 def dates_of(pem: str) -> contract.CertificateTag | None:
-    """Of the first certificate, which is the server's."""
+    """Returns the validity dates of the first certificate in `pem`, which is the server's."""
     result = subprocess.run([os.path.join(paths.BIN, "openssl"), "x509", "-noout", "-dates"], input=pem, env={"OPENSSL_CONF": os.devnull},
                             capture_output=True, text=True, check=False)
     try:
@@ -68,7 +68,7 @@ class Signer:
 
     def current(self, now: float) -> str:
         authority = paths.secret("ca", "ca.crt")
-        # One that was signed before the clock was set back is not valid yet.
+        # A certificate that was signed before the clock was set back is not valid yet.
         is_current = -CLOCK_SKEW_SECONDS / 2 < now - self._issued_at < RENEW_AFTER_SECONDS
         if not self._pem or authority != self._issued_by or not is_current:
             self._pem, self._issued_at, self._issued_by = issue(self._names, now, is_client=self._is_client), now, authority
@@ -76,7 +76,7 @@ class Signer:
 
 
 def from_sidecar() -> str:
-    """In a container without the CA's key. It waits for the first certificate, because both containers start together."""
+    """Returns the certificate that the sidecar signed. It waits for the first one, because both containers start together."""
     while not os.path.exists(FROM_SIDECAR):
         time.sleep(0.1)
     with open(FROM_SIDECAR, encoding="ascii") as file:
@@ -92,7 +92,7 @@ class Certificates:
         self._users_valid: str | None = None
 
     def refresh(self, now: float) -> bool:
-        """True if a file has changed, which the servers have to reload."""
+        """Updates the certificate files. Returns True if one has changed, so that the servers have to reload."""
         own = self._signer.current(now) if self._signer else from_sidecar()
         if os.path.isdir(os.path.join(paths.MOUNTS, "tls")):
             self._check_users(f"{paths.secret('tls', 'tls.key')}\n{paths.secret('tls', 'tls.crt')}\n")

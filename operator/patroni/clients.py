@@ -16,5 +16,5 @@ def of_member(query: Callable[[str], list[Any]]) -> dict[str, dict[str, int]]:
 
 
 def of_pooler(rows: Iterable[Mapping[str, Any]]) -> dict[str, dict[str, int]]:
-    """rows: those of PgBouncer's SHOW CLIENTS."""
+    """Counts the clients by address in the rows of PgBouncer's SHOW CLIENTS."""
     return counted(row["addr"] for row in rows if row["addr"] != "unix")

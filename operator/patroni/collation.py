@@ -53,7 +53,7 @@ INDEXES_BY_ARCHITECTURE = f"""
             SELECT FROM pg_attribute WHERE attrelid = indrelid AND attnum = ANY(indkey) AND atttypid = '"char"[]'::regtype))
     ORDER BY 1, 2"""
 
-# "libc" and "icu": versions, empty if unknown. "architecture": absent in records of releases before 0.8. "uses": what the data depends on.
+# The keys "libc" and "icu" have versions (empty if unknown), "uses" what the data depends on. "architecture" is absent before 0.8.
 Record = dict[str, Any]
 
 logger = logging.getLogger(__name__)
@@ -61,7 +61,7 @@ logger = logging.getLogger(__name__)
 
 @functools.cache
 def of_image() -> Record:
-    """The bundle has a C library of its own, so this asks the image's programs."""
+    """Returns the image's library versions. It asks the image's programs, because the bundle has its own C library."""
     libc = "musl" if glob.glob("/lib/ld-musl-*") else ""
     with contextlib.suppress(FileNotFoundError):
         libc = subprocess.run(["getconf", "GNU_LIBC_VERSION"], capture_output=True, text=True, check=False).stdout.strip() or libc
@@ -76,7 +76,7 @@ def sorts_by_code_point(libc: str) -> bool:
 
 
 def changed(before: Record, now: Record) -> set[str]:
-    """Which of LIBC, C_UTF8, ICU and BY_ARCHITECTURE may sort differently now."""
+    """Returns which of LIBC, C_UTF8, ICU and BY_ARCHITECTURE may sort differently now."""
     found = {name for name in (LIBC, ICU) if before.get(name) and now[name] and before[name] != now[name]}
     if LIBC in found and not (sorts_by_code_point(before[LIBC]) and sorts_by_code_point(now[LIBC])):
         found.add(C_UTF8)
@@ -90,7 +90,7 @@ def at_risk(record: Record) -> set[str]:
 
 
 def read(data: str) -> Record:
-    """Empty for data of a release before 0.3."""
+    """Returns the data directory's record. It is empty for data of a release before 0.3."""
     try:
         with open(os.path.join(data, RECORD), encoding="utf-8") as file:
             return dict(json.load(file))
@@ -126,7 +126,7 @@ def refusal(data: str) -> str | None:
 
 
 def guard(postgresql_class: Any, data: str) -> None:
-    """postgresql_class: Patroni's. At each start of the server, because a clone or a restore brings the record later."""
+    """Checks the record at each start of the server, because a clone or a restore brings the record only later."""
     def checked_start(start: Method, *arguments: Any, **options: Any) -> Any:
         if message := refusal(data):
             logger.critical("%s", message)
@@ -142,19 +142,19 @@ def databases(cursor: Any) -> list[str]:
 
 
 def indexes(cursor: Any) -> list[Any]:
-    """Rows of schema, name and what the index depends on."""
+    """Returns the schema, name and dependency of each index."""
     return [*sql.rows(cursor, INDEXES), *sql.rows(cursor, INDEXES_BY_ARCHITECTURE)]
 
 
 def dependencies(cursor: Any) -> set[str]:
-    """With that of the default collation, which the next index will have."""
+    """Returns what the indexes depend on, including the default collation, which the next index will use."""
     default = sql.rows(cursor, f"SELECT e.* FROM pg_collation l, LATERAL ({DEPENDS_ON}) AS e WHERE collprovider = 'd'")
     found = {row[-1] for row in (*default, *indexes(cursor)) if row[-1]}
     return found - {TRIGRAMS} if cursor.connection.server_version >= 180000 else found
 
 
 def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None]) -> None:
-    """Of one database. PostgreSQL evaluates an index's expressions as the table's owner."""
+    """Rebuilds the indexes at risk in one database. PostgreSQL evaluates an index's expressions as the table's owner."""
     for schema, name in dict.fromkeys((schema, name) for schema, name, dependency in indexes(cursor) if dependency in risks):
         report(f"rebuilding the index {schema}.{name}")
         sql.run(cursor, "REINDEX INDEX {}.{}", schema, name)
@@ -168,13 +168,13 @@ def rebuild_indexes(cursor: Any, risks: set[str], report: Callable[[str], None])
 
 
 class Keeper:
-    """A member's duty. A primary only runs with indexes at risk if the spec asks for their rebuild, or if they were created after it
-    started as a standby."""
+    """The member's duty that rebuilds indexes at risk. A primary runs with such indexes only if the spec asks for their rebuild, or if they
+    were created after it started as a standby."""
 
     def __init__(self, data: str) -> None:
         self._data = data
         self._next_check = 0.0
-        self._rebuilt: set[str] = set()  # databases
+        self._rebuilt: set[str] = set()  # the databases whose indexes have been rebuilt
         self._progress = ""
 
     def tags(self) -> contract.Tags:

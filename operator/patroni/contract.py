@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NoReturn, TypeVar
 
-# Rises when the other side has to know that this one can do something new.
+# The protocol version. It rises when the other side has to know about a new capability.
 PROTOCOL = 1
 STOPPING_HEADER = "Scalableapp-Stopping"  # in the requests of the preStop hook
 
@@ -29,10 +29,10 @@ logger = logging.getLogger(__name__)
 class Bucket:
     bucket: str
     path: str
-    endpoint: str = ""  # empty: the provider's
-    secret_name: str = ""  # empty: the pod's own identity
-    region: str = ""  # S3
-    account: str = ""  # Azure
+    endpoint: str = ""  # empty for the provider's default
+    secret_name: str = ""  # if empty, the pod's own identity is used
+    region: str = ""  # only for S3
+    account: str = ""  # only for Azure
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,14 +53,14 @@ class Repository(Location):
 @dataclass(frozen=True, kw_only=True)
 class RestoreSource(Location):
     ca_secret_name: str = ""
-    folder: str = ""  # of a further cluster of shards, below the bucket's path
-    own_uid: str = ""  # of the application that restores, whose own folder is no source
+    folder: str = ""  # the subfolder of a further cluster of shards, below the bucket's path
+    own_uid: str = ""  # the UID of the restoring application, whose own folder is never the source
 
 
 @dataclass(frozen=True)
 class Restore:
     source: RestoreSource
-    target_time: str  # empty: the end of the archive
+    target_time: str  # empty for the end of the archive
     for_: str  # the namespace and the name of the application that restores
     allow_damaged: bool = False
 
@@ -82,7 +82,7 @@ class DeclaredRole:
 @dataclass(frozen=True)
 class Objects:
     id: str
-    owner: str  # the comment of a role whose password is this application's
+    owner: str  # the comment that marks a role whose password this application has set
     extensions: tuple[str, ...]
     preloaded: tuple[str, ...]
     databases: tuple[DeclaredDatabase, ...]
@@ -93,7 +93,7 @@ class Objects:
 @dataclass(frozen=True)
 class Import:
     id: str
-    request: str  # a cutover or a cancellation; empty: none
+    request: str  # a requested cutover or cancellation; empty if there is none
 
 
 @dataclass(frozen=True)
@@ -106,14 +106,14 @@ class ShardedTable:
 
 @dataclass(frozen=True)
 class Tables:
-    """Also stored in the table scalableapp_sharding."""
+    """The sharded and the copied tables. They are also stored in the table scalableapp_sharding."""
     sharded: tuple[ShardedTable, ...]
     copied: tuple[str, ...]
 
 
 @dataclass(frozen=True)
 class Hosts:
-    """Also stored in the table scalableapp_sharding, where the poolers read it."""
+    """A cluster's host names. They are also stored in the table scalableapp_sharding, where the poolers read them."""
     write: str
     read: str
 
@@ -133,11 +133,11 @@ class Sharding:
     ready: tuple[int, ...]
     accepting: tuple[int, ...]  # the ready clusters to which data may move
     paused: bool
-    hold: str  # the migration that moves wait for; empty: none
+    hold: str  # the migration that moves wait for; empty if there is none
     backups: bool
-    connections: int  # of one pooler to one cluster
+    connections: int  # the connections that one pooler may open to one cluster
     two_regions: bool = False
-    pools: Mapping[str, int] | None = None  # of one pooler for each name, by the cluster's number
+    pools: Mapping[str, int] | None = None  # one pooler's pool size for each database name, by cluster number
     app_pool: int | None = None
     migration_is_due: bool = False  # `tables` may be ahead of the schema
 
@@ -145,8 +145,8 @@ class Sharding:
 @dataclass(frozen=True)
 class Sibling:
     """Another cluster of shards in this region."""
-    scope: str  # in Patroni
-    host: str  # of its twin in the other region
+    scope: str  # the cluster's scope in Patroni
+    host: str  # the host of the same cluster in the other region
     port: int
 
 
@@ -155,7 +155,7 @@ class Regions:
     name: str
     primary: str
     term: int
-    peer: str = ""  # empty: this is the only region
+    peer: str = ""  # the other region's name; empty if this is the only region
     host: str = ""
     port: int = 0
     force_term: int = field(default=0, metadata={"key": "force_term"})
@@ -167,15 +167,15 @@ class Regions:
     cluster: int | None = None  # only with sharding
     siblings: Mapping[str, Sibling] | None = None  # by number
     releases: str = ""  # the canary's verdicts, for the other region
-    flushed: int | None = None  # the last takeover after which Redis was flushed, as a term; None: there is no Redis
+    flushed: int | None = None  # the term of the last takeover after which Redis was flushed; None without Redis
     jobs: Mapping[str, int] | None = None  # with `drained`: the time up to which this region has started each job's runs
 
 
 @dataclass(frozen=True)
 class GuardedRun:
-    id: str  # of one attempt to migrate
+    id: str  # identifies one attempt to migrate
     max_block_seconds: int
-    accept: bool  # the guards only report
+    accept: bool  # if true, the guards only report and stop nothing
 
 
 @dataclass(frozen=True)
@@ -198,10 +198,10 @@ class MemberSettings(Settings):
     """JSON text under `scalableapp` in Patroni's dynamic configuration. It changes while the member runs."""
     backup_server: bool = False
     archive: Repository | None = None
-    most_waiting_mib: int | None = None  # WAL beyond it is discarded
+    most_waiting_mib: int | None = None  # unarchived WAL beyond this size is discarded
     objects: Objects | None = None
     import_: Import | None = None
-    poolers: str = ""  # the label selector of those that can be paused
+    poolers: str = ""  # the label selector of the poolers that can be paused
     report_disk_usage: bool = False
     cluster: int | None = None  # only with sharding
     sharding: Sharding | None = None  # only on cluster 0
@@ -209,7 +209,7 @@ class MemberSettings(Settings):
     confirmed_major: int | None = None
     guard: Guard | None = None
     masking: bool = False  # a copy has its data, and its mask has not succeeded yet
-    archive_instance: str = ""  # only members with this tag `instance` may write to `archive`; empty: all
+    archive_instance: str = ""  # only members whose tag `instance` has this value may archive; if empty, all may
     hold_jobs: bool = False  # the subscriptions and pg_cron jobs that a restore has switched off stay off
 
 
@@ -230,7 +230,7 @@ class PoolerSettings(Settings):
     tls_names: tuple[str, ...]
     write_host: str
     read_host: str
-    second_host: str | None = None  # of cluster 1
+    second_host: str | None = None  # the host of cluster 1
     peers_host: str | None = None
     has_signer: bool = False
     protects_statements: bool = False  # only the bundle of 0.8 depends on it
@@ -241,7 +241,7 @@ class PoolerSettings(Settings):
 class BackupSettings(Settings):
     repository: Repository
     retention_days: int
-    members: str  # their headless Service
+    members: str  # the members' headless Service
     data_directory: str
     sockets: str
     volume_path: str
@@ -259,7 +259,7 @@ class RehearsalSettings(Settings):
 class UpgradeSettings(Settings):
     from_: str
     to: str
-    member: str  # whose volume is upgraded
+    member: str  # the member whose volume is upgraded
     primary: str
     backup: str  # the backup pod's host
     volume_gib: int
@@ -270,25 +270,25 @@ class UpgradeSettings(Settings):
 
 @dataclass(frozen=True)
 class ArchiveTag:
-    id: str | None = None  # of the repository that this primary archives to
+    id: str | None = None  # identifies the repository that this primary archives to
     error: str | None = None
     keeps_serving: bool | None = None
     discarded_at: int | None = None  # seconds since 1970, like stalled_since
     stalled_since: int | None = None
     minutes_left: int | None = None
-    credentials: str | None = None  # their kind
+    credentials: str | None = None  # the kind of credentials
     refuses_writes_since: int | None = None
 
 
 @dataclass(frozen=True)
 class ChecksumFailureTag:
-    database: str  # empty: a catalog that all databases share
+    database: str  # empty for a catalog that all databases share
     at: int  # seconds since 1970
 
 
 @dataclass(frozen=True)
 class ObjectsTag:
-    id: str  # of the settings that it answers
+    id: str  # the ID of the settings that this tag answers
     reason: str | None = None
     subject: str | None = None
     message: str | None = None
@@ -297,7 +297,7 @@ class ObjectsTag:
 
 @dataclass(frozen=True)
 class RestoredTag:
-    """Also the content of restored.json."""
+    """The result of a restore. It is also the content of restored.json."""
     backup: str | None = None
     last_transaction_at: str | None = None
     for_: str | None = None
@@ -309,7 +309,7 @@ class RestoredTag:
 @dataclass(frozen=True, kw_only=True)
 class ImportTag:
     copies: int | None = None
-    request: str | None = None  # the last one that was answered
+    request: str | None = None  # the last request that was answered
     refusal: str | None = None
     source_lost: bool | None = None
     step: str
@@ -319,7 +319,7 @@ class ImportTag:
     tables: int | None = None
     copied_tables: int | None = None
     lag_mib: int | None = None
-    estimate: str | None = None  # of the copy's time and space, in words
+    estimate: str | None = None  # a sentence about the time and space that the copy needs
 
 
 @dataclass(frozen=True)
@@ -352,23 +352,23 @@ class FinishedMove:
 
 @dataclass(frozen=True)
 class ShardsTag:
-    shards: tuple[int, ...] | None = None  # the cluster of each; -1: still in `app`; -2: on no cluster
+    shards: tuple[int, ...] | None = None  # each shard's cluster; -1 while still in `app`, -2 if on no cluster
     epochs: tuple[int, ...] | None = None
     databases: Mapping[str, int] | None = None
-    empty: tuple[int, ...] | None = None  # clusters
+    empty: tuple[int, ...] | None = None  # the clusters that hold no data
     type_changes: int | None = None
     old_copies: bool | None = None
     kept: tuple[KeptCopy, ...] | None = None
     split: bool | None = None
     split_first: bool | None = None
     findings: tuple[Finding, ...] | None = None
-    id: str | None = None  # of the settings that it answers
-    routed: int | None = None  # how many names the poolers know
+    id: str | None = None  # the ID of the settings that this tag answers
+    routed: int | None = None  # how many database names the poolers know
     held: str | None = None
     problem: str | None = None
     move: RunningMove | None = None
     last: FinishedMove | None = None
-    shared_lag_seconds: int | None = None  # of the slowest shard's `copiedTables`
+    shared_lag_seconds: int | None = None  # the lag of `copiedTables` in the slowest shard
 
 
 @dataclass(frozen=True)
@@ -379,7 +379,7 @@ class ShardLoadTag:
 
 @dataclass(frozen=True)
 class CollationTag:
-    """Also the content of collation.json."""
+    """The libraries and CPU with which the indexes were built. It is also the content of collation.json."""
     libc: str | None = None
     icu: str | None = None
     architecture: str | None = None
@@ -403,15 +403,15 @@ class RegionTag:
     release: str | None = None
     no_data: bool | None = None
     peer_releases: str | None = None
-    peer_major: int | None = None  # of the data that has replaced this region's there
+    peer_major: int | None = None  # the major version of the data that has replaced this region's in the other region
     takeover: int | None = None  # the term in which this region last became the primary
-    flushed: int | None = None  # as in the settings
-    jobs: Mapping[str, int] | None = None  # as in the settings of the region that handed over
+    flushed: int | None = None  # repeats `Regions.flushed`
+    jobs: Mapping[str, int] | None = None  # repeats `Regions.jobs` of the region that handed over
 
 
 @dataclass(frozen=True)
 class DivergedWalTag:
-    """Also the content of the summary.json beside that WAL."""
+    """Describes saved diverged WAL. It is also the content of the summary.json beside that WAL."""
     path: str
     timeline: int
     fork_lsn: str
@@ -425,17 +425,17 @@ class GuardFinding:
     database: str
     reason: str
     message: str
-    accepted: bool  # it was only reported
+    accepted: bool  # the finding was only reported, and did not stop the migration
 
 
 @dataclass(frozen=True, kw_only=True)
 class GuardTag:
-    id: str | None = None  # of the run that it is about
+    id: str | None = None  # the ID of the guarded run
     step: str
     waits_for: str | None = None
     statements: int | None = None
     unchecked: int | None = None
-    seconds: int | None = None  # in which the statements were seen
+    seconds: int | None = None  # the period in which the statements were recorded
     unenforced: str | None = None
     findings: tuple[GuardFinding, ...] | None = None
     login_unused: bool | None = None
@@ -451,7 +451,7 @@ class FaultTag:
 
 @dataclass(frozen=True)
 class SteppedDownTag:
-    """Also stored in the annotation scalableapp.dev/stepped-down."""
+    """The last automatic step-down. It is also stored in the annotation scalableapp.dev/stepped-down."""
     member: str
     reason: str
     at: int  # seconds since 1970
@@ -459,7 +459,7 @@ class SteppedDownTag:
 
 @dataclass(frozen=True)
 class CertificateTag:
-    """The user's certificate, in seconds since 1970."""
+    """The validity of the user's certificate, in seconds since 1970."""
     not_before: int
     not_after: int
 
@@ -488,7 +488,7 @@ class Tags:
     stepped_down: SteppedDownTag | None = None
     slow_standby: str | None = None
     lost_statements: bool | None = None  # a client missed its unnamed statement in the last hour
-    session_state: tuple[str, ...] | None = None  # that poolers erased in the last hour
+    session_state: tuple[str, ...] | None = None  # the kinds of session state that poolers erased in the last hour
     tls: str | None = None
     archive: ArchiveTag | None = None
     backup_server: bool | None = None
@@ -513,18 +513,18 @@ class Tags:
     restoring: str | None = None  # how far this member's restore has got
     preparing: str | None = None  # what a switchover or a restart waits for, or why it was refused
     completes_archive: bool | None = None  # a former primary still sends WAL of its own to the archive
-    unarchived_wal: bool | None = None  # the same, but it outlasts an outage of the repository
-    wal_fills_volume: bool | None = None  # that WAL leaves it too little room to follow
-    checksum_failure: ChecksumFailureTag | None = None  # the last one
+    unarchived_wal: bool | None = None  # a former primary has unarchived WAL; this stays set through an outage of the repository
+    wal_fills_volume: bool | None = None  # unarchived WAL leaves a former primary too little room to follow
+    checksum_failure: ChecksumFailureTag | None = None  # the most recent failure
     instance: str | None = None  # changes when the namespace is restored from a snapshot
     certificate: CertificateTag | None = None
     volume: VolumeTag | None = None
     held: tuple[str, ...] | None = None  # the subscriptions and pg_cron jobs that wait for a swap, in words
     rotated: bool | None = None  # the application's password was rotated before this member became the primary
-    architecture: str | None = None  # of this member's CPU; `collation` has that of the data
+    architecture: str | None = None  # this member's CPU architecture; `collation` has that of the data
 
 
-# From JSON and to it.
+# Conversion from and to JSON.
 
 class MissingKey(ValueError):
     pass
@@ -543,7 +543,7 @@ class _Incomplete:
 
 @functools.cache
 def fields_of(kind: Any) -> dict[str, "dataclasses.Field[Any]"]:
-    """By key. A name that is a Python keyword ends with an underscore."""
+    """Returns a dataclass's fields by JSON key. A field whose name is a Python keyword ends with an underscore."""
     def key_of(name: str) -> str:
         return re.sub(r"_([a-z]*)", lambda word: {"mib": "MiB", "gib": "GiB"}.get(word[1], word[1].capitalize()), name)
 
@@ -552,7 +552,7 @@ def fields_of(kind: Any) -> dict[str, "dataclasses.Field[Any]"]:
 
 def _value(kind: Any, value: Any) -> Any:
     origin, arguments = typing.get_origin(kind), typing.get_args(kind)
-    if isinstance(kind, types.UnionType):  # with None
+    if isinstance(kind, types.UnionType):  # an optional type: X | None
         try:
             return None if value == {} and dataclasses.is_dataclass(arguments[0]) else _value(arguments[0], value)
         except MissingKey as error:
@@ -564,14 +564,14 @@ def _value(kind: Any, value: Any) -> Any:
     return parse(kind, value) if dataclasses.is_dataclass(kind) else value
 
 
-@functools.cache  # so that it is logged once
+@functools.cache  # cached so that each case is logged only once
 def _log_newer(protocol: int) -> None:
     logger.warning("the operator's settings have protocol %d, and this bundle has %d: settings that it does not know are ignored until "
                    "this pod is replaced", protocol, PROTOCOL)
 
 
 def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
-    """Ignores unknown keys, which a later version may send."""
+    """Builds a dataclass from JSON. It ignores unknown keys, which a later version may send."""
     found = {}
     for key, one in fields_of(typing.cast(Any, kind)).items():
         if values.get(key) is not None:
@@ -585,7 +585,7 @@ def parse(kind: type[Block], values: Mapping[str, Any]) -> Block:
 
 
 def encode(value: Any) -> Any:
-    """For json.dumps. An optional block without any value is left out, like None."""
+    """Converts a value for json.dumps. An optional block without any value is left out, like None."""
     if isinstance(value, (tuple, list)):
         return [encode(item) for item in value]
     if isinstance(value, Mapping):
@@ -611,5 +611,5 @@ def _member_settings(text: str) -> MemberSettings:
 
 
 def member_settings(config: Mapping[str, Any]) -> MemberSettings:
-    """config: Patroni's dynamic configuration. Several threads ask every second, and the text is parsed once."""
+    """Returns the settings in Patroni's dynamic configuration. The parse is cached, because several threads ask every second."""
     return _member_settings(config.get("scalableapp") or "{}")

@@ -14,7 +14,7 @@ from typing import Any
 from . import binary_formats
 from .patching import Method, patch
 
-# In the data directory, from the end of the bootstrap on. A copy of it proves nothing, because it may arrive before other files.
+# A marker file in the data directory, created when the bootstrap ends. A copied marker proves nothing, as it may arrive first.
 COMPLETE = "complete"
 # Suffixes of the data directory's path.
 CHANGING = ".changing"  # a file that exists while the directory is inconsistent
@@ -46,7 +46,7 @@ def remove_marker(path: str) -> None:
 
 
 def is_of_unknown_version(data: str) -> bool:
-    """False while PG_VERSION is missing or torn, because such a directory is an incomplete copy."""
+    """Whether the bundle does not know the data's version. A missing or torn PG_VERSION gives False, as it means an incomplete copy."""
     try:
         with open(os.path.join(data, "PG_VERSION"), encoding="ascii", errors="replace") as file:
             major = file.read().strip()
@@ -56,7 +56,7 @@ def is_of_unknown_version(data: str) -> bool:
 
 
 def identifier_by_pg_controldata(data: str) -> str:
-    """Raises OSError if the program names none, because the callers discard data that has no identifier."""
+    """Reads the system identifier. Raises OSError if there is none, because the callers discard data that has no identifier."""
     done = subprocess.run(["pg_controldata", data], env={**os.environ, "LC_ALL": "C"}, capture_output=True, text=True, errors="replace",
                           check=False)
     if not (found := re.search(r"^Database system identifier: +(\d+)$", done.stdout, re.MULTILINE)):
@@ -65,7 +65,7 @@ def identifier_by_pg_controldata(data: str) -> str:
 
 
 def system_identifier(data: str) -> str | None:
-    """None without a whole control file, which pg_basebackup writes last."""
+    """Returns the data's system identifier, or None without a complete control file, which pg_basebackup writes last."""
     try:
         with open(os.path.join(data, "global", "pg_control"), "rb") as file:
             content = file.read()
@@ -89,7 +89,7 @@ def size_of(folder: str) -> int:
 
 
 def restore_previous(data: str) -> None:
-    """If its replacement did not arrive."""
+    """Moves the previous directory back if its replacement is incomplete, and otherwise deletes it."""
     if os.path.isdir(data + PREVIOUS):
         if system_identifier(data) and not os.path.exists(data + CHANGING):
             shutil.rmtree(data + PREVIOUS)
@@ -101,7 +101,7 @@ def restore_previous(data: str) -> None:
 
 @contextlib.contextmanager
 def replaced(data: str) -> Iterator[None]:
-    """Keeps a stopped server's data until the block has copied other data, if there is room: that source may be lost meanwhile."""
+    """Keeps a stopped server's data, if there is room, until the block has copied new data, whose source may be lost meanwhile."""
     if system_identifier(data) and shutil.disk_usage(data).free > size_of(data) * 1.5:
         set_aside(data, PREVIOUS, "is being replaced")
     try:
@@ -130,7 +130,7 @@ def repair(data: str, cluster_identifier: Callable[[], str | None]) -> None:
 
 
 def remove_lock_files(data: str, socket_directory: str) -> None:
-    """No server runs in a container that has just started, but the process ID in a lock file may be in use again."""
+    """Removes stale lock files. No server runs in a container that has just started, but their process ID may be in use again."""
     for path in (os.path.join(data, "postmaster.pid"), *glob.glob(os.path.join(socket_directory, ".s.PGSQL.*.lock"))):
         with contextlib.suppress(FileNotFoundError):
             os.remove(path)
@@ -138,8 +138,8 @@ def remove_lock_files(data: str, socket_directory: str) -> None:
 
 @contextlib.contextmanager
 def changing(data: str) -> Iterator[None]:
-    """The marker stays only if the process dies. Patroni handles the failures that it lives to see."""
-    if os.path.exists(data + CHANGING):  # a copy removes what its failed attempt left
+    """Marks the directory as inconsistent during the block. The marker stays only if the process dies; Patroni handles other failures."""
+    if os.path.exists(data + CHANGING):  # a nested call: a clone removes what its failed attempt left
         yield
         return
     with contextlib.suppress(OSError):  # a full disk must not prevent the removal that frees it
@@ -151,7 +151,6 @@ def changing(data: str) -> Iterator[None]:
 
 
 def guard(bootstrap: Any, rewind: Any, postgresql: Any, data: str) -> None:
-    """bootstrap, rewind, postgresql: Patroni's classes."""
     def marked(method: Method, *arguments: Any) -> Any:
         with changing(data):
             return method(*arguments)

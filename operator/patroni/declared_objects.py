@@ -9,7 +9,7 @@ from . import contract, sql
 from .mover import Problem, access, catalog, source
 from .shards import pooler_user, records
 
-APPLICATION = "app"  # its database and its role
+APPLICATION = "app"  # the name of the application's database and of its role
 TABLE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, INSERT, UPDATE, DELETE"}
 SEQUENCE_RIGHTS = {"ReadOnly": "SELECT", "ReadWrite": "SELECT, USAGE"}
 # Comments of roles. The first is a pattern for `Objects.owner` of any application, because restored data has the roles of its source.
@@ -30,7 +30,7 @@ def extensions_of(wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
 
 
 def local_extensions(cursor: Any, wanted: contract.Objects) -> dict[str, tuple[str, ...]]:
-    """By database, for those that serve on this cluster. Shards have the extensions of `app`."""
+    """Returns the extensions of each database that serves on this cluster. Shards have the extensions of `app`."""
     serving = [name for name, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> 0 AND "
                                                   "has_database_privilege(datdba, oid, 'CONNECT')")]
     of_shards = {name: wanted.extensions for name in serving if wanted.extensions and re.fullmatch(r"shard_\d+", name)}
@@ -39,7 +39,7 @@ def local_extensions(cursor: Any, wanted: contract.Objects) -> dict[str, tuple[s
 
 
 def is_in_shard_map(cursor: Any, name: str) -> bool:
-    """Such a database may be on another cluster, and must not be created a second time."""
+    """Whether the shard map lists the database. It may then be on another cluster, and must not be created a second time."""
     return bool(sql.rows(cursor, records.EXISTS)[0][0] and sql.rows(cursor, "SELECT FROM public.scalableapp_shards WHERE name = %s", name))
 
 
@@ -61,7 +61,7 @@ def check_extensions(cursor: Any, wanted: contract.Objects) -> contract.ObjectsT
 
 
 def grant(cursor: Any, role: str, level: str) -> None:
-    """On what the application's role owns now, and on what it creates later. One transaction, so a reader never lacks a right."""
+    """Grants access to the application's present and future objects. It uses one transaction, so a reader never lacks a right."""
     sql.run(cursor, "BEGIN; SET LOCAL ROLE {}", APPLICATION)
     defaults = "ALTER DEFAULT PRIVILEGES FOR ROLE {} "
     for kind, rights in (("TABLES", TABLE_RIGHTS[level]), ("SEQUENCES", SEQUENCE_RIGHTS[level]), ("SCHEMAS", "USAGE")):
@@ -79,7 +79,7 @@ def grant(cursor: Any, role: str, level: str) -> None:
 
 
 def has_access(cursor: Any, role: str, level: str) -> bool:
-    """The default privileges show what was granted, and are gone if the database was recreated."""
+    """Whether the role has this level. The default privileges show what was granted, and are gone if the database was recreated."""
     rights = sql.rows(cursor, "SELECT privilege_type FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = %s::regrole "
                               "AND defaclobjtype = 'r' AND defaclnamespace = 0 AND grantee = quote_ident(%s)::regrole", APPLICATION, role)
     return {right for right, in rights} == set(TABLE_RIGHTS[level].split(", "))
@@ -95,7 +95,7 @@ def create_roles_and_databases(cursor: Any, wanted: contract.Objects) -> None:
 
 
 def lacking_password(cursor: Any, wanted: contract.Objects) -> list[str]:
-    """A role's comment says for which application its password was set. Restored data has those of another one."""
+    """Returns the roles whose comment shows that their password was not set for this application, as in restored data."""
     return [name for name, in sql.rows(cursor, "SELECT rolname FROM pg_roles WHERE rolname = ANY(%s::name[]) AND "
                                                "shobj_description(oid, 'pg_authid') IS DISTINCT FROM %s ORDER BY 1",
                                        logins_of(wanted), wanted.owner)]
@@ -108,7 +108,7 @@ def set_password(wanted: contract.Objects, role: str, password: str) -> None:
 
 
 def lock_removed(cursor: Any, wanted: contract.Objects | None) -> None:
-    """A locked role that returns to the spec has the wrong comment, so it gets its password and its login again."""
+    """Locks the roles that have left the spec. If one returns, its changed comment makes it get its password and login again."""
     for name, in sql.rows(cursor, f"SELECT rolname FROM pg_roles r WHERE {COMMENT} ~ %s AND rolname <> ALL(%s::name[])",
                           DECLARED, logins_of(wanted) if wanted else []):
         sql.run(cursor, ALTER_ROLE + f"NOLOGIN PASSWORD NULL; COMMENT ON ROLE {{0}} IS '{REMOVED}'", name)
@@ -147,7 +147,7 @@ def ensure(wanted: contract.Objects) -> contract.ObjectsTag:
                 present = {name for name, in sql.rows(cursor, "SELECT extname FROM pg_extension")}
                 for subject in (name for name in extensions if name not in present):
                     catalog.check_event_functions(cursor)
-                    # Into `public`, unless it has a schema of its own.
+                    # The extension goes into `public`, unless it has a schema of its own.
                     sql.run(cursor, "BEGIN; SET LOCAL search_path = public; CREATE EXTENSION IF NOT EXISTS {} CASCADE; COMMIT", subject)
     except (Problem, psycopg2.Error) as error:
         return problem(wanted, "CannotCreate", subject, source.text_of(error))

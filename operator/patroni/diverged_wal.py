@@ -14,8 +14,8 @@ from . import binary_formats, contract, data_directory
 from .patching import Method, patch
 
 SUMMARY = "summary.json"
-MOST_BYTES = 256 << 20  # of all saved WAL together, and never more than a tenth of the volume
-RESERVED_BYTES = 128 << 20  # stay free for the rewind
+MOST_BYTES = 256 << 20  # the limit for all saved WAL, which also never exceeds a tenth of the volume
+RESERVED_BYTES = 128 << 20  # space that stays free for the rewind
 PAGE_BYTES = 8192
 OPEN_END = 1 << 64
 
@@ -28,7 +28,7 @@ History = list[tuple[int, int]]
 class Segment(NamedTuple):
     path: str
     start: int
-    end: int  # of the part that was written
+    end: int  # the end of the part that was written
 
 
 def position_of(lsn: str) -> int:
@@ -37,7 +37,7 @@ def position_of(lsn: str) -> int:
 
 
 def parse_history(text: str, timeline: int) -> History:
-    """text: the history file of that timeline."""
+    """Parses the history file of `timeline`."""
     lines = re.findall(r"^(\d+)\t([0-9A-F]+/[0-9A-F]+)", text, re.MULTILINE)
     return [*((int(parent), position_of(lsn)) for parent, lsn in lines), (timeline, OPEN_END)]
 
@@ -63,8 +63,8 @@ def find_fork(local: History, remote: History) -> tuple[int, int]:
 
 
 def read_segment(path: str) -> Segment:
-    """A recycled segment has the name of a future one and old pages. Each page's header has its position. A segment of an unknown
-    version counts as full, so that too much is saved rather than too little."""
+    """Finds the written part of a segment by the position in each page's header, because a recycled segment has old pages. A segment of an
+    unknown version counts as full, so that too much is saved rather than too little."""
     name = os.path.basename(path)
     start = (int(name[8:16], 16) << 32) + int(name[16:], 16) * os.path.getsize(path)
     position = end = start
@@ -94,8 +94,8 @@ def lsn_text(position: int) -> str:
 def count_commits(directory: str, timeline: int, position: int, end: int) -> int | None:
     if shutil.which("pg_waldump") is None:
         return None
-    # It usually ends with an error, at the end of the WAL. Without --end, it waits 5 s for a missing next segment, and synchronous commits
-    # may be waiting for this member.
+    # pg_waldump usually ends with an error, at the end of the WAL. Without --end, it waits 5 s for a missing next segment, and synchronous
+    # commits may be waiting for this member.
     command = ["pg_waldump", "--path", directory, "--timeline", str(timeline), "--start", lsn_text(position), "--end", lsn_text(end),
                "--rmgr", "Transaction"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as dump:
@@ -103,12 +103,12 @@ def count_commits(directory: str, timeline: int, position: int, end: int) -> int
 
 
 def saved_sets(root: str) -> list[str]:
-    """Oldest first: the names begin with the position of the fork."""
+    """Returns the folders of saved WAL, oldest first. Their names begin with the position of the fork."""
     return sorted(os.path.dirname(path) for path in glob.glob(os.path.join(root, "*", SUMMARY)))
 
 
 def has_room(volume: str, size: int) -> bool:
-    """For that much WAL past a fork, which may begin and end in segments that are mostly empty."""
+    """Whether `size` bytes of WAL past a fork can be saved. They may begin and end in segments that are mostly empty."""
     return shutil.disk_usage(volume).free - RESERVED_BYTES >= size + 2 * (16 << 20)
 
 
@@ -174,7 +174,7 @@ def remote_history(postgresql: Any, address: dict[str, Any]) -> History:
 
 
 def guard(rewind_class: Any, data: str, root: str) -> None:
-    """rewind_class: Patroni's. If the new primary cannot be asked, the exception makes Patroni try again later."""
+    """Saves diverged WAL before a rewind. If the new primary does not answer, the exception makes Patroni try again later."""
     wal = os.path.join(data, "pg_wal")
 
     def save_and_rewind(pg_rewind: Method, rewind: Any, address: dict[str, Any]) -> Any:

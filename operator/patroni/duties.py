@@ -49,7 +49,7 @@ def is_primary(ha: Any) -> bool:
 
 
 def keeps_wal(ha: Any) -> bool:
-    """`whenStalled: KeepWAL`."""
+    """Whether the spec has `whenStalled: KeepWAL`."""
     settings = settings_of(ha)
     return bool(settings.archive) and settings.most_waiting_mib is None
 
@@ -60,7 +60,7 @@ def sharding_of(ha: Any) -> contract.Sharding | None:
 
 
 def instance_of(ha: Any) -> str | None:
-    """The UID of the Endpoints that have the dynamic configuration. No restore of a namespace can keep it."""
+    """Returns the UID of the Endpoints that hold the dynamic configuration. It changes whenever the namespace is restored."""
     endpoints = ha.dcs._kinds.get(ha.dcs.config_path)
     return str(endpoints.metadata.uid) if endpoints else None
 
@@ -71,7 +71,7 @@ def used_mib(volume: str) -> int:
 
 
 def overridden(data: str, parameters: dict[str, Any]) -> list[str]:
-    """Those of Patroni's parameters that ALTER SYSTEM has set on this member."""
+    """Returns the names in `parameters` that ALTER SYSTEM has overridden on this member."""
     try:
         with open(os.path.join(data, "postgresql.auto.conf"), encoding="latin-1") as file:
             names = re.findall(r"^([\w.]+) *=", file.read().lower(), re.MULTILINE)
@@ -122,7 +122,7 @@ class Duties:
     def tags(self) -> list[contract.Tags]:
         mover = self._shared_tables.report(self._coordinator.tag) if self._coordinator else None
         archive = self._archive and dataclasses.replace(self._archive, refuses_writes_since=self.write_stop.since())
-        # `restored` is read here, so that a primary is never seen without it: the operator would take its data for other than restored.
+        # `restored` is read here, so that a primary is never seen without it. The operator would conclude that its data was not restored.
         own = contract.Tags(tls=self._tls, archive=archive, backup_server=self._is_backup_server or None, used_mib=self._used_mib,
                             overridden=tuple(self._overridden) or None, objects=self._objects, restored=restore.record_in(self._data),
                             import_=self._importer.tag(), shards=self._follower.tag or mover, restoring=progress.current(),
@@ -163,7 +163,7 @@ class Duties:
             is_done = self._objects == contract.ObjectsTag(wanted.id)
             self._next_objects = time.monotonic() + (OBJECTS_EVERY_SECONDS if is_done else OBJECTS_RETRY_SECONDS)
 
-    # Settings without a protocol are not the operator's yet. They must neither lock every role nor start the held jobs.
+    # Settings without a protocol do not come from the operator. They must neither lock every role nor start the held jobs.
     def shut_out_removed_roles(self, ha: Any, settings: contract.MemberSettings) -> None:
         server = ha.state_handler
         if settings.protocol and server.state == "running" and not server.bootstrapping and time.monotonic() >= self._next_removed_roles:
@@ -206,7 +206,7 @@ class Duties:
             self._shared_tables.follow(sharding_of(ha), self._coordinator.tag)
 
     def hold_poolers(self, ha: Any, forced_term: int) -> None:
-        """A pooler that misses this finds the term by itself, a second later."""
+        """Tells the poolers to hold their clients. A pooler that misses this request finds the forced term by itself a second later."""
         try:
             ask_all(list(self._find_poolers(ha)), "/forced", {"term": forced_term})
         except (OSError, contract.MissingKey) as error:
@@ -217,7 +217,7 @@ class Duties:
 
     @staticmethod
     def _pooler_selector(ha: Any) -> str:
-        if not (selector := settings_of(ha).poolers):  # an empty one would select every pod, and the requests have a password
+        if not (selector := settings_of(ha).poolers):  # an empty selector would match every pod, and the requests have a password
             raise contract.MissingKey("`poolers` is missing in MemberSettings")
         return selector
 
@@ -257,7 +257,7 @@ class Duties:
         request._write_json_response(200, archiver.archived(self._data))
 
     def list_statements(self, request: Any) -> None:
-        """POST /statements. Their texts may have constants, so it needs the password."""
+        """Answers POST /statements. It requires the password, because the statements may contain constants."""
         if not request.server.check_access(request):
             return
         request._read_json_content(body_is_optional=True)
@@ -277,7 +277,6 @@ class Duties:
         return True
 
     def set_password(self, request: Any) -> None:
-        """POST /password. request: Patroni's handler."""
         body = request._read_json_content() if request.server.check_access(request) else None
         if not body:
             return
@@ -300,7 +299,7 @@ class Duties:
                     logger.exception("%s failed", duty.__name__)
 
     def install(self, ha_class: Any, api_class: Any) -> None:
-        """ha_class, api_class: Patroni's. Duties that can take minutes have threads of their own."""
+        """Starts the duties once Patroni runs. Duties that can take minutes have threads of their own."""
         def start(ha: Any) -> None:
             for duties in ((self.renew_certificates, self.archive, self.measure_disk, self.follow_logins, self.serve_mover,
                             self.check_parameters), (self.shut_out_removed_roles, self.follow_held_jobs, self.find_rotation),

@@ -1,4 +1,4 @@
-"""Words for how long work on all of the data takes. The rates are assumptions for a common cloud volume, which the texts state."""
+"""Describes how long work on all of the data takes. The rates are assumptions for a common cloud volume, which the texts state."""
 import math
 
 READ_MB_PER_SECOND = 125
@@ -21,7 +21,7 @@ def of_import(size: int) -> str:
 
 
 def of_split(heap: int, total: int, copied: int, shards: int) -> str:
-    """heap, total: of the sharded tables, without and with their indexes. copied: of the tables that every shard gets."""
+    """`heap` and `total` are the sharded tables' bytes without and with indexes. `copied` is the size of the tables in every shard."""
     reads, written = 2 * shards + 1, total + shards * copied
     seconds = reads * heap / READ_MB_PER_SECOND / 1e6 + written / LOAD_MB_PER_SECOND / 1e6
     return (f"The split reads {size_text(heap)} {reads} times and loads {size_text(written)}, which takes about {duration_text(seconds)} "

@@ -23,7 +23,7 @@ ARGUMENTS = {
     "postgres": ["--config.file=/dev/stdin", "--log.level=warn"],
     "pgbouncer": [f"--pgBouncer.connectionString=host={paths.WORK} port=5432 user=pgbouncer dbname=pgbouncer sslmode=disable",
                   "--log.level=warn"],
-    # Its login may only run INFO and PING.
+    # The exporter's Redis login may only run INFO and PING.
     "redis": ["--redis.addr=redis://127.0.0.1:6379", "--config-command=-", "--set-client-name=false",
               "--exclude-latency-histogram-metrics", "--disable-scrape-endpoint", "--log-level=warn"],
 }

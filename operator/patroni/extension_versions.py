@@ -14,7 +14,7 @@ def numbers_of(version: str) -> list[int]:
 
 
 def outdated(cursor: Any, database: str) -> list[str]:
-    """An older image is no reason for a warning, because hardly any extension can be downgraded."""
+    """Returns a warning for each outdated extension. An older image causes none, because hardly any extension can be downgraded."""
     return [f"the extension {name} in the database {database} has version {installed}, and the image has {default}. Read its release "
             f"notes, and once all members have that image, run `ALTER EXTENSION {name} UPDATE` there"
             for name, installed, default in sql.rows(cursor, DIFFERENT) if numbers_of(installed) < numbers_of(default)]

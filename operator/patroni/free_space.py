@@ -3,13 +3,13 @@ import os
 
 from . import contract
 
-# A tag is an annotation, so it must follow neither every write nor a WAL segment that comes and goes.
+# The free space is reported in steps, because a tag is an annotation and must not change with every write or WAL segment.
 STEP_SHARE = 10
 LEAST_STEP_MIB = 32
 
 
 def measure(volume: str) -> contract.VolumeTag:
-    """Blocks that are reserved for root do not count. If inodes run out before bytes, the free space is their share."""
+    """Returns the size and free space, without root's reserved blocks. If inodes are scarcer than bytes, their share counts."""
     stats = os.statvfs(volume)
     size, free = stats.f_blocks - stats.f_bfree + stats.f_bavail, stats.f_bavail
     if stats.f_files:

@@ -38,7 +38,7 @@ def keep_complete_successors(ha: Any, last_lsn: int, statuses_of: Callable[[list
 
 
 def within_deadline(step: Callable[[], None]) -> None:
-    """Whatever holds up Patroni's main thread may hold up this step too, and PostgreSQL has to stop in any case."""
+    """Runs a step with a time limit. Whatever blocks Patroni's main thread may block the step too, and PostgreSQL has to stop anyway."""
     def logged() -> None:
         try:
             step()
@@ -67,7 +67,7 @@ def guarded_fence(fence: Method, ha: Any) -> None:
 
 
 def guard(ha_class: Any) -> None:
-    """ha_class: Patroni's. An error is logged and does not keep the server from stopping."""
+    """Installs the check. An error in it is logged and does not keep the server from stopping."""
     def guard_release(ha: Any) -> None:
         def guarded_release(release: Method, leader: Any, last_lsn: int | None = None) -> Any:
             try:

@@ -47,7 +47,7 @@ class Holder(NamedTuple):
     name: str
     database: str | None
     age: int  # in transactions
-    open_seconds: float  # this and the next are 0 for slots and standbys, of which PostgreSQL keeps no time
+    open_seconds: float  # this field and the next are 0 for slots and standbys, for which PostgreSQL keeps no time
     held_seconds: float
     is_ours: bool  # the copy of a shard or a rebuild of indexes, which the status reports as such
 
@@ -60,7 +60,7 @@ def likeliest_first(cursor: Any) -> list[Holder]:
 
 
 class Watch:
-    """Notes the oldest running transaction from time to time. Whoever still needs rows from before such a note has held them since."""
+    """Samples the oldest running transaction now and then. A holder that needs rows from before a sample has held them since that time."""
 
     def __init__(self) -> None:
         self._notes: collections.deque[tuple[float, str]] = collections.deque()

@@ -22,7 +22,7 @@ Handler = Callable[[dict[str, Any]], tuple[int, Any]]
 
 
 class BoundedServer(http.server.ThreadingHTTPServer):
-    """Each connection has a thread. The limit for one client keeps it from locking out the kubelet's probes."""
+    """A server with a thread for each connection. A limit for each client keeps one from locking out the kubelet's probes."""
 
     def __init__(self, port: int, handler: type[http.server.BaseHTTPRequestHandler]) -> None:
         address = network.listen_address()
@@ -50,12 +50,12 @@ class BoundedServer(http.server.ThreadingHTTPServer):
 
 
 def authorization() -> str:
-    """Patroni removes its own variables from the environment, so members have the password under a second name."""
+    """Returns the Authorization header. The password has a second variable, because Patroni removes its own from the environment."""
     return "Basic " + base64.b64encode(("operator:" + os.environ["AGENT_PASSWORD"]).encode()).decode()
 
 
 def serve(routes: dict[str, Handler], port: int = PORT) -> None:
-    """routes: by method and path, such as "GET /health". Returns at once."""
+    """Starts the server in the background. The keys of `routes` are a method and a path, such as "GET /health"."""
     class Request(http.server.BaseHTTPRequestHandler):
         timeout = 10
 
@@ -92,7 +92,7 @@ def serve(routes: dict[str, Handler], port: int = PORT) -> None:
 
 
 def call(host: str, path: str, body: dict[str, Any] | None = None, timeout: float = 3, port: int = PORT) -> Any:
-    """A POST if there is a body. Raises OSError unless the answer is JSON with status 200."""
+    """Sends a GET, or a POST if there is a body. Raises OSError unless the response is JSON with status 200."""
     connection = http.client.HTTPConnection(host, port, timeout=timeout)
     try:
         if body is None:

@@ -27,7 +27,7 @@ def has_library(name: str) -> bool:
 
 
 def libraries_of_image(data: str) -> list[str]:
-    """Some images preload their own by the postgresql.conf that initdb writes. Patroni renames that file and overrides it."""
+    """Returns the libraries that the image preloads in initdb's postgresql.conf, which Patroni renames and overrides."""
     for name in ("postgresql.base.conf", "postgresql.conf"):
         with contextlib.suppress(FileNotFoundError), open(os.path.join(data, name), encoding="latin-1") as file:
             lists = re.findall(r"^\s*shared_preload_libraries\s*=\s*'([^']*)'", file.read(), re.MULTILINE)
@@ -36,7 +36,6 @@ def libraries_of_image(data: str) -> list[str]:
 
 
 def guard(config_handler: Any, data: str, with_tls: bool) -> None:
-    """config_handler: Patroni's class."""
     exists = functools.cache(has_library)
 
     def supported(asked_for: Method, self: Any, config: Any) -> Any:

@@ -9,13 +9,13 @@ from .patching import Method, patch
 
 
 def last_known_holder(store: Any) -> str | None:
-    """Also of a lock that has expired."""
+    """Returns the member that the cached lock names, even if the lock has expired."""
     lock = store._kinds.get(store.leader_path)
     return lock.metadata.annotations.get("leader") if lock and lock.metadata.annotations else None
 
 
 def install(store_class: Any, unavailable: type[Exception]) -> None:
-    """store_class, unavailable: Patroni's Kubernetes and KubernetesError."""
+    """`store_class` and `unavailable` are Patroni's Kubernetes and KubernetesError."""
     def renew_or_ask_members(renew: Method, store: Any, *arguments: Any, **options: Any) -> Any:
         is_renewed = renew(store, *arguments, **options)
         if not is_renewed and last_known_holder(store) == store._name:

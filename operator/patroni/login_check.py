@@ -24,7 +24,7 @@ PROBLEMS = {"DatabaseMissing": r'database ".*" does not exist',
 
 
 def classify(error: str) -> str:
-    """Other errors, such as that of a server that is shutting down, say nothing about the binding."""
+    """Maps a login error to a result. Other errors, such as a server's shutdown, say nothing about the binding."""
     return next((problem for problem, pattern in PROBLEMS.items() if re.search(pattern, error)), NOT_CHECKED)
 
 
@@ -34,7 +34,7 @@ def binding_value(key: str) -> str:
 
 
 def query(connection: Any) -> str:
-    """libpq's timeout ends with the login, and a server process that hangs ignores statement_timeout."""
+    """Runs a query with a deadline. libpq's timeout ends with the login, and a hung server process ignores statement_timeout."""
     late = threading.Event()
     with socket.socket(fileno=os.dup(connection.fileno())) as same_socket:
         def give_up() -> None:

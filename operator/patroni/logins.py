@@ -23,7 +23,7 @@ from .pooler import reset
 OWNER, SECOND, POOLER = "app", "app_b", "app_pooler"
 OWN_USERS = {"replicator": "REPLICATION_PASSWORD", "rewind": "REWIND_PASSWORD"}
 MOVER = "scalableapp-mover"
-MIGRATION = "app-migration"  # of a guarded migration. No role of the spec can have a hyphen
+MIGRATION = "app-migration"  # the role of a guarded migration; no role of the spec can have a hyphen
 EVERY_SECONDS = 3
 MOST_ITERATIONS = 65536  # PostgreSQL uses 4,096, but a user may store any verifier as their own
 
@@ -33,12 +33,12 @@ logger = logging.getLogger(__name__)
 @dataclasses.dataclass(frozen=True)
 class Binding:
     user: str
-    passwords: dict[str, str] = dataclasses.field(repr=False)  # of all users that may log in
-    step: str  # of a rotation; empty: none is in progress
+    passwords: dict[str, str] = dataclasses.field(repr=False)  # for every user that may log in
+    step: str  # the step of the rotation in progress; empty if there is none
 
 
 def read(mount: str) -> Binding:
-    """The Secret may change between two reads, so the key `rotation` is read first, and its pairs count most."""
+    """Reads the binding. The Secret may change between two reads, so the key `rotation` is read first and its pairs take precedence."""
     step, *lines = (paths.secret(mount, "rotation") or "").split("\n")
     passwords = {user: password for user, _, password in (line.partition(" ") for line in lines)}
     user = paths.secret(mount, "username") or ""
@@ -46,22 +46,22 @@ def read(mount: str) -> Binding:
 
 
 def poolers_password() -> str:
-    """Also computed by operator/cli/regions/secrets.cpp, for the other region."""
+    """Returns the poolers' password. operator/cli/regions/secrets.cpp computes the same one for the other region."""
     return paths.secret("regions", "pooler") or hmac.new(os.environ["AGENT_PASSWORD"].encode(), POOLER.encode(), "sha256").hexdigest()
 
 
 def replication_password() -> str:
-    """With regions, that of the one which created the database. Only Patroni's own process has it in its environment."""
+    """Returns the replication password; with regions, that of the first region. Only Patroni's own process has the variable."""
     return paths.secret("regions", "replication") or os.environ["REPLICATION_PASSWORD"]
 
 
 def movers_password() -> str:
-    """Of all its logins (mover/access.py). Only members have the variable, and all clusters have the same."""
+    """Returns the password of all the mover's logins (mover/access.py). Only members can derive it, and all clusters share it."""
     return hmac.new(replication_password().encode(), MOVER.encode(), "sha256").hexdigest()
 
 
 def report_applied(binding: Binding) -> None:
-    """`kubectl scalableapp rotate` waits for this file."""
+    """Writes the file that `kubectl scalableapp rotate` waits for."""
     paths.write_private("logins-applied", binding.step + "\n")
 
 
@@ -80,7 +80,7 @@ def matches(verifier: str | None, password: str) -> bool:
 
 
 def copy_settings(cursor: Any, user: str, owner: str = OWNER, further: Iterable[str] = ()) -> None:
-    """Those of a role are not inherited. In the catalog, because ALTER ROLE would quote a list again."""
+    """Copies the owner's settings, which roles do not inherit. It writes to the catalog, because ALTER ROLE would quote a list again."""
     def settings_of(role: str) -> dict[int, list[str]]:
         return dict(sql.rows(cursor, "SELECT setdatabase, setconfig FROM pg_db_role_setting WHERE setrole = quote_ident(%s)::regrole",
                              role))
@@ -95,7 +95,7 @@ def copy_settings(cursor: Any, user: str, owner: str = OWNER, further: Iterable[
 
 
 def keep_movers_passwords(cursor: Any) -> None:
-    """The application's code runs in those sessions, and could give itself a login that outlives a rotation."""
+    """Resets changed mover passwords. The application's code runs in those sessions, and could gain a login that outlives a rotation."""
     for user, verifier in sql.rows(cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE NOT rolsuper AND "
                                            "shobj_description(oid, 'pg_authid') = %s", MOVER):
         if not matches(verifier, movers_password()):
@@ -103,7 +103,7 @@ def keep_movers_passwords(cursor: Any) -> None:
 
 
 def hand_over_objects(cursor: Any, user: str, owner: str = OWNER) -> None:
-    """A session that has run SET ROLE NONE creates them under its own name, where the other users cannot reach them."""
+    """Gives the user's objects to the owner. After SET ROLE NONE, a session creates objects that the other users cannot reach."""
     for database, in sql.rows(cursor, "SELECT DISTINCT datname FROM pg_shdepend JOIN pg_database d ON d.oid = dbid "
                                       "WHERE refobjid = %s::regrole AND deptype = 'o' AND classid <> 'pg_default_acl'::regclass", user):
         with contextlib.suppress(errors.LockNotAvailable), sql.superuser(database) as inside:
@@ -111,7 +111,7 @@ def hand_over_objects(cursor: Any, user: str, owner: str = OWNER) -> None:
 
 
 def bring_in_line(binding: Binding, is_primary: bool) -> bool:
-    """True if the server accepts the Secret's logins and no former one. A user of another name is never touched."""
+    """Applies the Secret's logins. Returns True if the server accepts them and no former one. Other users are never touched."""
     ours = {user: password for user, password in binding.passwords.items() if user in (OWNER, SECOND) and password}
     wanted = {**{user: os.environ[variable] for user, variable in OWN_USERS.items() if os.environ.get(variable)},
               POOLER: poolers_password(), **ours}
@@ -134,21 +134,21 @@ def bring_in_line(binding: Binding, is_primary: bool) -> bool:
         for user in wrong:
             sql.set_password(cursor, user, wanted[user])
             logger.info("set the password of %s to that of its Secret", user)
-        for user in former:  # its open sessions go on
+        for user in former:  # their open sessions continue
             sql.run(cursor, "ALTER ROLE {} PASSWORD NULL", user)
             logger.info("removed the password of %s, which the Secret no longer has", user)
     return True
 
 
 def was_rotated(mount: str, is_restored: bool) -> bool:
-    """Only a rotation creates the second user, but restored data may have it from its source."""
+    """Whether the password was ever rotated. Only a rotation creates the second user, but restored data may have its source's."""
     with sql.superuser() as cursor:
         return read(mount).user == SECOND or (not is_restored and bool(sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", SECOND)))
 
 
 def guard(postgresql: Any) -> None:
-    """postgresql: Patroni's class. It promotes only a member whose timeline it knows, and asks for that as the replication user.
-    Data that has another password for that user would never get the primary that brings it in line."""
+    """Lets Patroni read the timeline even if the replication user's password is wrong. Patroni promotes only a member whose timeline it
+    knows, so data with another password would never get the primary that corrects it."""
     def timeline(ask: Method, server: Any) -> Any:
         if (found := ask(server)) is not None:
             return found
@@ -169,7 +169,7 @@ class Follower:
         self._next = 0.0
 
     def follow(self, is_primary: bool, now: float) -> None:
-        """A standby has nothing to correct, so it only looks when the Secret changes."""
+        """Keeps the logins current. A standby has nothing to correct, so it checks only when the Secret changes."""
         binding = read(self._mount)
         if binding == self._applied and (now < self._next or not is_primary):
             return

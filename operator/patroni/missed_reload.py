@@ -13,7 +13,6 @@ def can_reload(postgresql: Any) -> bool:
 
 
 def guard(ha_class: Any, config_handler: Any) -> None:
-    """Both are Patroni's classes."""
     missed = None
 
     def guarded_reload(reload_config: Method, handler: Any, config: Any, sighup: bool = False) -> None:
@@ -22,7 +21,7 @@ def guard(ha_class: Any, config_handler: Any) -> None:
         # With sighup, Patroni writes the files even if the configuration equals the last one that it was given.
         force, missed = running and missed is not None, config
         reload_config(handler, config, sighup or force)
-        if running or str(handler._postgresql.state) == "stopped":  # a start writes the files
+        if running or str(handler._postgresql.state) == "stopped":  # a stopped server writes the files when it starts
             missed = None
 
     def guarded_cycle(run_cycle: Method, ha: Any) -> Any:

@@ -9,7 +9,7 @@ LONGEST_WAIT_SECONDS = 30
 
 
 def listen_address() -> str:
-    """A socket on :: also accepts IPv4, but a kernel may lack IPv6."""
+    """Returns the address to listen on. A socket on :: also accepts IPv4, but a kernel may lack IPv6."""
     return paths.LISTEN or ("::" if socket.has_dualstack_ipv6() else "0.0.0.0")
 
 
@@ -22,8 +22,8 @@ def is_in_cluster(host: str) -> bool:
 
 
 def await_server(host: str, port: int) -> bool:
-    """Some network plugins, such as that of k3s, admit a new pod to a NetworkPolicy only seconds after it has started.
-    Raises nothing, so that the real request can report what is wrong."""
+    """Waits until the server accepts a connection, because some network plugins (as in k3s) admit a new pod to a NetworkPolicy only after
+    seconds. Raises nothing, so that the real request can report what is wrong."""
     deadline = time.monotonic() + LONGEST_WAIT_SECONDS
     while time.monotonic() < deadline:
         with contextlib.suppress(OSError), socket.create_connection((host, port), timeout=2):

@@ -10,20 +10,20 @@ def other_owner(path: str, field: str) -> PermissionError:
 
 
 def require_owner(path: str, field: str) -> None:
-    """PostgreSQL refuses the data of another user, and Patroni would then replace it."""
+    """Fails if another user owns the path. PostgreSQL refuses such data, and Patroni would then replace it."""
     if os.path.exists(path) and os.stat(path).st_uid != os.geteuid():
         raise other_owner(path, field)
 
 
 def require_access(path: str, field: str) -> None:
-    """For servers that need only to write. NFS may show another owner and still allow that."""
+    """Ensures access to the path, for servers that need not own it. NFS may show another owner and still allow writes."""
     if os.path.exists(path) and not os.access(path, os.R_OK | os.W_OK | os.X_OK):
         require_owner(path, field)
         os.chmod(path, os.stat(path).st_mode | stat.S_IRWXU)
 
 
 def restrict_mode(data: str) -> None:
-    """With `fsGroup`, a mount can make the data directory writable for the group, and PostgreSQL refuses that."""
+    """Resets the data directory's mode. With `fsGroup`, a mount can make it writable for the group, which PostgreSQL refuses."""
     with contextlib.suppress(FileNotFoundError):
         if os.stat(data).st_mode & 0o777 not in (0o700, 0o750):
             os.chmod(data, 0o700)

@@ -9,7 +9,7 @@ logger = logging.getLogger(__name__)
 
 
 def install(ha_class: Any, config_handler: Any, *sources: Callable[[], dict[str, str]]) -> None:
-    """Both are Patroni's classes. Its loop is the only thread that may write the configuration of a running server."""
+    """Applies the overrides in Patroni's loop, which is the only thread that may write the configuration of a running server."""
     written: dict[str, str] = {}
 
     def wanted() -> dict[str, str]:

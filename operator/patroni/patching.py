@@ -15,7 +15,7 @@ from typing import Any
 
 Method = Callable[..., Any]
 
-installed: list[tuple[Any, str]] = []  # in order
+installed: list[tuple[Any, str]] = []  # the patched names, in order of installation
 
 
 class PatchError(Exception):
@@ -58,7 +58,7 @@ def after_start(ha_class: Any, start: Callable[[Any], None]) -> None:
 
 
 def source_digest(method: str) -> str:
-    """The digest of the text of MODULE.CLASS.METHOD with its decorators, in the class that defines the method. `missing` if none does."""
+    """Returns the digest of the source of MODULE.CLASS.METHOD with its decorators, or `missing` if no base class defines it."""
     owner, _, name = method.rpartition(".")
     defining = next((base for base in pkgutil.resolve_name(owner).__mro__ if name in vars(base)), None)
     source = inspect.getsource(defining) if defining else ""

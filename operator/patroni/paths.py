@@ -8,11 +8,11 @@ MOUNTS = os.environ.get("SCALABLEAPP_MOUNTS", "/etc/scalableapp")  # a folder fo
 WORK = os.environ.get("SCALABLEAPP_WORK", "/tmp/scalableapp")
 TERMINATION_LOG = os.environ.get("SCALABLEAPP_TERMINATION_LOG", "/dev/termination-log")
 SOCKETS = os.environ.get("SCALABLEAPP_SOCKETS", "/var/run/postgresql")
-LISTEN = os.environ.get("SCALABLEAPP_LISTEN", "")  # empty: every address
+LISTEN = os.environ.get("SCALABLEAPP_LISTEN", "")  # if empty, servers listen on every address
 
 
 def secret(mount: str, key: str) -> str | None:
-    """None if the Secret or the key does not exist. Editors and `echo` add a byte-order mark or a line end, which is dropped."""
+    """Returns a Secret's value, or None if it does not exist. It drops a byte-order mark or line end, which editors and `echo` add."""
     try:
         with open(os.path.join(MOUNTS, mount, key), "rb") as file:
             content = file.read()
@@ -39,6 +39,6 @@ def write_private(name: str, text: str) -> bool:
 
 
 def report_at_exit(message: str) -> None:
-    """The kubelet copies this file into the pod's status, where the operator reads it."""
+    """Writes the termination message, which the kubelet copies into the pod's status for the operator to read."""
     with open(TERMINATION_LOG, "w", encoding="utf-8") as log:
         log.write(message)

@@ -19,7 +19,7 @@ logger = logging.getLogger(__name__)
 
 
 def set_timeouts(server: Any, is_patient: bool) -> None:
-    """As Patroni sets synchronous_standby_names. A value other than the operator's default stays, such as that of an import."""
+    """Sets the timeouts the way Patroni sets synchronous_standby_names. A non-default value, such as an import's, is left alone."""
     running, configured = server.config._server_parameters, server.config.get("parameters", {})
     wanted = {name: PATIENT if is_patient else USUAL for name in PARAMETERS if configured.get(name) == USUAL}
     if any(running.get(name) != value for name, value in wanted.items()):
@@ -30,7 +30,7 @@ def set_timeouts(server: Any, is_patient: bool) -> None:
 
 
 def install(ha_class: Any, replay_is_behind: Callable[[], bool]) -> None:
-    """ha_class: Patroni's. Its loop is the only thread that may write the configuration."""
+    """Adjusts the timeouts in Patroni's loop, which is the only thread that may write the configuration."""
     patient_until = 0.0
 
     def run_cycle_and_follow(run_cycle: Method, ha: Any) -> Any:

@@ -20,16 +20,16 @@ from .primary_health import REPLAY_SLACK_BYTES, Sample
 CHECKPOINT, REPLAY, REPLAY_TOO_SLOW = "Checkpoint", "Replay", "ReplayTooSlow"  # values of the tag `preparing`
 
 POLL_SECONDS = 0.05
-SHORT_ROUND_SECONDS = 1.5  # the pause has less left to do than the last round had
+SHORT_ROUND_SECONDS = 1.5  # a round this short is the last, because the pause has less left to do than that round had
 SHRINKING = 0.8  # a further round follows one that took at most this share of its predecessor's time
-TOLERATED_REPLAY_SECONDS = 5  # a longer replay is not left to the pause, even if the rounds get no shorter
+TOLERATED_REPLAY_SECONDS = 5  # a longer replay is never left to the pause, even if the rounds get no shorter
 REPORT_SECONDS = 2  # each change of a tag causes a reconcile
 CHECKPOINT_SILENCE_SECONDS = 120  # one fsync can take a minute
 REPLAY_PATIENCE_SECONDS = 40  # a query on the standby may hold replay up for 30 s
 SWAP_SECONDS = 5  # while Patroni appoints another synchronous standby, there is none
 REFUSAL_SECONDS = 15  # long enough for the operator's poll to see it
 LONGEST_SECONDS = 3300  # the operator waits for an hour
-HANDOVER_SECONDS = 45  # of the grace period: for open transactions, and for the shutdown with its timeouts
+HANDOVER_SECONDS = 45  # the part of the grace period reserved for open transactions and for the shutdown with its timeouts
 # The kubelet also stops a pod that is not deleted, as at a node's shutdown. Its deadline is then unknown.
 UNKNOWN_GRACE_SECONDS = 5
 
@@ -66,13 +66,13 @@ def checkpointer_activity(server: Any) -> Any:
 
 
 def grace_period_of(ha: Any) -> int | None:
-    """Of this pod's deletion. That of an eviction can be shorter than the pod's own."""
+    """Returns the grace period of this pod's deletion, if any. That of an eviction can be shorter than the pod's own."""
     pod = ha.dcs._pods.get(ha.state_handler.name)
     return pod and pod.metadata.deletion_grace_period_seconds or None
 
 
 def write_checkpoint() -> None:
-    """On a standby, this is a restartpoint."""
+    """Runs a checkpoint, which on a standby is a restartpoint."""
     try:
         with sql.superuser() as cursor:
             cursor.execute("CHECKPOINT")
@@ -97,7 +97,7 @@ class Preparation:
         return contract.Tags(preparing=self._step if now - self._began >= REPORT_SECONDS else None)
 
     def _deadline(self, ha: Any) -> float:
-        """The pod can also be deleted during a preparation."""
+        """Returns when the preparation must end. The pod can also be deleted during a preparation, which shortens the time."""
         if not (grace := grace_period_of(ha)):
             return min(self._stop_by, self._began + LONGEST_SECONDS)
         self._terminating_since = self._terminating_since or time.monotonic()
@@ -133,7 +133,7 @@ class Preparation:
         return successors + sorted(sender.replayed for name, sender in sample.senders.items() if not ha.cluster.sync.matches(name))[-1:]
 
     def _await_replay(self, ha: Any, backlog: ReplayBacklog) -> None:
-        """Until the successor has replayed what was written when this began. Patroni itself refuses a switchover without one."""
+        """Waits until the successor has replayed what is written now. Patroni itself refuses a switchover without a successor."""
         target, seen_at = primary_watch.take_sample(ha).flushed, -math.inf
         while True:
             now, sample = time.monotonic(), primary_watch.take_sample(ha)
@@ -149,7 +149,7 @@ class Preparation:
             time.sleep(POLL_SECONDS if now - self._began < REPORT_SECONDS else 10 * POLL_SECONDS)
 
     def _reduce_backlogs(self, ha: Any, has_successor: bool) -> None:
-        """Clients add to both backlogs meanwhile, so one round is enough only if it was short."""
+        """Checkpoints and awaits the replay in rounds. Clients add to both backlogs meanwhile, so only a short round is enough."""
         previous, backlog = math.inf, ReplayBacklog()
         while True:
             began = time.monotonic()
@@ -167,7 +167,7 @@ class Preparation:
             previous = seconds
 
     def prepare(self, ha: Any, has_successor: bool, is_stopping: bool) -> bool:
-        """False: the change is refused. That of a pod which stops anyway never is."""
+        """Prepares a planned change. Returns False to refuse it, which never happens if the pod is stopping anyway."""
         self._began = time.monotonic()
         self._stop_by = self._began + UNKNOWN_GRACE_SECONDS if is_stopping else math.inf
         if has_successor and self._began < self._refused_until and not is_stopping and not self._watch.has_fault():
@@ -179,7 +179,7 @@ class Preparation:
             if not is_stopping:
                 self._refused_until = time.monotonic() + REFUSAL_SECONDS
                 return False
-        except Exception as error:  # also Patroni's own, for a server that does not answer
+        except Exception as error:  # includes Patroni's own exceptions for a server that does not answer
             logger.warning("going ahead without further preparation: %s", error)
         finally:
             self._step = None
@@ -205,11 +205,10 @@ class Preparation:
 
 
 def install(postgresql_class: Any, api_class: Any, watch: primary_watch.Watch) -> Preparation:
-    """postgresql_class, api_class: Patroni's."""
     preparation = Preparation(watch)
 
     def stop_without_checkpoint(stop: Method, server: Any, *arguments: Any, **options: Any) -> Any:
-        """Patroni's own checkpoint has no deadline, and would repeat the last round."""
+        """Skips Patroni's own checkpoint, which has no deadline and would repeat the last round."""
         return stop(server, *arguments, **{**options, **({"checkpoint": False} if preparation.changing.locked() else {})})
 
     patch(api_class, "do_POST_switchover", preparation.before(lambda ha: ha.is_leader() and ha.cluster.sync.voters, is_switchover=True))

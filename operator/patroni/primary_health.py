@@ -13,7 +13,7 @@ LIMITS = {COMMITS_STALLED: (8, 15), CONNECTIONS_HANG: (4, 10), ISOLATED: (1, 7)}
 LONGEST_STEP_SECONDS = 1.5
 HEARD_SECONDS = 2  # a standby replies every second
 SENDER_TIMEOUT_SECONDS = 5  # wal_sender_timeout
-PATIENT_SENDER_SECONDS = 20  # while every standby's replay is behind (patient_streams.py)
+PATIENT_SENDER_SECONDS = 20  # the timeout while every standby's replay is behind (patient_streams.py)
 SLOW_SECONDS = 8
 SLOW_DECAY = 0.25  # a standby that trails for less than a fifth of the time never becomes slow
 AVOID_SECONDS = 60
@@ -25,8 +25,8 @@ REPLAY_SWAP_SECONDS = 10
 
 @dataclass(frozen=True)
 class Sender:
-    flushed: int  # by its standby
-    replied: str | None  # by the standby's clock, so only a change counts
+    flushed: int  # the position that the standby has flushed
+    replied: str | None  # the last reply's time by the standby's clock, so only a change counts
     is_synchronous: bool
     replayed: int
 
@@ -35,9 +35,9 @@ class Sender:
 class Sample:
     written: int
     flushed: int
-    waiting_for_wal: int  # processes
+    waiting_for_wal: int  # the number of waiting processes
     waiting_for_standby: int
-    newest_session: float  # when it started
+    newest_session: float  # the start time of the newest session
     commits_wait: bool
     senders: Mapping[str, Sender]  # by the name of the member that each streams to
     senders_are_patient: bool = False  # wal_sender_timeout is longer than usual
@@ -45,7 +45,7 @@ class Sample:
 
 @dataclass(frozen=True)
 class ReplayRound:
-    """A standby's replay of what it had at one moment. The age of its last replayed commit would also grow on an idle database."""
+    """Times how long a standby takes to replay what it had at one moment. The age of its last commit would also grow when idle."""
     target: int
     began: float
     previous_seconds: float = 0
@@ -67,12 +67,12 @@ def is_outvoted(primary: str, unreachable: Mapping[str, Collection[str]]) -> boo
 
 
 class Health:
-    """One thread updates it. Others may read it, because its containers are replaced and never changed."""
+    """The primary's health. One thread updates it. Others may read it, because its containers are replaced and never changed."""
 
     def __init__(self) -> None:
         self.sample: Sample | None = None
         self.slow_standby: str | None = None
-        self.lagging_standby: str | None = None  # by its replay
+        self.lagging_standby: str | None = None  # a standby whose replay is behind
         self.all_replays_behind = False
         self._sampled_at = 0.0
         self._lasted = dict.fromkeys(LIMITS, 0.0)
@@ -92,7 +92,7 @@ class Health:
         if before is None:
             return
         wal_hangs = sample.waiting_for_wal > 0 and (sample.written, sample.flushed) == (before.written, before.flushed)
-        # A sender that works ends when its standby is silent.
+        # A working WAL sender exits when its standby is silent, so one that stays must be hung.
         timeout = PATIENT_SENDER_SECONDS if sample.senders_are_patient else SENDER_TIMEOUT_SECONDS
         senders_hang = bool(sample.waiting_for_standby and sample.senders) and not self.heard(now, timeout)
         signs = {COMMITS_STALLED: wal_hangs or senders_hang,
@@ -115,7 +115,7 @@ class Health:
             self._avoid_until = now + AVOID_SECONDS
 
     def _compare_replays(self, now: float, sample: Sample) -> None:
-        """A promotion waits for the replay. A swap leaves no successor for 2 s, so there is at most one in AVOID_SECONDS."""
+        """Finds a standby whose replay would delay a promotion. A swap leaves no successor for 2 s, so AVOID_SECONDS limits swaps."""
         self._rounds = {name: self._rounds.get(name, ReplayRound(sender.flushed, now)).after(now, sender)
                         for name, sender in sample.senders.items()}
         behind = {name for name, one in self._rounds.items() if one.lag(now) >= REPLAY_BEHIND_SECONDS and

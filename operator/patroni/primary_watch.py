@@ -14,10 +14,10 @@ from . import agent, contract, duties, primary_health, step_down
 from .patching import Method, after_start, patch
 
 SAMPLE_SECONDS = 0.5
-CLOSE_SAMPLE_SECONDS = 0.2  # while commits wait for a standby that is behind another
+CLOSE_SAMPLE_SECONDS = 0.2  # the interval while commits wait for a standby that is behind another
 KEEP_SUCCESSOR_SECONDS = 30
 AWAIT_WITNESS_SECONDS = 15  # with PreferSynchronous, where commits could go on without a standby
-# Functions instead of views, which would wait for a lock on the catalogs. PostgreSQL 17 changed the case of the events' names.
+# The query uses functions, because views would wait for a lock on the catalogs. PostgreSQL 17 changed the case of the events' names.
 SAMPLE = f"""SELECT (pg_current_wal_lsn() - '0/0')::bigint, (pg_current_wal_flush_lsn() - '0/0')::bigint,
     count(*) FILTER (WHERE lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping')),
     count(*) FILTER (WHERE wait_event = 'SyncRep'), extract(epoch FROM max(backend_start))::float8,
@@ -36,7 +36,7 @@ def standbys_of(ha: Any) -> list[Any]:
 
 
 def take_sample(ha: Any) -> primary_health.Sample:
-    """Uses the open connection of Patroni's API, because hanging commits soon fill every slot."""
+    """Samples the primary through the open connection of Patroni's API, because hanging commits soon fill every slot."""
     written, flushed, for_wal, for_standby, newest, commits_wait, are_patient, senders = ha.patroni.api.query(SAMPLE)[0]
     names = {member.name for member in ha.cluster.members}
     return primary_health.Sample(written, flushed, for_wal, for_standby, newest, commits_wait,
@@ -49,10 +49,10 @@ def unreachable_of(ha: Any) -> dict[str, tuple[str, ...]]:
 
 
 def obstacle(ha: Any, reason: str, sample: primary_health.Sample) -> str | None:
-    """Why the primary must not step down by itself."""
+    """Returns why the primary must not step down by itself, or None if it may."""
     if not sample.commits_wait:
         return "Asynchronous"
-    if reason == primary_health.ISOLATED:  # it cannot ask the standbys, but their tags come through the API server
+    if reason == primary_health.ISOLATED:  # the primary cannot ask the standbys, but gets their tags from the API server
         unreachable = unreachable_of(ha)
         has_successor = any(ha.state_handler.name in unreachable.get(member.name, ()) for member in ha.get_failover_candidates(False))
     else:
@@ -81,7 +81,7 @@ class Watch:
         return self._health.all_replays_behind
 
     def is_requested(self, ha: Any) -> bool:
-        """Whether a person has asked for another primary, and this one cannot hand over in order."""
+        """Whether a user has asked for another primary, and this one cannot hand over cleanly."""
         request, fault, name = ha.cluster.failover, self._fault, ha.state_handler.name
         if not request or request.scheduled_at or request.candidate == name:
             return False
@@ -137,7 +137,7 @@ class Watch:
         choose(ha)
 
     def avoid_slow_standby(self, current_state: Method, handler: Any, cluster: Any) -> Any:
-        """Hides it from Patroni's choice, which then changes the synchronous standby in its usual, safe order."""
+        """Hides a slow standby from Patroni's choice. Patroni then changes the synchronous standby in its usual, safe order."""
         if slow := self._health.slow_standby or self._health.lagging_standby:
             others = [member for member in cluster.members if member.name != slow]
             fit = {member.name for member in others if member.is_running and not member.nosync and not member.nofailover}
@@ -146,12 +146,11 @@ class Watch:
         return current_state(handler, cluster)
 
     def leave_request(self, process: Method, ha: Any) -> Any:
-        """Patroni would wait for a checkpoint, or discard the request because it reaches no standby."""
+        """Leaves a failover request to the step-down. Patroni would wait for a checkpoint, or drop the request as it reaches no standby."""
         return "stepping down on request" if self._health.sample and self.is_requested(ha) else process(ha)
 
 
 def install(ha_class: Any, sync_class: Any, checks: agent.Agent) -> Watch:
-    """ha_class, sync_class: Patroni's Ha and SyncHandler."""
     watch = Watch(checks)
     after_start(ha_class, lambda ha: threading.Thread(target=watch.run, args=(ha,), name="primary", daemon=True).start())
     patch(ha_class, "run_cycle", watch.step_down.run_cycle)

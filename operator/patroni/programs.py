@@ -9,7 +9,7 @@ NEEDED = ("postgres", "initdb", "pg_ctl", "pg_isready", "pg_controldata", "pg_ba
 
 
 def find() -> list[str]:
-    """Puts them first in the PATH, where Debian has at most slow wrappers in Perl. Returns the missing ones."""
+    """Puts PostgreSQL's programs first in the PATH, ahead of Debian's slow Perl wrappers. Returns the missing ones."""
     server = shutil.which("postgres")
     folders = [os.path.dirname(server)] if server else glob.glob("/usr/lib/postgresql/*/bin") + ["/usr/local/pgsql/bin"]
     os.environ["PATH"] = os.pathsep.join([*folders, os.environ.get("PATH", "")])
@@ -17,5 +17,5 @@ def find() -> list[str]:
 
 
 def major_version() -> str:
-    """Of "postgres (PostgreSQL) 17.2" or "postgres (PostgreSQL) 19beta1"."""
+    """Returns the major version from a text such as "postgres (PostgreSQL) 17.2" or "postgres (PostgreSQL) 19beta1"."""
     return str(re.findall(r"\d+", subprocess.run(["postgres", "--version"], capture_output=True, text=True, check=True).stdout)[0])

@@ -9,7 +9,7 @@ from typing import Any
 from .patching import Method, patch
 
 UNMIRRORED = "kubectl.kubernetes.io/last-applied-configuration"
-RENEWAL = "scalableapp.dev/renewal"  # the key in its JSON
+RENEWAL = "scalableapp.dev/renewal"  # the key in the JSON of the UNMIRRORED annotation
 CHANGING = ("renewTime", "optime", "slots")
 # Only in this process: `renewTime` as the API server has it, before a renewal replaced it in the cached object.
 STORED_TIME = "stored renewTime"
@@ -18,7 +18,7 @@ Annotations = dict[str, str | None]
 
 
 def renewal_in(annotations: Annotations, stored_time: str | None) -> Annotations | None:
-    """None if there is none, or if the lock was renewed, taken or released in Patroni's own way since."""
+    """Returns the stored renewal, or None if there is none or the lock has since been renewed, taken or released in Patroni's way."""
     try:
         renewal = json.loads(annotations.get(UNMIRRORED) or "")[RENEWAL]
         follows = (renewal["leader"], renewal["after"]) == (annotations["leader"], stored_time)
@@ -28,7 +28,7 @@ def renewal_in(annotations: Annotations, stored_time: str | None) -> Annotations
 
 
 def decode(annotations: Annotations) -> None:
-    """Makes them what Patroni would have stored."""
+    """Rewrites the annotations in place to what Patroni would have stored."""
     if "renewTime" not in annotations or STORED_TIME in annotations:
         return
     annotations[STORED_TIME] = annotations["renewTime"]
@@ -40,7 +40,7 @@ def decode(annotations: Annotations) -> None:
 
 
 def encode(change: Annotations, held: Annotations, may_be_quiet: bool) -> Annotations:
-    """What to send for Patroni's `change` to the decoded annotations `held`."""
+    """Returns the annotations to send for Patroni's `change` to the decoded annotations `held`."""
     latest = {name: change.get(name, held.get(name)) for name in CHANGING}
     only_renews = "renewTime" in change and all(held.get(name) == value for name, value in change.items() if name not in CHANGING)
     if may_be_quiet and only_renews and STORED_TIME in held:
@@ -51,7 +51,7 @@ def encode(change: Annotations, held: Annotations, may_be_quiet: bool) -> Annota
 
 
 def install(store_class: Any, cache_class: Any) -> None:
-    """store_class, cache_class: Patroni's Kubernetes and ObjectCache. Every object that Patroni reads passes through that cache."""
+    """Patches Patroni's Kubernetes and ObjectCache classes. Every object that Patroni reads passes through that cache."""
     def decode_lock(cache: Any, stored: Any) -> None:
         if stored.metadata.name == cache._dcs.leader_path:
             decode(stored.metadata.annotations or {})

@@ -24,7 +24,7 @@ def without_positions(data: Data) -> Data:
 
 
 def leader_position(cluster: Any) -> int | None:
-    """The leader writes it to the lock with each renewal. None while it stops or restarts, when it publishes no position."""
+    """Returns the position that the leader writes to the lock with each renewal, or None while it stops or restarts."""
     published = cluster.leader.member.lsn
     return None if published is None else int(max(published, cluster.status.last_lsn))
 
@@ -37,7 +37,7 @@ class Positions:
         self._published_at = -math.inf
 
     def publish(self, touch: Method, store: Any, data: Data) -> Any:
-        """Patroni writes nothing if the pod has the same data and labels."""
+        """Passes the old data again if only positions have changed. Patroni writes nothing if the pod has the same data and labels."""
         now, held = time.monotonic(), self._published
         self._own = positions_in(data)
         only_moved = data.keys() == held.keys() and without_positions(data) == without_positions(held)
@@ -49,7 +49,7 @@ class Positions:
         return is_stored
 
     def note_standbys(self, update_lock: Method, ha: Any, update_status: bool = False) -> Any:
-        """The rows are cached, and come from the same query as the position in the lock."""
+        """Records the standbys' positions. The rows are cached, and come from the same query as the position in the lock."""
         is_renewed = update_lock(ha, update_status)
         try:
             rows = ha.state_handler.pg_stat_replication() if update_status and is_renewed else []
@@ -60,7 +60,7 @@ class Positions:
         return is_renewed
 
     def with_current(self, cluster: Any, own_name: str) -> Any:
-        """A streaming standby whose position this member does not know gets none, because the published one would look like lag."""
+        """Fills in current positions. A streaming standby whose position is unknown gets none, as the published one would look like lag."""
         known = {**(self._of_standbys if cluster.leader_name == own_name else {}), own_name: self._own}
 
         def current(member: Any) -> Any:
@@ -72,7 +72,6 @@ class Positions:
 
 
 def install(store_class: Any, ha_class: Any, api_class: Any, as_json: Method) -> None:
-    """Patroni's Kubernetes, Ha, RestApiHandler and cluster_as_json."""
     positions = Positions()
 
     def answer_with_current(_answer: Method, request: Any) -> None:

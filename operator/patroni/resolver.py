@@ -15,7 +15,7 @@ import psycopg2
 from . import network
 
 FRESH_SECONDS = 1
-REFRESH_WAIT_SECONDS = 0.2  # before the last addresses are used
+REFRESH_WAIT_SECONDS = 0.2  # how long to wait for a lookup before the last addresses are used
 
 
 @dataclasses.dataclass
@@ -39,7 +39,7 @@ _lookups: dict[str, Lookup] = {}
 
 
 def addresses(host: str, seconds: float) -> list[str]:
-    """Empty if none is known within that time. At most one lookup of a name runs at once."""
+    """Returns the host's addresses, or an empty list if none is known within `seconds`. At most one lookup of a name runs at once."""
     with _lock:
         lookup, now = _lookups.get(host), time.monotonic()
         if lookup is None or (lookup.done.is_set() and (not lookup.addresses or now - lookup.started >= FRESH_SECONDS)):
@@ -58,12 +58,12 @@ def is_name(host: str) -> bool:
 
 
 def resolved(arguments: Mapping[str, Any], seconds: float) -> dict[str, Any]:
-    """The arguments of psycopg2.connect for one `host`, with `hostaddr`. Raises psycopg2.OperationalError, as libpq would."""
+    """Returns the arguments of psycopg2.connect with `hostaddr` added. Raises psycopg2.OperationalError, as libpq would."""
     host = arguments.get("host") or ""
     if not is_name(host) or "hostaddr" in arguments:
         return dict(arguments)
     found = addresses(host, seconds)
     if not found:
         raise psycopg2.OperationalError(f'could not translate host name "{host}" to address')
-    # libpq tries them in turn, and needs the name of each to verify its certificate.
+    # libpq tries the addresses in turn, and needs a host name for each to verify the certificate.
     return {**arguments, "host": ",".join([host] * len(found)), "hostaddr": ",".join(found)}

@@ -16,7 +16,7 @@ import time
 from . import paths
 from .pooler import reset
 
-ERROR_FILE = "scalableapp-replication-error"  # beside the server's socket, where the mover reads it by SQL
+ERROR_FILE = "scalableapp-replication-error"  # a file beside the server's socket, where the mover reads it by SQL
 LINE = re.compile(r"(.*?)([A-Z]{3,9}):  (.*)")  # the user can set the prefix
 PROCESS = re.compile(r"\[(\d+)\]")
 WORKER_FAILED = re.compile(r'background worker "logical replication[^"]*" \(PID (\d+)\) exited')
@@ -26,16 +26,16 @@ MOST_PROCESSES = 64
 LONGEST_TEXT = 2000
 LONGEST_MESSAGE = 200
 LOST_STATEMENT_FILE = pathlib.Path(paths.SOCKETS, "scalableapp-lost-statement")
-# The statement is gone, or is another client's. A wrong number of parameters is left out: applications make that mistake themselves.
+# Errors that mean the statement is gone or is another client's. A wrong parameter count is omitted, as applications cause it too.
 LOST_STATEMENT = re.compile(r"unnamed prepared statement does not exist|bind message has \d+ result formats but query has")
-SESSION_STATE_FOLDER = pathlib.Path(paths.SOCKETS, "scalableapp-session-state")  # with an empty file for each kind
+SESSION_STATE_FOLDER = pathlib.Path(paths.SOCKETS, "scalableapp-session-state")  # has an empty file for each kind of state
 SESSION_STATE = re.compile(reset.LOG_PREFIX + r"([A-Za-z][A-Za-z0-9_. ]{0,62})")
 MOST_KINDS_OF_STATE = 16
 REPORT_SECONDS = 3600
 
 
 def without_values(message: str, context: str) -> str:
-    """Only the names of objects stay. PostgreSQL quotes values, and a function may raise any text."""
+    """Removes everything but object names from an error message. PostgreSQL quotes values, and a function may raise any text."""
     if re.search(r"function .* at (RAISE|ASSERT)", context):
         return "a function raised an exception"
     parts = message.partition(': "')[0].split('"')
@@ -68,7 +68,7 @@ def session_state_lately() -> tuple[str, ...]:
 
 
 def note_session_state(kind: str) -> None:
-    """The application can log such a line too, so their number is limited."""
+    """Records a kind of session state. The number of kinds is limited, because the application can log such a line too."""
     with contextlib.suppress(OSError):
         SESSION_STATE_FOLDER.mkdir(exist_ok=True)
         recent = session_state_lately()
@@ -81,7 +81,7 @@ def note_session_state(kind: str) -> None:
 
 class Errors:
     def __init__(self) -> None:
-        self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # its message and its context
+        self._of_process: collections.OrderedDict[str, list[str]] = collections.OrderedDict()  # each process's message and context
         self._continued: list[str] | None = None
 
     def read(self, line: str) -> None:
@@ -111,7 +111,7 @@ class Errors:
 
 
 def install() -> None:
-    """The standard error of every later child leads through this program. Python's own does not."""
+    """Routes the standard error of every later child process through this program. Python's own is not affected."""
     own = os.dup(2)
     reading, writing = os.pipe()
     subprocess.Popen([os.path.join(paths.BIN, "python3"), "-I", "-m", "scalableapp.server_log"], stdin=reading, start_new_session=True)
@@ -122,7 +122,7 @@ def install() -> None:
 
 
 def main() -> None:
-    signal.signal(signal.SIGTERM, signal.SIG_IGN)  # it ends with its input
+    signal.signal(signal.SIGTERM, signal.SIG_IGN)  # the program ends when its input does
     errors = Errors()
     while line := sys.stdin.buffer.readline(1 << 16):
         with contextlib.suppress(OSError):

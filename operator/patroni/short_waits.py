@@ -26,7 +26,7 @@ _thread = threading.local()
 
 @contextlib.contextmanager
 def sleeps_end(seconds: int, when: Callable[[], bool]) -> Iterator[None]:
-    """In this thread, a sleep of exactly that length ends early. Patroni's sleeps are in the middle of long methods."""
+    """Ends this thread's sleeps of exactly `seconds` early, once `when` is true. Patroni's sleeps are in the middle of long methods."""
     outer = getattr(_thread, "ends", {})
     _thread.ends = {**outer, seconds: when}
     try:
@@ -49,7 +49,7 @@ def poll_quickly(wait: Method, *arguments: Any) -> Any:
 
 
 def await_exit(wait: Method, server: Any, postmaster: Any) -> None:
-    """Patroni skips two polls and a sleep if the server has exited by now, which an ordinary shutdown does at once."""
+    """Waits briefly for the server to exit, which an ordinary shutdown does at once. Patroni then skips two polls and a sleep."""
     with contextlib.suppress(psutil.TimeoutExpired):
         postmaster.wait(EXIT_SECONDS)
     wait(server, postmaster)
@@ -61,14 +61,14 @@ def has_other_leader(ha: Any) -> bool:
 
 
 def rejoin_at_once(demote: Method, ha: Any, mode: str) -> Any:
-    """Patroni gives the successor 2 s to take the lock. With one standby, synchronous commits wait for this member meanwhile."""
+    """Ends Patroni's 2 s wait once the successor has the lock. With one standby, synchronous commits wait for this member meanwhile."""
     with sleeps_end(2, lambda: mode == "graceful" and has_other_leader(ha)):
         return demote(ha, mode)
 
 
 def route_ahead(ha: Any, set_addresses: Method, store: Any, endpoints: dict[str, Any], addresses: list[str]) -> None:
-    """A switchover leaves the write Service with the only member that may take over, because kube-proxy delays a second change by a
-    second or more. Not where the Service is a gate (key_gate.py) or evidence for another region."""
+    """Points the write Service at the only possible successor as a switchover begins, because kube-proxy delays a second change by a second
+    or more. This is skipped where the Service is a gate (key_gate.py) or evidence for another region."""
     set_addresses(store, endpoints, addresses)
     is_release = not addresses and ha._async_executor.scheduled_action == "switchover: demote"
     if is_release and not (settings_of(ha).sharding or settings_of(ha).regions) and (sync := store._kinds.get(store.sync_path)):
@@ -84,7 +84,7 @@ def send_at_once(configure: Method, api: Any, *times: Any) -> None:
 
 
 def skip_sleep_for_claim(config_class: Any) -> None:
-    """After a reload, Patroni sleeps before it looks for parameters that need a restart. A handover changes the claim three times."""
+    """Skips Patroni's one-second sleep if a reload changes only the region's claim, which a handover does three times."""
     last = ""
 
     def reload(previous: Method, handler: Any, config: Any, sighup: bool = False) -> None:
@@ -117,7 +117,6 @@ def limit_connecting_to_lost_leader(ha_class: Any, request_class: Any) -> None:
 
 
 def install(ha_class: Any, postgresql_class: Any, config_class: Any, request_class: Any, api_class: Any) -> None:
-    """All are Patroni's classes."""
     patch(time, "sleep", sleep_until_ended)
     for name in ("wait_for_port_open", "wait_for_startup", "_wait_promote"):
         patch(postgresql_class, name, poll_quickly)

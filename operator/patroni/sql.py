@@ -9,12 +9,12 @@ from psycopg2 import extensions, sql
 from . import paths
 
 AGENT_SESSION, MOVER_SESSION = "scalableapp-agent", "scalableapp-mover"
-OWN_SESSIONS = [AGENT_SESSION, MOVER_SESSION]  # by application_name; no visitor waits for them
+OWN_SESSIONS = [AGENT_SESSION, MOVER_SESSION]  # their application_name values; no visitor waits for these sessions
 # The application owns its database, so its settings and objects must not affect these sessions. Their changes are repeated after
 # a failover, and need not wait for a standby.
 OPTIONS = ("-c search_path=pg_catalog -c synchronous_commit=local -c statement_timeout=0 -c lock_timeout=5s "
            "-c default_transaction_read_only=off -c role=none")
-# Goes before a command that changes a role. The agent, the mover and a copy's load may change the same role at once. Without the lock,
+# The prefix of a command that changes a role. The agent, the mover and a copy's load may change the same role at once. Without the lock,
 # PostgreSQL fails one of them with "tuple concurrently updated". The lock blocks no login.
 LOCK_ROLES = "LOCK pg_catalog.pg_authid IN SHARE UPDATE EXCLUSIVE MODE; "
 
@@ -34,18 +34,18 @@ def rows(cursor: Any, query: str, *values: Any) -> list[Any]:
 
 
 def run(cursor: Any, command: str, *names: str) -> None:
-    """Each {} becomes a quoted identifier."""
+    """Runs a command in which each {} becomes one of `names`, quoted as an identifier."""
     cursor.execute(sql.SQL(command).format(*map(sql.Identifier, names)))
 
 
 def has_own_table(cursor: Any, name: str) -> bool:
-    """In the database `postgres`, where PostgreSQL 14 lets every user create one first, with a trigger."""
+    """Whether a superuser owns this table of `postgres`. PostgreSQL 14 lets every user create one there first, with a trigger."""
     return bool(rows(cursor, "SELECT FROM pg_class JOIN pg_roles r ON r.oid = relowner WHERE pg_class.oid = to_regclass(%s) AND rolsuper",
                      "public." + name))
 
 
 def reserve_public_schema(cursor: Any) -> None:
-    """Of the database `postgres`, which has the bundle's records. Needs a primary."""
+    """Keeps other users out of the public schema of the database `postgres`, which has the bundle's records. Needs a primary."""
     if rows(cursor, "SELECT has_schema_privilege('public', 'public', 'CREATE')")[0][0]:
         cursor.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC")
     for name, oid in rows(cursor, "SELECT relname, c.oid FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE NOT rolsuper AND "
@@ -54,12 +54,12 @@ def reserve_public_schema(cursor: Any) -> None:
 
 
 def untrusted_event_triggers(cursor: Any) -> list[str]:
-    """Their functions run in a superuser's DDL, and a lesser user can replace them. An import by an earlier release left such ones."""
+    """Returns the event trigger functions that a non-superuser owns but a superuser's DDL would run. Earlier imports left some."""
     return [name for name, in rows(cursor, "SELECT evtfoid::regprocedure::text FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid "
                                            "JOIN pg_roles r ON r.oid = proowner WHERE evtenabled <> 'D' AND NOT rolsuper ORDER BY 1")]
 
 
 def set_password(cursor: Any, role: str, password: str) -> None:
-    """Sends only the SCRAM verifier, so the password reaches no log."""
+    """Sets a role's password. It sends only the SCRAM verifier, so the password reaches no log."""
     verifier = extensions.encrypt_password(password, role, cursor.connection, "scram-sha-256")
     cursor.execute(sql.SQL(LOCK_ROLES + "ALTER ROLE {} LOGIN PASSWORD {}").format(sql.Identifier(role), sql.Literal(verifier)))

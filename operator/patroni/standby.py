@@ -15,7 +15,7 @@ from .primary_health import LONGEST_STEP_SECONDS, REPLAY_SLACK_BYTES
 STALLED_SECONDS = 12
 WAL_PAGE_BYTES = 8192
 REPLAY_STALLED_SECONDS = 15
-LEAST_LAG_SECONDS = 60  # that is published; above the default of max_standby_streaming_delay
+LEAST_LAG_SECONDS = 60  # the smallest lag that is published; above the default of max_standby_streaming_delay
 MOST_MARKS = 4000
 PROBE_SECONDS = 2
 
@@ -32,7 +32,7 @@ class Progress:
         self._behind_since: float | None = None
 
     def update(self, now: float, received: int, replayed: int, primary: int | None) -> None:
-        """primary: its position, None while there is no running primary."""
+        """Takes a sample. `primary` is the primary's position, or None while there is no running primary."""
         advanced = 0 < self.received < received
         self.received = received
         if primary is None:
@@ -47,7 +47,7 @@ class Progress:
             self.serves, self.stalled = False, True
         if not self._has_seen_primary:
             self.serves, self._has_seen_primary = False, True
-        # A fixed target, because a standby of a busy primary is always a little behind.
+        # The target is fixed, because a standby of a busy primary is always a little behind.
         if not advanced or not self._target:
             self._target = primary
         if received >= self._target and replayed + REPLAY_SLACK_BYTES >= self._target:
@@ -61,7 +61,7 @@ class Replay:
     """How long received WAL waits to be replayed. The time of the last replayed commit would also age on an idle database."""
 
     def __init__(self) -> None:
-        self.stalled = False  # and it stays so until the standby has caught up
+        self.stalled = False  # once set, it stays true until the standby has caught up
         self.lag_seconds = 0.0
         self.still_seconds = 0.0
         self.yields_to_query = False
@@ -84,19 +84,19 @@ class Replay:
         self.stalled = (self.lag_seconds if self.stalled else self.still_seconds) >= REPLAY_STALLED_SECONDS
 
     def note_work(self, cpu_ticks: int | None) -> None:
-        """One record can take minutes on every standby, such as the copy of a database. A stuck process uses no CPU."""
+        """Counts CPU use as progress, because one record can take minutes, such as the copy of a database. A stuck process uses no CPU."""
         if self._cpu_ticks not in (None, cpu_ticks):
             self.still_seconds = 0.0
         self._cpu_ticks = cpu_ticks
 
     def coarse_lag(self) -> int | None:
-        """In steps, because each change of a tag causes a reconcile."""
+        """Returns the lag in coarse steps, because each change of a tag causes a reconcile."""
         return max((step for step in (LEAST_LAG_SECONDS * 4 ** power for power in range(6)) if step <= self.lag_seconds), default=None)
 
 
 def replay_waits_for(postgresql: Any) -> str:
     """The wait event of the process that replays, as TYPE/NAME."""
-    connection = postgresql.connection_pool.get("agent")  # Patroni's own would make its loop wait
+    connection = postgresql.connection_pool.get("agent")  # using Patroni's own connection would block its loop
     rows = connection.query("SELECT concat(wait_event_type, '/', wait_event) FROM pg_catalog.pg_stat_activity "
                             "WHERE backend_type = 'startup'")
     return str(rows[0][0]) if rows else ""
@@ -111,17 +111,17 @@ def replay_cpu_ticks(postgresql: Any) -> int | None:
 
 
 def waits_for_wal(postgresql: Any) -> bool:
-    """False while the standby still has WAL of its own to replay. If a connection takes longer than the retry interval, it never pauses."""
+    """Whether replay waits for new WAL. Two wait events count, as replay never pauses if connecting outlasts the retry interval."""
     return replay_waits_for(postgresql).endswith(("/RecoveryRetrieveRetryInterval", "/RecoveryWalStream"))
 
 
 def yields_to_query(postgresql: Any) -> bool:
-    """PostgreSQL itself ends such a wait after max_standby_streaming_delay."""
+    """Whether replay waits for a query. PostgreSQL itself ends such a wait after max_standby_streaming_delay."""
     return replay_waits_for(postgresql).startswith(("Lock/", "BufferPin/", "IPC/RecoveryConflict"))
 
 
 def unreachable_members(cluster: Any, own_name: str) -> tuple[str, ...] | None:
-    """None if the primary answers. Members publish IP addresses, so no name is looked up."""
+    """Returns the members that do not answer, or None if the primary does. Members publish IP addresses, so DNS is not involved."""
     def answers(member: Any) -> bool:
         address = member.conn_kwargs()
         return network.postgres_answers(address["host"], int(address["port"]), PROBE_SECONDS)

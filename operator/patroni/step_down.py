@@ -12,7 +12,7 @@ from patroni.postgresql.misc import PostgresqlRole, PostgresqlState
 from . import contract
 from .patching import Method
 
-# On the Endpoints of Patroni's configuration, so that the limit holds for all members and outlasts their restarts.
+# An annotation on the Endpoints of Patroni's configuration, so that the limit holds for all members and outlasts their restarts.
 RECORD = "scalableapp.dev/stepped-down"
 AT_MOST_EVERY_SECONDS = 600
 SUCCESSOR_SECONDS = 20  # if no standby has taken over by then, this member recovers and may lead again
@@ -35,7 +35,7 @@ def record(store: Any, member: str, reason: str) -> bool:
 
 
 def kill(postmaster: Any) -> None:
-    """Does not wait: a process that hangs on a disk cannot exit, but with SIGKILL pending it never answers a client again."""
+    """Kills the server without waiting. A process that hangs on a disk cannot exit, but with SIGKILL pending it answers no client."""
     with contextlib.suppress(psutil.NoSuchProcess):
         postmaster.suspend()  # so that it starts no further process
         for process in (*postmaster.children(recursive=True), postmaster):
@@ -51,14 +51,14 @@ class StepDown:
         return time.monotonic() < self._until
 
     def begin(self, ha: Any) -> None:
-        """Patroni's loop releases the lock. If that loop hangs on the disk too, the lock expires."""
+        """Kills the server. Patroni's loop then releases the lock or, if that loop hangs on the disk too, the lock expires."""
         if postmaster := ha.state_handler.is_running():
             kill(postmaster)
         self._until = time.monotonic() + SUCCESSOR_SECONDS
         ha.wakeup()
 
     def run_cycle(self, run_cycle: Method, ha: Any) -> Any:
-        """Patroni's own cycle would read the disk first, and would keep the lock if it reaches no standby."""
+        """Replaces Patroni's cycle during a step-down. That cycle would read the disk first, and keep the lock if it reaches no standby."""
         if not self.is_running():
             return run_cycle(ha)
         try:

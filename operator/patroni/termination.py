@@ -17,7 +17,7 @@ def without_secrets(text: str) -> str:
 
 
 def report(cause: str) -> None:
-    """A message that the program has already written is more specific."""
+    """Writes the cause, unless the program has already written a message, which is more specific."""
     with contextlib.suppress(OSError):
         if os.path.getsize(paths.TERMINATION_LOG) == 0:
             paths.report_at_exit(" ".join(without_secrets(cause).split())[:LONGEST_MESSAGE])
@@ -25,7 +25,7 @@ def report(cause: str) -> None:
 
 @contextlib.contextmanager
 def reported() -> Iterator[None]:
-    """For the main program of a container."""
+    """Wraps the main program of a container, and reports the error that ends it."""
     try:
         yield
     except SystemExit as end:

@@ -10,21 +10,20 @@ from .patching import Method, patch
 
 
 def ask_postgres(config_file: str, *options: str) -> "subprocess.CompletedProcess[str]":
-    """-C prints a setting and starts no server."""
+    """Runs `postgres -C`, which prints the time zone setting and starts no server."""
     return subprocess.run(["postgres", "-C", "timezone", "-D", os.path.dirname(config_file), f"--config-file={config_file}", *options],
                           capture_output=True, text=True, errors="replace", check=False)
 
 
 @functools.lru_cache(maxsize=16)
 def is_unknown(name: str) -> bool:
-    """An error that does not name the setting says nothing about its value."""
+    """Whether PostgreSQL rejects the time zone. An error that does not name the setting says nothing about its value."""
     answer = ask_postgres(os.devnull, f"--timezone={name}")
     return answer.returncode != 0 and "TimeZone" in answer.stderr
 
 
 def guard(config_handler: Any, config_file: str) -> Callable[[], str | None]:
-    """config_handler: Patroni's class. The server keeps the time zone that it has. The returned function gives the unknown
-    name, for the operator."""
+    """Makes the server keep its time zone in place of an unknown one. The returned function gives the unknown name, for the operator."""
     unknown: str | None = None
 
     def with_known_zone(asked_for: Method, self: Any, config: Any) -> Any:

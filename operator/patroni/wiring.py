@@ -36,7 +36,7 @@ DIVERGED_WAL = "diverged-wal"  # a directory beside the data directory
 
 def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], checks: agent.Agent, own_duties: duties.Duties,
                  watch: primary_watch.Watch, planned: preparation.Preparation, region: Member | None) -> None:
-    """Patroni's tags reach the operator, which cannot see how full a volume is."""
+    """Adds the bundle's tags to Patroni's. They reach the operator, which cannot see for itself how full a volume is."""
     space = free_space.Gauge(volume)
 
     def with_ours(configured: Method, ha: Any) -> dict[str, Any]:
@@ -56,8 +56,8 @@ def publish_tags(volume: str, unknown_time_zone: Callable[[], str | None], check
 
 
 def options_of_newer_versions(options: list[Any], usage: str) -> list[Any]:
-    """usage: initdb's help. A node may have huge pages that the pod may not use, and PostgreSQL then dies of a bus error. The builtin
-    locale sorts the same in every image."""
+    """Returns the options that initdb's help, `usage`, offers. Huge pages are off, because a node may have some that the pod may not use,
+    and PostgreSQL then dies of a bus error. The builtin locale sorts the same in every image."""
     is_default = {"locale": "C.UTF-8"} in options and not any("locale-provider" in option for option in options)
     return [*([{"set": "huge_pages=off"}] if "--set" in usage else []),
             *([{"locale-provider": "builtin"}, {"builtin-locale": "C.UTF-8"}] if is_default and "--builtin-locale" in usage else [])]
@@ -72,7 +72,7 @@ def initdb_with_our_options(initdb: Method, bootstrap: Any, options: list[Any]) 
 
 
 def install(config: dict[str, Any], ours: contract.StartSettings, own: certificates.Certificates | None) -> None:
-    """config: the content of patroni.yml."""
+    """Installs all patches. `config` is the content of patroni.yml."""
     data, namespace = config["postgresql"]["data_dir"], config["kubernetes"]["namespace"]
     volume = os.path.dirname(data)
     serves_tls = own is not None and image_support.has_tls()

@@ -14,7 +14,8 @@ from ..diverged_wal import position_of
 from . import backlog, catalog, pgbackrest, stores, wal_times
 
 CHECK_EVERY_SECONDS = 10
-# Above the 60 s that PostgreSQL pauses after three failures. failed_count is no help: it stays 0 while the repository hangs.
+# The time after which archiving counts as stalled. It exceeds the 60 s that PostgreSQL pauses after three failures. failed_count is no
+# help: it stays 0 while the repository hangs.
 STALLED_SECONDS = 90
 WAL_POSITIONS = ("SELECT last_archived_wal, pg_current_wal_insert_lsn()::text, pg_current_wal_lsn()::text, "
                  "pg_walfile_name(pg_current_wal_lsn()) FROM pg_stat_archiver")
@@ -23,7 +24,7 @@ OTHER_INSTANCE = ("the database seems to be restored from a snapshot, so it does
 
 
 def idle_after(data: str, timeline: int, position: int) -> str | None:
-    """The last finished segment, if it is archived and nothing has been committed after it. position: the end of the WAL."""
+    """Returns the last finished segment if it is archived and no commit follows it. `position` is the end of the WAL."""
     number, length = divmod(position, catalog.SEGMENT_BYTES)
     try:
         if length:
@@ -36,7 +37,7 @@ def idle_after(data: str, timeline: int, position: int) -> str | None:
 
 
 def archived(data: str) -> dict[str, Any]:
-    """GET /archived. PostgreSQL's count is in order, so the archive must have every segment up to `last`."""
+    """Answers GET /archived. PostgreSQL archives in order, so the archive must have every segment up to `last`."""
     now = int(time.time())
     try:
         with sql.superuser() as cursor:
@@ -57,7 +58,7 @@ class Archiver:
         self._server = pgbackrest.Server(self._server_configuration)
         self._tag = contract.ArchiveTag()
         self._next_check = 0.0
-        self._most_bytes: int | None = None  # of waiting WAL
+        self._most_bytes: int | None = None  # the limit for WAL that waits to be archived
 
     def reload(self) -> None:
         self._server.reload()
@@ -95,8 +96,8 @@ class Archiver:
         return self._tag
 
     def _refuse(self, is_primary: bool) -> contract.ArchiveTag:
-        """A new timeline from an older snapshot would hide the original's later WAL from every restore. Without its configuration,
-        archive_command fails, and the WAL waits."""
+        """Stops archiving by removing the configuration, so archive_command fails and the WAL waits. A new timeline from an older snapshot
+        would hide the original's later WAL from every restore."""
         with contextlib.suppress(FileNotFoundError):
             os.remove(self._configuration.path)
         self._tag = dataclasses.replace(self._backlog(), error=OTHER_INSTANCE) if is_primary else contract.ArchiveTag()
@@ -124,8 +125,8 @@ class Archiver:
         return dataclasses.replace(stalled, id=repository, error=None if stalled.stalled_since is None else self._last_error())
 
     def _push_history(self) -> None:
-        """PostgreSQL archives a history file only at a promotion, which may have been before archiving began. Without it a
-        restore into the same repository would use the number of this timeline again."""
+        """Archives the newest history file. PostgreSQL does so only at a promotion, which may have been before archiving began. Without the
+        file, a restore into the same repository would reuse this timeline's number."""
         for history in sorted(glob.glob(os.path.join(self._data, "pg_wal", "*.history")))[-1:]:
             self._configuration.run("archive-push", "--no-archive-async", history, timeout=30)
 

@@ -1,4 +1,4 @@
-"""The WAL that waits to be archived: for how long there is room for it, and `whenStalled: KeepServing`."""
+"""Measures the WAL that waits to be archived and the room left for it, and discards it for `whenStalled: KeepServing`."""
 import contextlib
 import dataclasses
 import glob
@@ -12,7 +12,7 @@ from .. import data_directory, sql
 SEGMENT_BYTES = 16 << 20
 LEAST_LIMIT_BYTES = 4 * SEGMENT_BYTES  # a healthy archive is never that far behind
 LEAST_RESERVE_BYTES, MOST_RESERVE_BYTES = 128 << 20, 4 << 30
-DISCARDED = ".wal-discarded"  # suffix of the data directory's path: its modification time says when
+DISCARDED = ".wal-discarded"  # appended to the data directory's path; this file's modification time is that of the last discard
 
 logger = logging.getLogger(__name__)
 
@@ -20,7 +20,7 @@ logger = logging.getLogger(__name__)
 @dataclasses.dataclass(frozen=True)
 class Backlog:
     markers: list[str]  # PostgreSQL's file for each waiting segment
-    since: float | None  # when the oldest was completed
+    since: float | None  # when the oldest waiting segment was completed
     free_bytes: int
 
     @property
@@ -28,13 +28,13 @@ class Backlog:
         return len(self.markers) * SEGMENT_BYTES
 
     def room(self, most_bytes: int | None) -> int:
-        """How much more may wait. With a limit, it is half of the space at most: the data and the next checkpoint need the rest."""
+        """Returns how many more bytes may wait. A limit is capped at half of the space, as the data and checkpoints need the rest."""
         if most_bytes is None:
             return self.free_bytes
         return max(min(most_bytes, (self.bytes + self.free_bytes) // 2), LEAST_LIMIT_BYTES) - self.bytes
 
     def minutes_left(self, most_bytes: int | None, reserve: int = 0) -> int:
-        """At the rate so far, rounded down to a power of two, because a tag is an annotation."""
+        """Estimates the minutes until the room is used up. Rounding down to a power of two keeps the pod's annotation stable."""
         waited = max(time.time() - (self.since or 0), 1)
         room = self.room(most_bytes) - (min(reserve, (self.bytes + self.free_bytes) // 2) if most_bytes is None else 0)
         return 1 << int(max(room, 0) / max(self.bytes, 1) * waited / 60).bit_length() >> 1
@@ -46,7 +46,7 @@ def reserve_of(volume: str) -> int:
 
 
 def recycled_bytes(data: str) -> int:
-    """Of the files that PostgreSQL has ready for its next segments. Only they and the current one have no marker."""
+    """Returns the size of the files that PostgreSQL has prepared for its next segments. Only they and the current one lack a marker."""
     wal = os.path.join(data, "pg_wal")
     marked = {name[:24] for name in os.listdir(os.path.join(wal, "archive_status"))}
     newest = max(marked, default="")
@@ -57,7 +57,7 @@ def measure(data: str) -> Backlog:
     markers = sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "archive_status", "?" * 24 + ".ready")))
     free_bytes = shutil.disk_usage(os.path.dirname(data)).free
     for first, marker in enumerate(markers):
-        with contextlib.suppress(FileNotFoundError):  # it has just been archived
+        with contextlib.suppress(FileNotFoundError):  # the segment has just been archived
             return Backlog(markers[first:], os.path.getmtime(marker), free_bytes)
     return Backlog([], None, free_bytes)
 
@@ -71,7 +71,7 @@ def discard(data: str, backlog: Backlog) -> None:
         with contextlib.suppress(FileNotFoundError):
             os.rename(marker, marker.removesuffix("ready") + "done")
     with sql.superuser() as cursor:
-        cursor.execute("CHECKPOINT")  # removes them
+        cursor.execute("CHECKPOINT")  # removes the segments that are now marked as done
 
 
 def discarded_at(data: str) -> int | None:

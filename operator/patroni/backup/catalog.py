@@ -1,5 +1,5 @@
-"""What a repository has. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and
-PostgreSQL ends a recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
+"""Lists a repository's backups. pgBackRest's `info` and `verify` report "ok" for an archive that lacks a WAL segment, and PostgreSQL ends a
+recovery there without an error, so this follows each backup through the timelines to the end of the archive."""
 import dataclasses
 import datetime
 import enum
@@ -19,12 +19,12 @@ SEGMENTS_PER_LOG = 256
 NO_STANZA = 1  # status codes of `info`
 NO_BACKUP = 2
 NO_STANZA_DATA = 3
-# Annotations of a backup.
+# The names of the annotations on a backup.
 LINEAGE = "lineage"
-MEMBER = "member"  # that it was copied from
+MEMBER = "member"  # the member that the backup was copied from
 CHECKED = "checked"  # MEMBER@SECONDS,…: when earlier full backups, which may have expired, found those members sound
 IDLE = "idle"  # SEGMENT@SECONDS: the primary had committed nothing after that segment until then
-SEGMENTS_TO_LAST_COMMIT = 8  # so many are searched even if a checkpoint has dated the WAL
+SEGMENTS_TO_LAST_COMMIT = 8  # the number of segments to search even if a checkpoint has already dated the WAL
 UPLOAD_SECONDS = 2
 SEGMENT = re.compile(r"[0-9A-F]{24}")
 SEGMENT_FILE = re.compile(r"([0-9A-F]{24})-[0-9a-f]{40}(\.zst)?")
@@ -53,7 +53,7 @@ def name_of(segment: Segment) -> str:
 class State(enum.Enum):
     SOUND = "Sound"
     DAMAGED = "Damaged"  # pgBackRest has copied a page with a wrong checksum
-    INCOMPLETE = "Incomplete"  # the archive lacks WAL that it needs to start
+    INCOMPLETE = "Incomplete"  # the archive lacks WAL that the backup needs to start
 
 
 @dataclasses.dataclass
@@ -62,25 +62,25 @@ class Backup:
     type: str
     version: str
     started: int
-    earliest: int  # the first moment that it restores
+    earliest: int  # the earliest moment that this backup can restore
     database_bytes: int
     stored_bytes: int
     first: Segment
     stop_position: int
     is_current: bool = True  # false: the database has been recreated or upgraded since
-    database: int = 1  # pgBackRest counts one up at each of those
-    lineage: int = 1  # the same for the databases that major upgrades connect
-    member: str = ""  # earlier releases noted none
+    database: int = 1  # pgBackRest's ID, which rises whenever the database is recreated or upgraded
+    lineage: int = 1  # like `database`, but unchanged by major upgrades
+    member: str = ""  # empty in the backups of earlier releases
     has_damaged_pages: bool = False
     checked_before: dict[str, int] = dataclasses.field(default_factory=dict)  # see CHECKED
-    # The rest is what the archive adds to it.
-    latest: float = 0  # its WAL has every commit that was acknowledged until then. 0: it is incomplete
-    last_commit_at: float = 0  # 0: there is none near the end of its WAL
-    unchanged_since: float = 0  # before `earliest`: the backup itself has no later commit. 0: not known
-    uploaded_at: int = 0  # of its last segment, which may be hours after the time of its contents
+    # The remaining fields are derived from the WAL archive.
+    latest: float = 0  # the WAL has every commit acknowledged until this time; 0 if the backup is incomplete
+    last_commit_at: float = 0  # 0 if there is no commit near the end of the backup's WAL
+    unchanged_since: float = 0  # a time before `earliest` after which the backup itself has no commit; 0 if unknown
+    uploaded_at: int = 0  # the upload time of the last segment, which may be hours later than its contents
     last: Segment = (0, 0)
-    missing: str = ""  # the file at which its WAL ends before the archive does
-    hole: Segment | None = None  # that file, if it is a segment of the newest timeline and could still be on its way
+    missing: str = ""  # the first missing file, if this backup's WAL ends before the archive does
+    hole: Segment | None = None  # the missing file, if it is a segment of the newest timeline that may still be uploading
 
     @property
     def state(self) -> State:
@@ -89,14 +89,14 @@ class Backup:
 
 @dataclasses.dataclass(frozen=True)
 class Stored:
-    """A segment in the repository. All is 0 if it has expired meanwhile, or cannot be read."""
+    """A segment in the repository. All fields are 0 if it has expired meanwhile or cannot be read."""
     uploaded_at: int = 0
     times: wal_times.Times = wal_times.Times()
 
 
 def in_effect(ends: dict[int, int]) -> dict[int, int]:
-    """After a restore to a moment before a failover, PostgreSQL's history still lists that failover, although the new timeline
-    forked earlier. No ancestor reaches past a later entry."""
+    """Returns where each ancestor timeline really ended. After a restore to a moment before a failover, the history still lists that
+    failover although the new timeline forked earlier, so no ancestor may reach past a later entry."""
     return {ancestor: min(end for later, end in ends.items() if later >= ancestor) for ancestor in ends}
 
 
@@ -113,7 +113,7 @@ class Archive:
 
     def __init__(self, segments: Iterable[Segment], histories: dict[int, dict[int, int]],
                  stored: Callable[[Segment], Stored] = lambda _: Stored(), idle_until: dict[Segment, int] | None = None) -> None:
-        """segments: in ascending order. histories: by timeline, where each ancestor ended. idle_until: see IDLE."""
+        """`segments` must be in ascending order. `histories` says where each timeline's ancestors ended. For `idle_until`, see IDLE."""
         self._stored = functools.cache(stored)
         self._idle_until = idle_until or {}
         self._reached: set[Segment] = set()
@@ -130,13 +130,13 @@ class Archive:
         self.ends = {run.timeline: run.last for run in self.runs}
 
     def segment_on(self, timeline: int, number: int) -> Segment:
-        """The segment in which a timeline begins is read from that timeline."""
+        """Returns the segment that a recovery to `timeline` reads. The segment in which a timeline begins comes from that timeline."""
         ancestors = sorted(self.histories.get(timeline, {}).items())
         return next((ancestor for ancestor, end in ancestors if number < end // SEGMENT_BYTES), timeline), number
 
     def _times_until(self, backup: Backup, timeline: int, last: int) -> wal_times.Times:
-        """Of the WAL that ends with that segment. A long transaction may have written thousands since the last commit. But a checkpoint's
-        time is later than every commit before the previous checkpoint, so the search need not go further than that."""
+        """Returns the times of the WAL that ends with segment `last`. The last commit may be thousands of segments back. But a checkpoint's
+        time is later than every commit before the previous checkpoint, so the search can stop there."""
         latest, dated = 0.0, 0
         for number in range(last, max(backup.first[1] - SEGMENTS_TO_LAST_COMMIT, 0), -1):
             stored = self._stored(self.segment_on(timeline, number))
@@ -148,14 +148,14 @@ class Archive:
         return wal_times.Times(latest=latest)
 
     def _date(self, backup: Backup, timeline: int) -> None:
-        """By the contents of its last segments. The time of an upload proves nothing, because the archive may be behind. pgBackRest
-        copies nothing before the next whole second, so the backup's own WAL has every commit until then."""
+        """Sets the backup's times from the contents of its last segments. Upload times prove nothing, because the archive may be behind.
+        pgBackRest copies nothing before the next whole second, so the backup's own WAL has every commit until then."""
         times = self._times_until(backup, timeline, backup.last[1])
         idle = [until for segment, until in self._idle_until.items()
                 if segment[1] <= backup.last[1] and self.segment_on(timeline, segment[1]) == segment]
         backup.latest, backup.last_commit_at = max(times.latest, backup.started + 1, *idle), times.last_commit
         backup.uploaded_at = self._stored(backup.last).uploaded_at
-        if backup.last not in self._reached:  # for later ones, an earlier backup restores those moments
+        if backup.last not in self._reached:  # if an earlier backup reaches the same segment, that backup restores those moments
             self._reached.add(backup.last)
             if own := self._times_until(backup, timeline, (backup.stop_position - 1) // SEGMENT_BYTES).latest:
                 backup.unchanged_since = max(own, backup.started + 1)
@@ -181,8 +181,8 @@ class Archive:
 
 
 def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterator[Segment]:
-    """As text, because pgBackRest keeps each entry of JSON in memory. It ends the listing without an error when its reader pauses for
-    io-timeout, so only the stream's own deadline applies."""
+    """Yields the archived segments. The listing is text, because pgBackRest keeps all JSON entries in memory. pgBackRest ends a listing
+    without an error when its reader pauses for io-timeout, so only the stream's own deadline applies."""
     for path in configuration.stream("repo-ls", "--recurse", "--sort=asc", "--io-timeout=3600", folder, separator="\n"):
         if found := SEGMENT_FILE.fullmatch(path.partition("/")[2]):
             yield segment_of(found[1])
@@ -190,7 +190,7 @@ def segments_in(configuration: pgbackrest.Configuration, folder: str) -> Iterato
 
 @functools.lru_cache(maxsize=8192)
 def times_of(configuration: pgbackrest.Configuration, path: str) -> wal_times.Times:
-    """The path has the checksum of the contents. A damaged file has no times, and the recovery that needs it reports it."""
+    """Returns a segment's times. The path contains the checksum of the contents. A damaged file has no times; a recovery reports it."""
     position = segment_of(path.rpartition("/")[2])[1] * SEGMENT_BYTES
     return wal_times.times_in(configuration.read_file(path), position)
 
@@ -208,7 +208,7 @@ def reader_of_segments(configuration: pgbackrest.Configuration, folder: str) -> 
             return Stored()
         try:
             return Stored(files[name][1], times_of(configuration, files[name][0]))
-        except pgbackrest.Problem as problem:  # it must not block the backups that do not need it
+        except pgbackrest.Problem as problem:  # an unreadable segment must not block the backups that do not need it
             logger.warning("cannot read the times in WAL segment %s: %s", name, problem)
             return Stored()
 
@@ -225,14 +225,14 @@ def checks_in(item: Any) -> dict[str, int]:
 
 
 def ends_in(history: str) -> dict[int, int]:
-    """Where each ancestor ended, by the text of a history file."""
+    """Parses a history file into the position at which each ancestor timeline ended."""
     return {int(ancestor): position_of(lsn) for ancestor, lsn in re.findall(r"^(\d+)\s+(\w+/\w+)", history, re.MULTILINE)}
 
 
 def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until: dict[Segment, int]) -> Archive:
     folder = f"archive/{pgbackrest.STANZA}/{name}"
     histories = {int(path[:8], 16): path for path in configuration.run("repo-ls", r"--filter=^[0-9A-F]{8}\.history$", folder).split()}
-    # Each history has those before it, so that many failovers cost one request.
+    # Each history file includes the earlier ones, so many failovers cost only one request.
     read: dict[int, dict[int, int]] = {}
     for timeline in sorted(histories, reverse=True):
         if timeline not in read:
@@ -242,7 +242,7 @@ def read_archive(configuration: pgbackrest.Configuration, name: str, idle_until:
 
 
 def lineage_of(item: dict[str, Any], version: str, before: list[Backup]) -> int:
-    """Earlier releases noted none, and let the backups from before a major upgrade expire."""
+    """Returns a backup's lineage. Earlier releases recorded none, and let the backups from before a major upgrade expire."""
     if noted := str(item.get("annotation", {}).get(LINEAGE, "")):
         return int(noted)
     continues = before and (before[-1].database == item["database"]["id"] or before[-1].version != version)
@@ -280,12 +280,12 @@ def read_once(configuration: pgbackrest.Configuration) -> list[Backup]:
 
 
 def is_being_sent(hole: Segment | None, archived: Segment | None) -> bool:
-    """archived: the archive has, or once had, every segment up to that one."""
+    """Whether the missing segment may still be uploading. The archive has, or once had, every segment up to `archived`."""
     return bool(hole and archived and hole[0] == archived[0] and hole > archived)
 
 
 def read(configuration: pgbackrest.Configuration, archived: Segment | None = None) -> list[Backup]:
-    """The oldest first. archived: the primary's last archived segment, from before the listing.
+    """Returns the backups, oldest first. `archived` is the primary's last archived segment from before the listing.
 
     A listing is no snapshot, and parallel uploads leave holes that close again. A hole is therefore only the end of the archive if the
     primary has not finished that segment, or if a second listing has a later hole."""

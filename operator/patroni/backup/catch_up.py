@@ -21,7 +21,7 @@ logger = logging.getLogger(__name__)
 
 
 def segment_at(data: str, timeline: int, number: int) -> catalog.Segment:
-    """A standby gets the primary's history file even when it cannot stream."""
+    """Returns the segment that the standby needs. A standby gets the primary's history file even when it cannot stream."""
     histories = {}
     for path in sorted(glob.glob(os.path.join(glob.escape(data), "pg_wal", "*.history")))[-1:]:
         timeline = int(os.path.basename(path)[:8], 16)
@@ -31,7 +31,7 @@ def segment_at(data: str, timeline: int, number: int) -> catalog.Segment:
 
 
 def feed(server: Any, primary: dict[str, Any], timeline: int) -> None:
-    """Returns when the standby can stream again, or the archive does not help. server: Patroni's. primary: its address and login."""
+    """Copies archived WAL to Patroni's `server` until it can stream from `primary` again, or the archive cannot help."""
     data, configuration, postmaster = server.data_dir, pgbackrest.Configuration("archive"), server.is_running()
 
     def is_same_standby() -> bool:

@@ -20,7 +20,7 @@ logger = logging.getLogger(__name__)
 
 
 def hold() -> None:
-    """Runs in the private server of the recovery, which starts neither subscriptions nor jobs."""
+    """Disables subscriptions and jobs and records them. It runs in the recovery's private server, which starts neither."""
     with recovery.superuser() as cursor:
         sql.reserve_public_schema(cursor)
         if os.environ.get(detach.IS_COPY):  # a copy never takes its source's place, also if that source was held
@@ -45,7 +45,7 @@ def listed(cursor: Any) -> list[tuple[str, str, str]]:
 
 
 def release(cursor: Any) -> None:
-    """Can be repeated after an interruption. Skips what the user has dropped meanwhile."""
+    """Enables the held subscriptions and jobs, except those that the user has dropped. It can be repeated after an interruption."""
     databases = collation.databases(cursor)
     for database, kind, name in listed(cursor):
         if kind == SUBSCRIPTION:
@@ -68,7 +68,7 @@ def in_words(held: list[tuple[str, str, str]]) -> tuple[str, ...]:
 
 
 class Hold:
-    """A member's duty. Only a restore adds to the table, so a primary reads it once."""
+    """The member's duty for held jobs. Only a restore adds to the table, so a primary reads it once."""
 
     def __init__(self) -> None:
         self.tag: tuple[str, ...] | None = None  # None: not read yet

@@ -31,9 +31,9 @@ RETRY_SECONDS = 3
 ADVANCING_SECONDS = 90  # after so long without progress, the backup pod closes the gap with a full backup
 KEPT_SECONDS = 3600  # after so long without progress, a scale-down removes this member
 DUPLICATE = 45  # pgBackRest's exit code if the archive has other WAL under that name
-LEAST_FREE_BYTES = 64 << 20  # with `KeepServing`, a member that follows another gives up segments to keep that much
+LEAST_FREE_BYTES = 64 << 20  # with `KeepServing`, a standby discards segments to keep this much space free
 UNABLE_TO_FOLLOW_SECONDS = 20
-ROOM_POLL_SECONDS = 0.05  # a clone fills the rest quickly
+ROOM_POLL_SECONDS = 0.05  # short, because a clone fills the remaining space quickly
 STATES_OF_A_PRIMARY = ("shut down", "shutting down", "in production", "in crash recovery")
 REDO_FILE = "Latest checkpoint's REDO WAL file"
 SEGMENT = "?" * 24
@@ -42,7 +42,7 @@ logger = logging.getLogger(__name__)
 
 
 def is_pushing(configuration: pgbackrest.Configuration) -> bool:
-    """pgBackRest's asynchronous process outlives PostgreSQL. Two uploads of one segment would share a temporary file."""
+    """Whether an archive-push still runs. It can outlive PostgreSQL, and two uploads of one segment would share a temporary file."""
     commands = (" ".join(process.info["cmdline"] or ()) for process in psutil.process_iter(["cmdline"]))
     return any("archive-push" in command and configuration.path in command for command in commands)
 
@@ -53,7 +53,7 @@ def is_streaming() -> bool:
 
 
 def system_identifier_of(segment: str) -> str | None:
-    """None for WAL of an unknown version."""
+    """Returns the system identifier in a segment's header, or None for WAL of an unknown version."""
     with open(segment, "rb") as file:
         header = file.read(32)
     return str(int.from_bytes(header[24:], sys.byteorder)) if binary_formats.wal_format_of(header) else None
@@ -66,14 +66,14 @@ def has_other_link(path: str) -> bool:
 
 
 def remove(*paths: str) -> None:
-    """Several threads remove segments."""
+    """Removes files and ignores missing ones, because several threads remove segments."""
     for path in paths:
         with contextlib.suppress(FileNotFoundError):
             os.remove(path)
 
 
 def wal_of_source(address: dict[str, Any]) -> set[str]:
-    """The files in its pg_wal. If it does not answer, pg_rewind will fail too, and Patroni handles that."""
+    """Lists the rewind source's pg_wal. If the source does not answer, pg_rewind will fail too, and Patroni handles that."""
     with contextlib.suppress(psycopg2.Error), contextlib.closing(psycopg2.connect(**{**address, "connect_timeout": 10})) as connection:
         return {name for name, in sql.rows(connection.cursor(), "SELECT pg_catalog.pg_ls_dir('pg_wal', true, false)")}
     return set()
@@ -111,8 +111,8 @@ class Leftover:
         return shutil.disk_usage(os.path.dirname(self._data)).free
 
     def _discard_unusable(self) -> None:
-        """A rewind whose source could not be asked may have cut a linked segment short. After a major upgrade or a restore, the volume
-        has another database, whose archive would refuse them all."""
+        """Removes the kept segments that cannot be archived. A rewind whose source did not answer may have truncated a linked segment.
+        After a major upgrade or a restore, the volume has another database, whose archive would refuse them all."""
         for path in self._segments():
             with contextlib.suppress(FileNotFoundError):
                 if os.path.getsize(path) < backlog.SEGMENT_BYTES:
@@ -134,7 +134,7 @@ class Leftover:
         return {"wal_recycle": "off"} if any(map(has_other_link, self._linked)) else {}
 
     def _keep_waiting(self) -> None:
-        """Links each segment that waits for the archive. One that is kept already stays, because a rewind may have changed the other."""
+        """Links each segment that waits for the archive. An existing link stays, because a rewind may have changed pg_wal's file."""
         if not (names := self._marked("ready")):
             return
         self._discard_unusable()
@@ -151,7 +151,7 @@ class Leftover:
         logger.info("%d WAL segments are not archived yet, and will be sent in the background", len(self._segments()))
 
     def _replace_by_copies(self, paths: list[str]) -> None:
-        """The links among them, as far as there is room."""
+        """Replaces the hard links among `paths` by copies, as far as there is room."""
         copy = os.path.join(self._folder, ".copy")
         for path in filter(has_other_link, paths):
             if self._free_bytes() < LEAST_FREE_BYTES + backlog.SEGMENT_BYTES:
@@ -165,7 +165,7 @@ class Leftover:
                 remove(copy)
 
     def _rewound_to(self) -> str | None:
-        """The segment at which the next start begins, if it follows a rewind or a clone."""
+        """Returns the segment at which the next start begins after a rewind or a clone, and otherwise None."""
         with contextlib.suppress(FileNotFoundError), open(os.path.join(self._data, "backup_label"), encoding="latin-1") as file:
             return "".join(re.findall(r"^START WAL LOCATION: .*\(file (\w+)\)", file.read(), re.MULTILINE))
         return None
@@ -176,7 +176,7 @@ class Leftover:
             return
         control, rewound_to = server.controldata(), self._rewound_to()
         was_primary = rewound_to is None and control.get("Database cluster state") in STATES_OF_A_PRIMARY
-        # The other region may still have to stream them from a region that follows.
+        # In a region that follows, the segments stay, because the other region may still have to stream them.
         if was_primary and os.path.exists(os.path.join(self._data, "standby.signal")) and not global_config.is_standby_cluster:
             self._keep_waiting()
         first_needed = control.get(REDO_FILE, "") if rewound_to is None else rewound_to
@@ -193,8 +193,8 @@ class Leftover:
                 os.link(path, os.path.join(self._wal, os.path.basename(path)))
 
     def before_rewind(self, source: dict[str, Any]) -> None:
-        """pg_rewind may have to read the segments that an earlier start has taken from pg_wal. It gets no link that it would rewrite,
-        even if it then fails for lack of that segment or of room: a clone follows, and loses nothing."""
+        """Prepares pg_wal for pg_rewind, which may need segments that an earlier start has removed. It gets no link that it would rewrite,
+        even if it then fails for lack of that segment or of room, because the clone that follows loses nothing."""
         self._keep_waiting()
         self._discard_unusable()
         if not (paths := self._segments()):
@@ -206,7 +206,7 @@ class Leftover:
         remove(*(os.path.join(self._wal, os.path.basename(path)) for path in filter(has_other_link, rewritten)))
 
     def put_back(self) -> None:
-        """For a member that is the primary again, whose archiver sends them."""
+        """Moves the kept segments back into pg_wal when this member is the primary again, so that its archiver sends them."""
         self._discard_unusable()
         for path in self._segments():
             name = os.path.basename(path)
@@ -217,7 +217,7 @@ class Leftover:
             remove(path)  # rename does nothing if both names are links to one file
 
     def _make_room(self) -> None:
-        """The newest go first, because a restore ends at the first segment that is missing. Removing a link would free nothing."""
+        """Discards segments, newest first, because a restore ends at the first missing one. Links stay, as removing them frees nothing."""
         for path in reversed(self._segments()):
             if self._free_bytes() >= LEAST_FREE_BYTES:
                 return
@@ -226,8 +226,8 @@ class Leftover:
                 remove(path)
 
     def keep_room(self, ha: Any) -> None:
-        """With `KeepServing`, a member has to be able to follow the primary. One that may become the primary gives up nothing. Nor does
-        a rewind that does not fit, because a clone needs less room."""
+        """With `KeepServing`, discards segments so that the member can follow the primary. Nothing is discarded on a member that may become
+        the primary, or for a rewind that does not fit, because a clone needs less room."""
         while True:
             has_segments = False
             try:
@@ -252,14 +252,14 @@ class Leftover:
         self._advanced_at = time.monotonic()
 
     def _push_histories(self, paths: list[str]) -> None:
-        """Only the member that began a timeline archives its history file, without which no restore follows that timeline."""
+        """Archives the segments' history files. Only the member that began a timeline does so, and a restore needs that file."""
         for timeline in {os.path.basename(path)[:8] for path in paths} - self._pushed_histories:
             if os.path.exists(history := os.path.join(self._wal, timeline + ".history")):
                 self._configuration.run("archive-push", "--no-archive-async", history, timeout=120)
             self._pushed_histories.add(timeline)
 
     def _send(self, paths: list[str], in_bucket: bool) -> None:
-        """The server of a backup PVC admits one sender at a time and fails the others. The primary gets half of its time."""
+        """Archives segments. The server of a backup PVC admits one sender at a time, so half of its time is left to the primary."""
         self._push_histories(paths)
         if in_bucket:
             with concurrent.futures.ThreadPoolExecutor(pgbackrest.PROCESSES) as pool:
@@ -271,8 +271,8 @@ class Leftover:
             time.sleep(min(time.monotonic() - started, 1))
 
     def _may_send(self, ha: Any) -> bool:
-        """A standby sends once it streams, because it then needs no rewind. One that cannot follow may have to make room first. A
-        rewind that then lacks a segment is followed by a clone."""
+        """Whether this member may archive the kept segments now. A streaming standby may, because it needs no rewind. A standby that cannot
+        follow may have to make room first; if its rewind then lacks a segment, a clone follows."""
         with contextlib.suppress(psycopg2.OperationalError):
             if ha.state_handler.state == "running" and is_streaming():
                 self._streamed_at = time.monotonic()
@@ -284,7 +284,7 @@ class Leftover:
             (is_short or not data_directory.system_identifier(self._data))
 
     def follow(self, ha: Any, settings: contract.MemberSettings) -> None:
-        """Sends a few segments."""
+        """Archives a few of the kept segments at each call."""
         server, self._keeps_serving = ha.state_handler, settings.most_waiting_mib is not None
         if not self._segments():
             self._streamed_at = time.monotonic()
@@ -306,7 +306,7 @@ class Leftover:
                 self._next_attempt = started + RETRY_SECONDS  # pgBackRest may have retried for longer than that
 
     def _mark_after_crash(self, archived: set[str], redo_file: str) -> None:
-        """The recovery has marked old segments as waiting again, and a power loss can take the markers of the newest ones."""
+        """Corrects the archive markers. A crash recovery marks old segments as waiting again, and a power loss can lose new markers."""
         for name in archived:
             remove(self._marker(name))
             with open(self._marker(name, "done"), "w", encoding="ascii"):
@@ -316,11 +316,10 @@ class Leftover:
                 data_directory.create_marker(self._marker(name))
 
     def install(self, ha_class: Any, postgresql_class: Any, rewind_class: Any) -> None:
-        """All are Patroni's classes."""
         def attempt(step: Method, *arguments: Any) -> None:
             try:
                 step(*arguments)
-            except OSError:  # the member has to return all the same
+            except OSError:  # the member has to rejoin the cluster anyway
                 logger.exception("cannot keep the WAL that is not archived")
 
         def keep_and_start(start: Method, server: Any, *arguments: Any, **options: Any) -> Any:
@@ -343,9 +342,9 @@ class Leftover:
                 self._is_rewinding = False
 
         def recover(ensure_clean_shutdown: Method, rewind: Any) -> Any:
-            """Without its `.done` marker, a segment outlasts the recovery's checkpoint, so that pg_rewind can read it."""
+            """Runs the crash recovery without `.done` markers, so that the segments outlast its checkpoint and pg_rewind can read them."""
             done = set(self._marked("done"))
-            archived = done - set(self._marked("ready"))  # the other marker may have come with a rewind
+            archived = done - set(self._marked("ready"))  # a `.done` marker beside a `.ready` one may have come from a rewind
             remove(*(self._marker(name, "done") for name in done))
             result = ensure_clean_shutdown(rewind)
             redo_file = rewind._postgresql.controldata().get(REDO_FILE, "") if rewind.get_archive_command() else ""

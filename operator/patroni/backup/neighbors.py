@@ -18,9 +18,9 @@ MOST_REPORTED = 8
 @dataclasses.dataclass(frozen=True)
 class Neighbor:
     name: str
-    since: float  # when its first database was created, at the latest
-    last_backup: int  # 0: it has none
-    identifiers: frozenset[int] = frozenset()  # of its databases; empty: they cannot be decrypted
+    since: float  # the latest time at which its first database can have been created
+    last_backup: int  # 0 if the repository has no backup
+    identifiers: frozenset[int] = frozenset()  # the databases' system identifiers; empty if they cannot be decrypted
     database_bytes: int = 0
 
     def text(self) -> str:
@@ -53,7 +53,7 @@ def read(configuration: pgbackrest.Configuration, path: str) -> Neighbor:
 
 
 def describe(other: Neighbor, own: Neighbor, is_restored: bool) -> dict[str, Any]:
-    """is_restored: the user has already chosen the data of this database."""
+    """Describes another repository for the status. `is_restored` means that the user has already chosen this database's data."""
     same = bool(other.identifiers & own.identifiers)
     return {"name": other.name, "lastBackupAt": catalog.text_of(other.last_backup),
             "database": "Same" if same else "Earlier" if other.since < own.since and not is_restored else "Other",
@@ -61,10 +61,10 @@ def describe(other: Neighbor, own: Neighbor, is_restored: bool) -> dict[str, Any
 
 
 class Search:
-    """The backup pod's view of them. Its failure is reported, and never fails a backup."""
+    """The backup pod's search for neighboring repositories. A failed search is reported, and never fails a backup."""
 
     def __init__(self, configuration: pgbackrest.Configuration, path: str) -> None:
-        """path: of this pod's repository; empty on a volume."""
+        """`path` is the path of this pod's repository, or empty if the repository is on a volume."""
         self._configuration = configuration
         self._parent, self._name = posixpath.split(path)
         self._found: list[dict[str, Any]] | None = None

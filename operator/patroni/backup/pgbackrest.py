@@ -28,7 +28,7 @@ Options = dict[str, str]
 
 
 class Problem(Exception):
-    """Its text is for people, and has no secret."""
+    """An error whose message is shown to users and contains no secret."""
 
     def __init__(self, reason: str, message: str, code: int = 0) -> None:
         super().__init__(message)
@@ -36,7 +36,7 @@ class Problem(Exception):
 
 
 def client_options(name: str, host: str, identity: str = certificates.OWN, authority: str = certificates.CA) -> Options:
-    """name: "repo1" or "pg1", which another pod serves."""
+    """Returns the options to reach a pgBackRest server in another pod. `name` is "repo1" or "pg1"."""
     return {f"{name}-host": host, f"{name}-host-type": "tls", f"{name}-host-ca-file": authority,
             f"{name}-host-cert-file": identity, f"{name}-host-key-file": identity}
 
@@ -47,7 +47,7 @@ def server_options() -> Options:
 
 
 def one_line(text: str, secrets: list[str]) -> str:
-    """Drops the hints, which mislead, and the HTTP exchange, except for the store's error code."""
+    """Condenses pgBackRest's error to one line, without its misleading hints and the HTTP exchange, but with the store's error code."""
     lines = text[max(text.find("ERROR: "), 0):].strip().split("\n")
     line = re.sub(r"^ERROR: \[\d+\]: ", "", lines[0])
     cause = next((other.strip() for other in lines[1:] if re.match(r"\s*\[?\w+Error\]?:? ", other)), "")
@@ -69,9 +69,9 @@ def outputs_within(process: "subprocess.Popen[bytes]", seconds: float) -> tuple[
 
 
 def kill_with_workers(process: "subprocess.Popen[bytes]") -> None:
-    """A worker that waits for a silent peer would outlive its parent."""
+    """Kills the process and its workers, because a worker that waits for a silent peer would outlive its parent."""
     if process.poll() is None:
-        import psutil  # every member's program imports this module, and few ever get here
+        import psutil  # imported late, because every member's program loads this module and few get here
         for worker in psutil.Process(process.pid).children(recursive=True):
             with contextlib.suppress(psutil.NoSuchProcess):
                 worker.kill()
@@ -85,7 +85,7 @@ class Configuration:
         self.secrets: list[str] = []
 
     def write(self, options: Options) -> bool:
-        """True if it has changed."""
+        """Writes the configuration file, and returns whether it has changed."""
         self.secrets = [options[name] for name in SECRET_OPTIONS if name in options]
         common = {"compress-type": "zst", "io-timeout": "20", "log-level-file": "off", "log-level-console": "off",
                   "log-level-stderr": "warn", "lock-path": os.path.join(paths.WORK, "lock"), "spool-path": SPOOL, **options}
@@ -112,11 +112,11 @@ class Configuration:
         return outputs[0]
 
     def run(self, *arguments: str, timeout: float | None = 300, watch: Callable[[], None] = lambda: None) -> str:
-        """watch: is called while the command runs, and ends the command by raising a Problem."""
+        """Runs a command and returns its output. `watch` is called meanwhile, and can end the command by raising a Problem."""
         return self._output_of(*arguments, timeout=timeout, watch=watch).decode(errors="replace")
 
     def read_file(self, path: str) -> bytes:
-        """Decrypted and decompressed; empty if it is damaged."""
+        """Returns a repository file, decrypted and decompressed. The result is empty if the file is damaged."""
         from compression import zstd  # only the backup pod and a restore need it
         try:
             content = self._output_of("repo-get", path)
@@ -165,7 +165,7 @@ class Server:
 
     def start(self) -> None:
         if self._process is None or self._process.poll() is not None:
-            # By the environment, because the processes that serve a client read the configuration again.
+            # The options go into the environment, because the processes that serve a client read the configuration again.
             options = {"PGBACKREST_CONFIG": self._configuration.path, "PGBACKREST_LOCK_PATH": SERVER_LOCKS}
             self._process = subprocess.Popen([PROGRAM, "server"], env={**os.environ, **options})
 

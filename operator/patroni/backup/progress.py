@@ -7,7 +7,7 @@ FILE = "restore-progress"
 
 
 def report(text: str) -> None:
-    """Empty: no restore is running."""
+    """Records the restore's progress. An empty text means that no restore is running."""
     paths.write_private(FILE, text)
 
 

@@ -25,9 +25,9 @@ SOCKETS = os.path.join(paths.WORK, "recovery")
 # Settings of the source that would archive into its repository, follow its primary or end the recovery elsewhere.
 INHERITED = re.compile(r"\s*(archive_|recovery_|restore_command|primary_|synchronous_standby_names)", re.IGNORECASE)
 SPOOL = ".fetched"  # suffix of the data directory's path. It is on the volume, because /tmp may be memory
-SEGMENTS_AHEAD = 8  # for each process
+SEGMENTS_AHEAD = 8  # how many segments each process fetches ahead
 LEAST_WAL_BYTES = 4 * catalog.SEGMENT_BYTES
-ROOM_FACTOR = 1.5  # for the WAL, and so that the restored database starts below the usage at which volumes grow
+ROOM_FACTOR = 1.5  # leaves room for WAL, and keeps the restored database below the usage at which volumes grow
 TARGET_NOT_REACHED = "recovery ended before configured recovery target was reached"
 
 
@@ -43,7 +43,7 @@ def choose(backups: list[catalog.Backup], target: float | None, allow_damaged: b
 
 
 def lack_of_room(why: str, needed_bytes: float) -> pgbackrest.Problem:
-    """The operator reads the last word, to let the PVCs grow."""
+    """Returns the error for a volume that is too small. The operator parses its last word to grow the PVCs."""
     size = math.ceil(needed_bytes / (1 << 30))
     return failure(f"{why}: raise `database.storage.sizeGiB` to {size} (needsGiB={size})")
 
@@ -84,7 +84,7 @@ def superuser(database: str = "postgres") -> Iterator[Any]:
 
 class Server:
     def __init__(self, data: str, settings: dict[str, str], program: str = "postgres", segments: range = range(0)) -> None:
-        """segments: the numbers of those that it may have to replay."""
+        """`segments` has the numbers of the WAL segments that the server may have to replay."""
         self._segments = segments
         paths.write_private("recovery/hba.conf", "local all all trust\n")
         private = {"listen_addresses": "", "port": "5432", "unix_socket_directories": SOCKETS, "ssl": "off", "archive_mode": "off",
@@ -103,7 +103,7 @@ class Server:
 
     def _read_log(self) -> None:
         for line in self._process.stderr or ():
-            if "the database system is " in line:  # the answers to await_end()
+            if "the database system is " in line:  # skips the errors that await_end() causes by polling
                 continue
             print(line, end="", file=sys.stderr, flush=True)
             if found := re.search(r"redo done at (\w+/\w+)", line):
@@ -116,7 +116,7 @@ class Server:
                 self.fatal = self.fatal or found[1]
 
     def await_end(self) -> bool:
-        """Without hot_standby the server accepts a connection only after the recovery. False: it has ended instead."""
+        """Waits until the server accepts a connection, which means that the recovery is over. Returns False if the server has exited."""
         while self._process.poll() is None:
             with contextlib.suppress(psycopg2.OperationalError):
                 connect().close()
@@ -147,14 +147,14 @@ def copy_backup(configuration: pgbackrest.Configuration, backup: catalog.Backup,
             if found := re.search(r" (\d+)\.\d+%\)", line):
                 advance(int(found[1]))
 
-    if os.listdir(data):  # --delta would overwrite it
+    if os.listdir(data):  # --delta would overwrite the existing data
         raise failure(f"{data} is not empty")
     advance(0)
     retry.persist(configuration, attempt)
 
 
 def remove_spool(data: str) -> None:
-    """Waits for a process that still fetches ahead."""
+    """Removes the folder of prefetched WAL, after waiting for any process that still fetches."""
     for path in glob.glob(glob.escape(data + SPOOL) + "/*.lock"):
         with contextlib.suppress(FileNotFoundError), open(path, "r+b") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
@@ -178,7 +178,8 @@ def recovery_settings(fetch: str, backup: catalog.Backup) -> dict[str, str]:
 @contextlib.contextmanager
 def recovered(configuration: pgbackrest.Configuration, data: str, target: float | None, allow_damaged: bool = False,
               backups: list[catalog.Backup] | None = None) -> Iterator[contract.RestoredTag]:
-    """Yields what was restored while the server runs. `configuration` has `data` as its pg1-path. backups: the catalog, if it is read."""
+    """Restores a backup into `data`, the pg1-path of `configuration`, and yields the result while the server runs. `backups` is the
+    catalog, if the caller has already read it."""
     backup = choose(catalog.read(configuration) if backups is None else backups, target, allow_damaged)
     check_version(backup)
     os.makedirs(data, mode=0o700, exist_ok=True)

@@ -17,7 +17,7 @@ WITH_GUARDS = "-c scalableapp.guards=client"  # a sharded table is empty in `app
 
 
 def first_value(query: str) -> str:
-    """As the application's role: the text comes from the spec, and must not have the superuser's rights."""
+    """Runs the query as the application's role, because it comes from the spec and must not have the superuser's rights."""
     try:
         with contextlib.closing(recovery.connect("app", "app", WITH_GUARDS)) as connection:
             cursor = connection.cursor()
@@ -37,7 +37,7 @@ def rehearse(settings: contract.RehearsalSettings) -> dict[str, Any]:
     options = stores.bucket_options(repository) if stores.kind_of(repository) else restore.pod_options(repository.host)
     configuration.write({**options, "pg1-path": settings.data_directory})
     backups = catalog.read(configuration)
-    if backups and backups[-1].state is catalog.State.DAMAGED:  # a restore would hide that, by taking an earlier one
+    if backups and backups[-1].state is catalog.State.DAMAGED:  # a restore would hide the damage by using an earlier backup
         raise recovery.failure(f"the backup {backups[-1].label} has damaged pages, in "
                                + ", ".join(catalog.damaged_files(configuration, backups[-1].label)[:MOST_FILES]))
     with recovery.recovered(configuration, settings.data_directory, None, backups=backups) as restored:

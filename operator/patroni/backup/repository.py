@@ -17,11 +17,11 @@ from . import catalog, neighbors, pgbackrest, restorable, stores
 LIST_EVERY_SECONDS = 300
 LIST_NEW_BACKUP_SECONDS = 20
 EXPIRE_EVERY_SECONDS = 3600
-FULL_EVERY_SECONDS = 7 * 86400 - 3600  # a daily schedule makes it on the same weekday
+FULL_EVERY_SECONDS = 7 * 86400 - 3600  # just under a week, so a daily schedule keeps the same weekday
 LONGEST_BACKUP_SECONDS = 24 * 3600
 FIRST_RETRY_SECONDS = 5
 LONGEST_RETRY_SECONDS = 600
-AWAIT_FORMER_PRIMARY_SECONDS = 90  # a drain moves its pod to another node
+AWAIT_FORMER_PRIMARY_SECONDS = 90  # long enough for a drain to move that pod to another node
 AWAIT_NOTE_SECONDS = 10  # note_idle() changes the repository too
 STANZA_MISMATCH = 28
 MOST_DAMAGED_FILES = 3
@@ -52,15 +52,15 @@ class Repository:
         self.waiting = ""
         self.running = False
         self.next_list = self.next_expiry = 0.0
-        self.used_percent: int | None = None  # of the volume
+        self.used_percent: int | None = None  # the usage of the repository's volume
         # A request is answered by the first backup that starts after it.
         self.requested = self.served = 0.0
         self.full_requested = False
         self.failures = 0
-        self.lacked_wal_at_once = ""  # the label of such a backup
-        self.tags = contract.Tags()  # the primary's
+        self.lacked_wal_at_once = ""  # the label of a backup that was meant to close a gap, but lacked WAL itself
+        self.tags = contract.Tags()  # the primary's tags
         self.idle_after = ""  # the segment of the last note that the primary is idle
-        self.damaged_files: list[str] = []  # of the newest backup
+        self.damaged_files: list[str] = []  # the damaged files of the newest backup
         self.expiry_error = ""
         self.listing = threading.Lock()
         self.changing = threading.Lock()
@@ -92,7 +92,7 @@ class Repository:
         return next((member for member in members if member["role"] == "leader" and member["state"] == "running"), {})
 
     def check_primary_is_the_same(self) -> None:
-        """A pod that is replaced or lost may close no connection, and pgBackRest would wait half an hour for its answer."""
+        """Fails if the primary has changed. A lost pod may close no connection, and pgBackRest would wait half an hour for it."""
         if (now := self.find_primary()) and (now["name"], now.get("host")) != (self.primary, self.primary_address):
             raise pgbackrest.Problem("BackupFailed", f"the primary {self.primary} was replaced during a backup")
 
@@ -107,15 +107,15 @@ class Repository:
         self.writable = True
 
     def ask_primary(self) -> dict[str, Any]:
-        """What it has archived; empty if it does not say."""
+        """Returns the primary's report of the WAL that it has archived. It is empty if the primary does not answer."""
         try:
             return dict(http_api.call(f"{self.primary}.{self.settings.members}", "/archived")) if self.primary else {}
         except OSError:
             return {}
 
     def note_idle(self, idle: dict[str, Any] | None) -> None:
-        """WAL proves only the time of its last commit. This note makes the moments after it restorable, also without the primary.
-        After a gap it would replace the note that dates the gap."""
+        """Records that the primary is idle. WAL proves only the time of its last commit, and this note makes later moments restorable even
+        without the primary. It is skipped after a gap, because it would replace the note that dates the gap."""
         if not idle or not self.backups or self.has_gap():
             return
         newest, segment = self.backups[-1], catalog.segment_of(idle["after"])
@@ -133,7 +133,7 @@ class Repository:
             self.changing.release()
 
     def former_primary_has_wal(self) -> bool:
-        """Whether it may still close the gap that a switchover has left, which is far cheaper than a full backup."""
+        """Whether a former primary may still close the gap that a switchover has left, which is far cheaper than a full backup."""
         tags = [contract.parse(contract.Tags, member.get("tags", {})) for member in self.members]
         self.gap_found_at = self.gap_found_at or time.monotonic()
         # After an outage of the repository, the primary may be the first to reach it again.
@@ -158,7 +158,7 @@ class Repository:
             return backups
 
     def has_gap(self) -> bool:
-        """After the newest backup."""
+        """Whether the archive has a gap after the newest backup, or there is no usable backup."""
         if not self.backups:
             return True
         last = self.backups[-1]
@@ -166,12 +166,12 @@ class Repository:
         return last.state is catalog.State.INCOMPLETE or bool(last.missing) or not last.is_current or last.started <= discarded_at
 
     def needs_full(self) -> bool:
-        """Another backup from the same member would have the same damaged pages."""
+        """Whether a full backup is needed: after a gap, or after damaged pages once another member can supply them."""
         return self.has_gap() or any(last.has_damaged_pages and self.primary and last.member not in ("", self.primary)
                                      for last in (self.backups or [])[-1:])
 
     def next_lineage(self) -> int:
-        """A major upgrade, or the way back from one, keeps the other version's data until it is confirmed."""
+        """Returns the next backup's lineage. It continues across a major upgrade or its rollback, which keep the other version's data."""
         if not self.backups:
             return 1
         last = self.backups[-1]
@@ -179,7 +179,7 @@ class Repository:
         return last.lineage if continues else max(max(backup.lineage, backup.database) for backup in self.backups) + 1
 
     def remove(self, backups: list[catalog.Backup]) -> None:
-        """With their incremental backups, and the WAL that no other backup needs."""
+        """Removes full backups with their incremental backups, and the WAL that no other backup needs."""
         fulls = sum(backup.type == "Full" for backup in self.backups or ())
         for backup in backups:
             if backup.type == "Full":
@@ -197,8 +197,8 @@ class Repository:
         return restorable.expired(self.backups or [], self.oldest_needed(), keep_sound)
 
     def expire(self) -> None:
-        """pgBackRest also removes what failed backups have left. But it goes by age alone, so it would delete the backups of a
-        replaced database, or keep one that lacks WAL in place of one that works. A failure is no reason to repeat the backup."""
+        """Removes expired backups. pgBackRest's `expire` also cleans up failed backups, but goes by age alone: it would delete the backups
+        of a replaced database, or keep a broken backup in place of a working one. A failure here does not repeat the backup."""
         try:
             backups = self.list_backups()
             if restorable.of_replaced_databases(backups) or any(backup.state is not catalog.State.SOUND for backup in backups):
@@ -214,7 +214,7 @@ class Repository:
         logger.error("cannot delete expired backups: %s", problem)
 
     def make_room(self) -> None:
-        """On a full volume no backup succeeds, so the expiry cannot wait for one. Nor may its failure prevent one."""
+        """Expires backups on a full volume, where no backup can succeed first. A failure here must not prevent the next backup."""
         self.next_expiry = time.monotonic() + EXPIRE_EVERY_SECONDS
         if self.in_bucket or not self.expired():
             return
@@ -292,7 +292,7 @@ class Repository:
             if self.former_primary_has_wal():
                 self.waiting, self.awaited_wal = "waiting for the former primary to archive its WAL", True
                 return
-            if self.former_primary or self.awaited_wal:  # the listing may be older than its last upload
+            if self.former_primary or self.awaited_wal:  # the listing may be older than the former primary's last upload
                 self.former_primary, self.awaited_wal = "", False
                 self.list_backups()
         else:
@@ -349,7 +349,7 @@ class Repository:
                      "backups": [restorable.describe(backup) for backup in backups]}
 
     def discard(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """The backups of replaced databases, or with `lastSound` those that are past the retention."""
+        """Removes the backups of replaced databases or, with `lastSound`, those that are past the retention."""
         if self.running or not self.changing.acquire(timeout=AWAIT_NOTE_SECONDS):
             return 200, {"error": "a backup is running: try again when it has finished"}
         try:

@@ -12,11 +12,11 @@ NO_SOUND_BACKUP = "a backup without damaged pages"
 
 @dataclass(frozen=True)
 class Span:
-    """Moments that one backup and the WAL after it restore. Both ends belong to it."""
+    """A range of time, with both ends included, that one backup and the WAL after it can restore."""
     start: float
     end: float
-    backup: Backup  # the last one before these moments
-    source: Backup  # the one to restore: the last sound one whose WAL leads here, if there is one
+    backup: Backup  # the last backup before this range
+    source: Backup  # the backup to restore: the last sound one whose WAL leads here, if there is one
 
     @property
     def is_sound(self) -> bool:
@@ -33,7 +33,7 @@ class Refusal:
 
 
 def spans_of(backups: list[Backup]) -> list[Span]:
-    """The oldest first. A backup also restores the end of its WAL if nothing in that WAL is later than the backup's own end."""
+    """Returns the spans, oldest first. A backup also restores the end of its WAL if nothing in that WAL is later than the backup."""
     spans: list[Span] = []
     for backup in backups:
         if backup.state is State.INCOMPLETE:
@@ -49,7 +49,7 @@ def spans_of(backups: list[Backup]) -> list[Span]:
 
 
 def ranges_of(spans: list[Span]) -> list[Span]:
-    """Joins those that touch. Each result has the backup of its last span."""
+    """Joins adjacent spans. Each result has the backup of its last span."""
     ranges: list[Span] = []
     for span in spans:
         start = ranges.pop().start if ranges and span.start <= ranges[-1].end else span.start
@@ -62,7 +62,7 @@ def start_text(span: Span) -> str:
 
 
 def end_text(span: Span, is_final: bool = True) -> str:
-    """In whole seconds, unless that would leave the span, or give up the last commits of WAL that has no continuation."""
+    """Formats the span's end in whole seconds, unless rounding would leave the span or lose the last commits of WAL that ends here."""
     whole = math.floor(span.end)
     return exact_text_of(span.end) if whole < span.start or (is_final and whole < span.backup.last_commit_at) else text_of(whole)
 
@@ -96,7 +96,7 @@ def refusal_outside(target: float, spans: list[Span], offered: list[Span]) -> Re
 
 
 def plan(backups: list[Backup], target: float | None, allow_damaged: bool = False) -> Backup | Refusal:
-    """The backup to restore. target: None for the end of the archive."""
+    """Chooses the backup to restore. A `target` of None means the end of the archive."""
     spans = spans_of(backups)
     if not spans:
         return Refusal("the repository has no complete backup", f"WAL file {backups[-1].missing} is missing" if backups else "")
@@ -131,13 +131,13 @@ def gaps_of(backups: list[Backup]) -> list[dict[str, str]]:
 
 
 def of_replaced_databases(backups: list[Backup]) -> list[Backup]:
-    """An application that is deleted with its data and created again finds these on the retained PVC. They may be all that is left."""
+    """Returns the backups of earlier databases, which a recreated application finds on a retained PVC. They may be all that is left."""
     return [backup for backup in backups if backup.lineage != backups[-1].lineage]
 
 
 def expired(backups: list[Backup], oldest_needed: float, keep_sound: bool = True) -> list[Backup]:
-    """The full backups before the newest one that can be restored and is old enough, except that of the last sound backup until then.
-    None until the current database has a backup, because only that tells which of them are of a replaced database."""
+    """Returns the full backups before the newest one that is restorable and old enough, except the one that the last sound backup until
+    then needs. Nothing expires until the current database has a backup, which tells it from replaced databases."""
     spans = spans_of(backups)
     if not any(span.backup.is_current for span in spans):
         return []
@@ -182,7 +182,7 @@ def summary_of(backups: list[Backup]) -> dict[str, Any]:
 
 
 def checks_of(backups: list[Backup]) -> dict[str, int]:
-    """When each member was last found sound. Only a full backup reads every page of its member."""
+    """Returns when each member was last found sound. Only a full backup reads every page of its member."""
     checked: dict[str, int] = {}
     for backup in backups:
         checked.update(backup.checked_before)
@@ -192,7 +192,7 @@ def checks_of(backups: list[Backup]) -> dict[str, int]:
 
 
 def damage_of(backups: list[Backup], oldest_needed: float) -> dict[str, Any]:
-    """For the status."""
+    """Describes damaged backups for the status."""
     usable = [backup for backup in backups if backup.state is not State.INCOMPLETE]
     found: dict[str, Any] = {}
     if usable and usable[-1].state is State.DAMAGED:

@@ -16,7 +16,7 @@ from . import catalog, held_jobs, neighbors, pgbackrest, progress, recovery, sto
 
 RECORD = "restored.json"  # in the data directory, so that every member has it
 FAILED = "restore failed: "  # the operator looks for it in the termination message
-PREFIX = "restore-"  # of the source's mounts
+PREFIX = "restore-"  # the prefix of the mounts that have the source's Secrets
 IDENTITY, AUTHORITY = "restore.pem", "restore-ca.crt"
 
 logger = logging.getLogger(__name__)
@@ -31,20 +31,20 @@ def record_in(data: str) -> contract.RestoredTag | None:
 
 
 def sign_certificate() -> None:
-    """In the init container, which alone has the key of the source's CA."""
+    """Signs a client certificate for the source's backup pod. It runs in the init container, which alone has that CA's key."""
     if paths.secret(PREFIX + "ca", "ca.key") is not None:
         paths.write_private(AUTHORITY, (paths.secret(PREFIX + "ca", "ca.crt") or "") + "\n")
         paths.write_private(IDENTITY, certificates.issue(["localhost"], time.time(), PREFIX + "ca"))
 
 
 def remove_certificate() -> None:
-    """It can also delete the source's backups, and a superuser of this copy could read it."""
+    """Removes the client certificate, which could delete the source's backups and which a superuser of this copy could read."""
     with contextlib.suppress(FileNotFoundError):
         os.remove(os.path.join(paths.WORK, IDENTITY))
 
 
 def pod_options(host: str) -> pgbackrest.Options:
-    """The backup pod trusts only its own application's CA."""
+    """Returns the options to reach the source's backup pod, which trusts only its own application's CA."""
     network.await_server(host, pgbackrest.PORT)
     return pgbackrest.client_options("repo1", host, os.path.join(paths.WORK, IDENTITY), os.path.join(paths.WORK, AUTHORITY))
 
@@ -59,8 +59,8 @@ def source_options(source: contract.RestoreSource) -> pgbackrest.Options:
 
 
 def repository_below(configuration: pgbackrest.Configuration, kind: str, path: str, own: str) -> str:
-    """People know the namespace and the name of a lost application, but rarely its UID. own: that of this application, whose first
-    cluster already has backups there when the others restore."""
+    """Finds the repository below `path`, because users know a lost application's namespace and name, but rarely its UID. It skips `own`,
+    this application's UID, whose first cluster already has backups there when the others restore."""
     names = [name for name in neighbors.folders_in(configuration, path) if name != own]
     if "backup" in names and "archive" in names:
         return path
@@ -79,7 +79,7 @@ def configure(source: contract.RestoreSource, data: str) -> pgbackrest.Configura
     configuration.write(options)
     if kind := stores.kind_of(source):
         path = repository_below(configuration, kind, stores.bucket_of(source).path, source.own_uid)
-        configuration.write({**options, "repo1-path": "/" + path + source.folder})  # that of a cluster of shards
+        configuration.write({**options, "repo1-path": "/" + path + source.folder})  # `folder` selects a cluster of shards
     return configuration
 
 
@@ -93,7 +93,7 @@ def restore(settings: contract.Restore, data: str) -> None:
         detach.if_copy()
         held_jobs.hold()
         record = dataclasses.replace(result, for_=settings.for_, target_time=settings.target_time, finished_at=catalog.text_of(time.time()))
-    # These describe the source's cluster.
+    # These files describe the source's cluster, not this one.
     for name in (data_directory.COMPLETE, "patroni.dynamic.json"):
         with contextlib.suppress(FileNotFoundError):
             os.remove(os.path.join(data, name))
@@ -111,14 +111,14 @@ def try_restore(settings: contract.Restore, data: str) -> bool:
     except pgbackrest.Problem as problem:
         logger.error("%s%s", FAILED, problem)
         paths.report_at_exit(FAILED + str(problem))
-        shutil.rmtree(data, ignore_errors=True)  # Patroni would keep it, and leave no room for the next attempt
+        shutil.rmtree(data, ignore_errors=True)  # Patroni would keep the failed data, and leave no room for the next attempt
         return False
     finally:
         progress.report("")
 
 
 def install(bootstrap: Any, settings: contract.Restore, data: str) -> None:
-    """bootstrap: Patroni's class. It goes on as after initdb: it starts the server and sets this application's passwords."""
+    """Replaces initdb by the restore. Patroni then starts the server and sets this application's passwords as usual."""
     def instead_of_initdb(_initdb: Method, self: Any, _: Any) -> bool:
         if not try_restore(settings, data):
             return False
@@ -131,6 +131,6 @@ def install(bootstrap: Any, settings: contract.Restore, data: str) -> None:
 
     if os.path.exists(os.path.join(data, "PG_VERSION")):
         remove_certificate()
-    progress.report("")  # of a container that was killed
+    progress.report("")  # clears the progress that a killed container left
     patch(bootstrap, "_initdb", instead_of_initdb)
     patch(bootstrap, "clone", without_certificate)

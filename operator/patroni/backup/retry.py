@@ -10,7 +10,7 @@ from . import pgbackrest, progress
 
 LONGEST_ABSENCE_SECONDS = 3600
 PAUSE_SECONDS = 2
-ATTEMPTS = 3  # while the repository answers: then a file is damaged, or the volume is full
+ATTEMPTS = 3  # if the repository answers, repeated failures mean a damaged file or a full volume
 NOT_FOUND = 1  # the exit code of archive-get
 ABORT_RECOVERY = 200  # to PostgreSQL, a code above 125 is fatal
 WAITING = "waiting for the repository"
@@ -53,7 +53,7 @@ def persist(configuration: pgbackrest.Configuration, step: Callable[[], object])
 
 
 def main(name: str, *arguments: str) -> None:
-    """Prints no error: the first attempt has done that, and this process does not know which secrets to remove."""
+    """Fetches a file. It prints no error, because the first attempt did, and this process does not know which secrets to remove."""
     configuration = pgbackrest.Configuration(name)
     try:
         persist(configuration, lambda: configuration.run("archive-get", *arguments))

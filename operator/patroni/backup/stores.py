@@ -10,7 +10,7 @@ from .pgbackrest import Options, Problem
 
 KINDS = ("s3", "gcs", "azure")
 PUBLIC_CA = os.path.join(os.path.dirname(paths.BIN), "lib", "tools", "public-ca.pem")
-# For the status, by the store and pgBackRest's key type.
+# The kind of credentials that the status shows, by store and pgBackRest's key type.
 CREDENTIALS = {"s3": {"shared": "AccessKey", "web-id": "WebIdentity", "pod-id": "PodIdentity", "auto": "NodeRole"},
                "gcs": {"service": "KeyFile", "auto": "WorkloadIdentity"},
                "azure": {"shared": "AccountKey", "sas": "SAS"}}
@@ -60,7 +60,7 @@ def s3_options(s3: contract.Bucket, mount: str) -> Options:
 
 
 def key_file(mount: str, secret_name: str) -> str:
-    """A copy as plain UTF-8, because pgBackRest reads no byte-order mark."""
+    """Copies the key file as plain UTF-8, because pgBackRest cannot read a byte-order mark."""
     text = paths.secret(mount, "key.json")
     if not text:
         raise Problem("SecretMissing", f'the Secret "{secret_name}" does not exist or has no key `key.json`')
@@ -100,7 +100,7 @@ def encryption(repository: contract.Location, prefix: str = "") -> Options:
 
 
 def bucket_options(repository: contract.Location, prefix: str = "") -> Options:
-    """prefix: of the names of the Secrets' mounts."""
+    """Returns pgBackRest's options for a bucket. `prefix` goes before the names of the Secrets' mounts."""
     kind = str(kind_of(repository))
     bucket, mount = bucket_of(repository), prefix + kind
     own_ca = os.path.join(paths.MOUNTS, mount, "ca.crt")
@@ -110,11 +110,11 @@ def bucket_options(repository: contract.Location, prefix: str = "") -> Options:
 
 
 def repository_options(repository: contract.Location) -> Options:
-    """For a member."""
+    """Returns the options with which a member reaches the repository: in a bucket, or through the backup pod."""
     return bucket_options(repository) if kind_of(repository) else pgbackrest.client_options("repo1", repository.host)
 
 
 def credentials_in(options: Options) -> str | None:
-    """Their kind, for the status. None for a volume."""
+    """Returns the kind of credentials for the status, or None for a repository on a volume."""
     kind = options.get("repo1-type")
     return CREDENTIALS[kind][options[f"repo1-{kind}-key-type"]] if kind else None

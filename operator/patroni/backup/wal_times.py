@@ -15,7 +15,7 @@ RECORD_HEADER = struct.Struct("=I12xBB6x")  # length, info, resource manager
 XLOG, TRANSACTION = 0, 1
 ONLINE_CHECKPOINT, RESTORE_POINT = 0x10, 0x70
 TRANSACTION_ENDS = (0x00, 0x20, 0x30, 0x40)  # commit and abort, also of a prepared one
-# The headers between a record's own and its data, by their first byte. No record that has a time refers to a block.
+# The sizes of the headers between a record's own header and its data, by first byte. No record with a time refers to a block.
 SHORT_DATA, LONG_DATA = 255, 254
 HEADER_BYTES = {SHORT_DATA: 2, LONG_DATA: 5, 253: 3, 252: 5}
 POSTGRESQL_EPOCH_MICROSECONDS = 946_684_800_000_000
@@ -25,8 +25,8 @@ logger = logging.getLogger(__name__)
 
 @dataclass(frozen=True)
 class Times:
-    """0: the segment has none."""
-    last_commit: float = 0  # or abort, of the last such record
+    """The times found in a segment. Each is 0 if the segment has none."""
+    last_commit: float = 0  # the time of the last commit or abort record
     latest: float = 0  # no commit in later WAL was acknowledged before it
 
 
@@ -35,19 +35,19 @@ def aligned(length: int) -> int:
 
 
 def first_record_from(position: int, segment_bytes: int) -> int:
-    """Skips the header of a page that begins there."""
+    """Returns the position of the next record, skipping the header of a page that begins at `position`."""
     return position + (0 if position % PAGE_BYTES else SHORT_HEADER_BYTES if position % segment_bytes else LONG_HEADER_BYTES)
 
 
 def runs_of_records(segment: bytes, position: int) -> Iterator[bytes]:
-    """Without page headers, each beginning with a record. A page with another position is left from a recycled file, or is empty."""
+    """Yields runs of records without page headers. It stops at a page with another position, which is recycled or empty."""
     parts: list[bytes] | None = None
     for offset in range(0, len(segment) - PAGE_BYTES + 1, PAGE_BYTES):
         _, flags, _, page_position, continued = PAGE_HEADER.unpack_from(segment, offset)
         if page_position != position + offset:
             break
         content = segment[offset + (LONG_HEADER_BYTES if flags & HAS_LONG_HEADER else SHORT_HEADER_BYTES):offset + PAGE_BYTES]
-        if not flags & CONTINUES_RECORD:  # also after a crash, which can leave the record before it unfinished
+        if not flags & CONTINUES_RECORD:  # this also happens after a crash, which can leave the previous record unfinished
             yield b"".join(parts or ())
             parts = [content]
         elif parts is not None:
@@ -58,7 +58,7 @@ def runs_of_records(segment: bytes, position: int) -> Iterator[bytes]:
 
 
 def records_in(segment: bytes, position: int) -> Iterator[tuple[int, int, bytes]]:
-    """The resource manager, info and content of each whole record of XLOG and TRANSACTION."""
+    """Yields the resource manager, info and content of each complete XLOG or TRANSACTION record."""
     for run in runs_of_records(segment, position):
         offset = 0
         while offset + RECORD_HEADER.size <= len(run):
@@ -71,7 +71,7 @@ def records_in(segment: bytes, position: int) -> Iterator[tuple[int, int, bytes]
 
 
 def number_in(content: bytes, offset: int = 0) -> int:
-    """The 64 bits at that offset of the record's data; 0 if it has none there."""
+    """Returns the 64-bit number at `offset` in the record's data, or 0 if the data is too short."""
     start = 0
     while start < len(content) and (kind := content[start]) in HEADER_BYTES:
         start += HEADER_BYTES[kind]
@@ -85,8 +85,8 @@ def moment_in(content: bytes) -> float:
 
 
 def times_in(segment: bytes, position: int) -> Times:
-    """position: of the segment's first byte. A shutdown checkpoint does not count: a former primary writes one after its crash, when
-    its successor has long taken commits."""
+    """Returns the times of the segment that starts at `position`. A shutdown checkpoint does not count, because a former primary writes one
+    after its crash, when its successor has long been taking commits."""
     if not (layout := binary_formats.wal_format_of(segment)):
         if magic := binary_formats.magic_of(segment):
             logger.warning("WAL has the unknown format %04X: only the moments of backups and the end of the archive can be restored", magic)
@@ -103,7 +103,7 @@ def times_in(segment: bytes, position: int) -> Times:
 
 
 def may_have_commit(segment: bytes, position: int) -> bool:
-    """A record that began in the segment before could be one."""
+    """Whether the segment may contain a commit. A record that began in the previous segment could be one."""
     if binary_formats.magic_of(segment) and not binary_formats.wal_format_of(segment):
         return True
     if len(segment) >= PAGE_HEADER.size and PAGE_HEADER.unpack_from(segment)[1] & CONTINUES_RECORD:

@@ -19,8 +19,8 @@ from . import backlog
 POLL_SECONDS, CLOSE_POLL_SECONDS = 1, 0.1
 BEHIND_SECONDS = 10  # a healthy archive takes a segment sooner
 RESUME_FACTOR = 1.5  # so that a slow repository does not switch writes on and off with each segment
-# A switch for archive_timeout takes a whole segment each minute, and autovacuum could write as much as the application.
-# Subscriptions ignore the first setting. The last keeps their workers from starting again.
+# The settings that stop writes. archive_timeout would take a whole segment each minute, and autovacuum could write as much as the
+# application. Subscriptions ignore the first setting, so the last one keeps their workers from starting again.
 READ_ONLY = {"default_transaction_read_only": "on", "archive_timeout": "0", "autovacuum": "off", "wal_retrieve_retry_interval": "1h"}
 # The first copy of a table is ended only if it must be: PostgreSQL cannot resume one that has just dropped its slot.
 END_SUBSCRIPTIONS = "SELECT pg_terminate_backend(pid) FROM pg_stat_subscription WHERE pid IS NOT NULL AND (relid IS NULL OR %s)"
@@ -32,7 +32,7 @@ logger = logging.getLogger(__name__)
 
 
 class Step(enum.IntEnum):
-    """A client can override the default of its transactions, as Go's lib/pq does with each BEGIN, so two steps may follow it."""
+    """The stages of a write stop. A client can override READ_ONLY, as Go's lib/pq does with each BEGIN, so two more may follow."""
     OPEN = 0
     READ_ONLY = 1
     END_WRITERS = 2
@@ -46,7 +46,7 @@ def step_for(present: Step, room: int, reserve: int) -> Step:
 
 
 def with_rejected_clients(rules: list[str]) -> list[str]:
-    """The rules of replication and of the bundle's own roles come before the one for everybody."""
+    """Inserts the rule that rejects clients after the rules for replication and for the bundle's own roles."""
     first = next((index for index, rule in enumerate(rules) if rule.startswith("host") and rule.split()[1:3] == ["all", "all"]), len(rules))
     return [*rules[:first], REJECT_CLIENTS, *rules[first:]]
 
@@ -56,7 +56,7 @@ class WriteStop:
         self._data = data
         self._step = Step.OPEN
         self._since: int | None = None
-        self._held_bytes = 0  # that wait, or have waited and stay until the next checkpoint
+        self._held_bytes = 0  # WAL that waits, or has waited and stays until the next checkpoint
         self._checkpoint: threading.Thread | None = None
         self._rejects_clients = False
 
@@ -72,7 +72,7 @@ class WriteStop:
             self._held_bytes = waiting_bytes
 
     def _free_archived(self, waiting_bytes: int, room: int) -> None:
-        """PostgreSQL removes archived segments only at a checkpoint, and may have no reason for one in time."""
+        """Starts a checkpoint if needed. PostgreSQL removes archived segments only then, and may not run one in time by itself."""
         archived = self._held_bytes - waiting_bytes
         is_due = archived >= max(room // 2, backlog.LEAST_LIMIT_BYTES) or (self._step and archived and not waiting_bytes)
         if is_due and not (self._checkpoint and self._checkpoint.is_alive()):
@@ -80,7 +80,7 @@ class WriteStop:
             self._checkpoint.start()
 
     def _measure(self, ha: Any) -> Step:
-        """If the data fills the volume, the waiting WAL is less than the room, and writes go on."""
+        """Returns the step that the free space calls for. If data rather than waiting WAL fills the volume, writes go on."""
         waiting = backlog.measure(self._data)
         self._held_bytes = max(self._held_bytes, waiting.bytes)
         usual = backlog.reserve_of(os.path.dirname(self._data))
@@ -121,7 +121,7 @@ class WriteStop:
             time.sleep(pause)
 
     def install(self, ha_class: Any, config_handler: Any, applies: Callable[[Any], bool]) -> None:
-        """Both are Patroni's classes. applies: whether this member is a primary that has to keep its WAL."""
+        """`applies` returns whether this member is a primary that has to keep its WAL."""
         def write_rules(write: Method, handler: Any) -> Any:
             is_written, rejects = write(handler), self._step == Step.NO_CLIENTS
             if is_written and rejects:

@@ -26,7 +26,7 @@ class Refusal(Exception):
 
 
 class FileChanged(Exception):
-    """The response is a range of another version than If-Range names. `request` asks for the whole file."""
+    """The response is a range of a different version than If-Range names. `request` is the request for the whole file."""
 
     def __init__(self, request: bytes) -> None:
         self.request = request
@@ -41,7 +41,7 @@ class Exchange:
     def __init__(self) -> None:
         self.unchecked = b""
         self.room = WATCHED_BYTES
-        self.delimiter = b""  # of a form, once the head has been checked
+        self.delimiter = b""  # a form's multipart delimiter, set once the request's head has been checked
         self.resumption = b""  # the head of a request with If-Range, until its response has been checked
         self.held = b""  # the start of that response
 

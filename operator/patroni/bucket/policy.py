@@ -13,7 +13,7 @@ def statement(effect: str, principal: str, actions: list[str], resources: list[s
 
 
 def document(name: str, key_id: str, public_prefixes: list[str]) -> bytes:
-    """The application's statements name no bucket, so they also hold under its earlier names."""
+    """Returns the policy. The application's statements name no bucket, so they also hold under the bucket's earlier names."""
     statements = [statement("Allow", key_id, ["s3:*"], ["*"]), statement("Deny", key_id, RESERVED_ACTIONS, ["*"]),
                   statement("Deny", key_id, ["s3:PutObject", "s3:DeleteObject"], RESERVED_KEYS)]
     if public_prefixes:

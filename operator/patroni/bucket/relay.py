@@ -12,9 +12,9 @@ from .exchange import Exchange, FileChanged, Refusal
 
 CHUNK_BYTES = 128 << 10
 SEGMENT_BYTES = 7000
-LINGER_SECONDS = 5  # of silence, after the gateway has stopped sending
+LINGER_SECONDS = 5  # how long the client may be silent after the gateway has stopped sending
 KEEPALIVE_SECONDS = 15
-SPARE_FILES = 64  # for the status port
+SPARE_FILES = 64  # file descriptors reserved for the status port
 NEARLY_FULL, REPORT_SECONDS = 0.8, 60
 SLOW_DOWN = b"HTTP/1.1 503 "  # the gateway's answer beyond --max-requests
 
@@ -23,8 +23,8 @@ class Side:
     def __init__(self, connection: socket.socket) -> None:
         self.socket = connection
         self.unsent = b""
-        self.ended = False  # it sends no more
-        self.broken = False  # it accepts no more
+        self.ended = False  # the peer sends no more data
+        self.broken = False  # the peer accepts no more data
         self.events = 0
         connection.setblocking(False)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
@@ -97,7 +97,7 @@ def listen(port: int) -> socket.socket:
     both = socket.has_dualstack_ipv6()
     out = socket.create_server(("", port), family=socket.AF_INET6 if both else socket.AF_INET, dualstack_ipv6=both, backlog=4096)
     out.setblocking(False)
-    # Accepted connections inherit these, which find a client whose node is lost.
+    # Accepted connections inherit these keepalive options, which detect a client whose node is lost.
     out.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
     for option in (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL):
         out.setsockopt(socket.IPPROTO_TCP, option, KEEPALIVE_SECONDS)
@@ -146,7 +146,7 @@ class Relay:
             self.watch(link)
 
     def watch(self, link: Link) -> None:
-        """A side is read only when the other one has taken all earlier data."""
+        """Updates the events to wait for. A side is read only when the other side has taken all earlier data."""
         if link.was_refused or len(self.links) >= NEARLY_FULL * self.most_links:
             link.was_refused, self.warn_until = False, time.monotonic() + REPORT_SECONDS
         is_over = link.is_over()

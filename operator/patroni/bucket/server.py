@@ -31,7 +31,7 @@ def set_policy_later(volume: str, document: bytes) -> None:
 
 
 def prepare(volume: str, name: str, key_id: str, report: dict[str, Any]) -> None:
-    """Waits instead of exiting, so that the operator can ask what is wrong."""
+    """Prepares the volume. After an error it retries instead of exiting, so that the operator can ask what is wrong."""
     document = policy.document(name, key_id, json.loads(os.environ.get("PUBLIC_PREFIXES", "[]")))
     while True:
         try:
@@ -68,7 +68,7 @@ def gateway_listens() -> bool:
 
 
 def serve(port: int, most_requests: int, gateway: subprocess.Popen[bytes], report: dict[str, Any]) -> None:
-    """The port is open only while the gateway's is: the readiness probe and the balancers' retries rely on that."""
+    """Runs the relay. Its port is open only while the gateway's is, which the readiness probe and the balancers' retries rely on."""
     stop = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stop.set())
     while gateway.poll() is None and not stop.is_set() and not gateway_listens():
@@ -93,7 +93,7 @@ def main(volume: str, name: str, *command: str) -> int:
     key_id, key = paths.secret("bucket", "access-key-id"), paths.secret("bucket", "secret-access-key")
     if not key_id or not key:
         sys.exit("The bucket's Secret lacks `access-key-id` or `secret-access-key`: delete it, and the operator creates it again")
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # process 1 would ignore it
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # as process 1, it would otherwise ignore SIGTERM
     report: dict[str, Any] = {}
     http_api.serve({"GET /status": lambda _: (200, {**report, "usedPercent": volumes.used_percent(volume),
                                                     "restoreUnfinished": restore_is_unfinished(volume)})})

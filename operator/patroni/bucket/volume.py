@@ -57,7 +57,7 @@ def prepare(volume: str, name: str, key_id: str) -> None:
 
 
 def used_percent(volume: str) -> int:
-    """Of bytes or of inodes, whichever runs out first. 100 means that uploads fail."""
+    """Returns the usage of bytes or of inodes, whichever is higher. 100 means that uploads fail."""
     stats = os.statvfs(volume)
     if stats.f_bavail * stats.f_frsize < LEAST_FREE_BYTES:
         return 100

@@ -12,7 +12,7 @@ from ..mover.source import text_of
 
 
 def run_program(program: Callable[[], dict[str, Any] | None]) -> None:
-    """The plugin reads one line of JSON. It goes to stderr, because stdout may carry the data."""
+    """Runs a program and prints its result for the plugin as one line of JSON. That goes to stderr, because stdout may carry data."""
     try:
         programs.find()
         answer = program() or {}

@@ -13,12 +13,12 @@ HAS_CRON = ("SELECT FROM pg_extension e JOIN pg_depend ON refobjid = e.oid AND d
 
 
 def if_copy() -> None:
-    """The members then set this application's passwords, as after any restore."""
+    """Detaches the data if this application is a copy. The members then set its own passwords, as after any restore."""
     if not os.environ.get(IS_COPY):
         return
     with recovery.superuser() as cursor:
         cursor.execute("UPDATE pg_authid SET rolpassword = NULL WHERE rolpassword IS NOT NULL")
-        # Those of the mover have no password, and it cleans them up itself.
+        # The mover's subscriptions have no password, and the mover removes them itself.
         cursor.execute("UPDATE pg_subscription SET subenabled = false, subconninfo = '', subslotname = NULL "
                        "WHERE subname !~ '^scalableapp_'")
         cursor.execute("VACUUM FULL pg_authid, pg_subscription")

@@ -31,7 +31,7 @@ NOT_COPIED = """
 
 
 def create_reader(cursor: Any, databases: list[str]) -> None:
-    """Reading a table can run its owner's functions, so pg_dump must not be a superuser."""
+    """Creates the role for pg_dump. Reading a table can run its owner's functions, so that role must not be a superuser."""
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", READER):
         sql.run(cursor, "CREATE ROLE {0} LOGIN BYPASSRLS IN ROLE pg_read_all_data; ALTER ROLE {0} SET lo_compat_privileges = on", READER)
     for name in databases:
@@ -74,7 +74,7 @@ def contents_of(wanted: list[str]) -> stream.Contents:
         roles, role_commands = reader.roles()
         settings = {name: {role: found for role in roles if role not in (name, privileges.STAND_IN) and
                            (found := settings_of(server, name, role, left_out))} for name in names}
-        # pg_dump would put all of them into its archive. Nobody else uses this server.
+        # Removes the settings, which pg_dump would put into its archive. Nobody else uses this server.
         server.execute("DELETE FROM pg_db_role_setting USING pg_database d WHERE d.oid = setdatabase AND datname = ANY(%s::name[])",
                        (names,))
         return stream.Contents(databases, sorted({*roles, *of_policies}), list(dict.fromkeys(left_out)), role_commands, commands,

@@ -18,10 +18,10 @@ from .. import data_directory, logins, paths, sql
 from ..mover import Problem, access, catalog, contents, environment, later_tables, schema
 from . import run_program, scrub, stream
 
-RECORD = "copy-load"  # beside the data directory
+RECORD = "copy-load"  # a file beside the data directory
 STARTED, DONE = "started", "done"
 LOCK = 0x636F7079
-SPARE, REPLACED = "scalableapp-new", "scalableapp-replaced"  # databases, while one gets another locale
+SPARE, REPLACED = "scalableapp-new", "scalableapp-replaced"  # temporary database names during a change of locale
 OWNERS = ("SELECT DISTINCT rolname FROM pg_shdepend JOIN pg_roles r ON r.oid = refobjid JOIN pg_database d ON d.oid = dbid "
           "WHERE deptype = 'o' AND datname = current_database() AND r.oid >= 16384 AND NOT rolsuper")
 # Lines of `pg_restore --list` for what only a superuser may create, or what is created before.
@@ -35,7 +35,7 @@ def check_empty(name: str) -> None:
 
 
 def wipe(names: list[str]) -> None:
-    """The agent gives the declared roles their default privileges again."""
+    """Drops everything in the databases. The agent then gives the declared roles their default privileges again."""
     for name in names:
         with sql.superuser(name) as cursor:
             if sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", access.worker_of(name)):
@@ -47,8 +47,8 @@ def wipe(names: list[str]) -> None:
 
 
 def take_locale(cursor: Any, name: str, locale: access.Locale) -> None:
-    """An imported database can have another locale than its spec. The agent creates a database that is missing, so the two empty
-    ones change places in one transaction."""
+    """Recreates an empty database with the source's locale, which can differ from the spec after an import. The two databases swap names in
+    one transaction, because the agent would create a missing one."""
     if locale and locale != access.locale_of(cursor, name):
         for leftover in (SPARE, REPLACED):
             sql.run(cursor, "DROP DATABASE IF EXISTS {}", leftover)
@@ -59,7 +59,7 @@ def take_locale(cursor: Any, name: str, locale: access.Locale) -> None:
 
 
 def create_extensions(database: stream.Database, target: access.Database) -> None:
-    """First of all, so that their scripts cannot call a function of the application by mistake."""
+    """Creates the extensions before anything else, so that their scripts cannot call a function of the application by mistake."""
     with target.as_superuser.connect() as superuser, target.connect() as owner:
         sql.run(owner, "SET ROLE {}", target.owner)
         for name, space, of_superuser in database.extensions:
@@ -95,7 +95,7 @@ def restore_command(target: access.Database) -> list[str]:
 
 
 def restore_data(blocks: Iterable[bytes], target: access.Database) -> None:
-    """Only the first line of an error is reported, because the others quote rows."""
+    """Loads the rows with pg_restore. Only the first line of an error is reported, because the others quote rows."""
     with tempfile.TemporaryFile(dir=paths.WORK) as errors:
         with contextlib.suppress(BrokenPipeError), \
                 subprocess.Popen(restore_command(target), stdin=subprocess.PIPE, stderr=errors) as process:
@@ -125,7 +125,7 @@ def apply_access(cursor: Any, database: stream.Database, found: stream.Contents)
 
 def load_database(database: stream.Database, found: stream.Contents, incoming: IO[bytes]) -> None:
     target = access.local(database.name, database.name)
-    with sql.superuser(target.name) as cursor:  # an earlier attempt, or NOINHERIT, may have closed these to the owner
+    with sql.superuser(target.name) as cursor:  # an earlier attempt, or NOINHERIT, may have taken the owner's access
         sql.run(cursor, "GRANT ALL ON DATABASE {0} TO {0}; CREATE SCHEMA IF NOT EXISTS public AUTHORIZATION pg_database_owner; "
                         "GRANT ALL ON SCHEMA public TO {0}", target.name)
     create_extensions(database, target)
@@ -140,11 +140,11 @@ def load_database(database: stream.Database, found: stream.Contents, incoming: I
         restore_data(stream.receive(incoming), target)
         schema.run(*of_schema, "--section=post-data", "--jobs=2", dump)
     with sql.superuser(target.name) as cursor:
-        logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # the large objects
+        logins.hand_over_objects(cursor, access.worker_of(target.owner), target.owner)  # transfers the large objects
         for wrapper, in sql.rows(cursor, "SELECT fdwname FROM pg_foreign_data_wrapper"):
             sql.run(cursor, "REVOKE USAGE ON FOREIGN DATA WRAPPER {} FROM {}", wrapper, target.owner)
         apply_access(cursor, database, found)
-    # In a new session, which has the database's settings.
+    # A new session is needed to get the database's settings.
     with scrub.maintenance(target.name) as cursor:
         views = [view for view in scrub.relations(cursor, "relkind = 'm'") if view.name in database.filled_views]
         scrub.refresh_views(cursor, target.name, views, "correct or drop that view in the source")

@@ -17,10 +17,10 @@ from . import run_program
 
 SCHEMA = CHANNEL = "scalableapp_locks"
 EVERY_SECONDS = 0.02
-# The strongest first, with what it keeps others from. Reading takes weaker ones.
+# The lock modes, strongest first, with what each one blocks. Reads take weaker locks than these.
 BLOCKS = {"AccessExclusiveLock": "reads and writes", "ExclusiveLock": "writes", "ShareRowExclusiveLock": "writes", "ShareLock": "writes",
           "RowExclusiveLock": "writes to the same rows", "ShareUpdateExclusiveLock": "other schema changes"}
-# It runs with the privileges of the migration.
+# The event trigger's function runs with the privileges of the migration.
 TRIGGERS = f"""
     DROP SCHEMA IF EXISTS {SCHEMA} CASCADE;
     CREATE SCHEMA {SCHEMA};
@@ -58,7 +58,7 @@ logger = logging.getLogger(__name__)
 class Watch:
     def __init__(self, database: str, cursor: Any) -> None:
         self.database, self.cursor = database, cursor
-        self._tables = dict(sql.rows(cursor, TABLES))  # from before the migration, which may drop or rename them
+        self._tables = dict(sql.rows(cursor, TABLES))  # read before the migration, which may drop or rename tables
         self._since: dict[tuple[str, int, str], float] = {}
         self._longest: dict[tuple[int, str], float] = {}
 
@@ -86,7 +86,7 @@ class Watch:
 def watching(database: str, gaps: list[str]) -> Iterator[Watch]:
     with sql.superuser(database) as cursor:
         watch = Watch(database, cursor)
-        if sql.untrusted_event_triggers(cursor):  # they would run as the superuser in the DDL below
+        if sql.untrusted_event_triggers(cursor):  # those triggers would run as the superuser in the DDL below
             gaps.append(f"short locks in {database} may be missing, because it has an event trigger that no superuser owns")
             yield watch
             return

@@ -17,7 +17,7 @@ from .detach import IS_COPY
 from .load import read_record, write_record
 
 STARTING, ON, OFF, FAILED = "Starting", "On", "Off", "Failed"
-BEFORE, RESULT = "mask-baseline.json", "mask-result.json"  # beside the data directory
+BEFORE, RESULT = "mask-baseline.json", "mask-result.json"  # files beside the data directory
 IS_ON = "SELECT FROM pg_db_role_setting WHERE setrole = 0 AND setdatabase = 0 AND 'row_security=off' = ANY(setconfig)"
 DATABASES = ("SELECT datname, rolname = datname AND NOT rolsuper FROM pg_database JOIN pg_roles r ON r.oid = datdba "
              "WHERE datallowconn AND NOT datistemplate AND datname <> 'postgres' ORDER BY datname <> %s, datname")
@@ -29,10 +29,10 @@ CHANGED_NOTHING = ("the mask changed no row: check that it uses DATABASE_URL, co
 
 
 class Table(TypedDict):
-    name: str  # partitions have that of their root
-    columns: list[str]  # their numbers
-    rows: int | None  # those from before the mask. None: the owner cannot read them
-    digest: str  # of these columns in all rows
+    name: str  # a partition has the name of its root table
+    columns: list[str]  # the column numbers
+    rows: int | None  # the number of rows from before the mask; None if the owner cannot read them
+    digest: str  # a hash of these columns in all rows
 
 
 def record_path(cursor: Any, name: str) -> str:
@@ -112,7 +112,7 @@ def conclude(before: dict[str, Any]) -> dict[str, Any]:
 
 
 def begin() -> None:
-    """A mask that runs again is compared with the same rows as its first run, which may have changed some."""
+    """Records the baseline and turns `row_security` off. A repeated mask keeps the first baseline, as rows may have changed since."""
     with sql.superuser() as cursor:
         if not (sql.rows(cursor, IS_ON) and read_record(record_path(cursor, BEFORE))):
             write_record(record_path(cursor, BEFORE), json.dumps(read_before(cursor)))
@@ -120,7 +120,7 @@ def begin() -> None:
 
 
 def end() -> None:
-    """`row_security` stays off until all is done, so a member that restarts or is promoted meanwhile does not report Off."""
+    """Checks the mask. `row_security` stays off until the end, so a member that restarts or is promoted meanwhile does not report Off."""
     with sql.superuser() as cursor:
         if not sql.rows(cursor, IS_ON):
             return

@@ -16,8 +16,8 @@ ROLES = "SELECT oid, rolname, rolsuper, rolinherit, rolbypassrls FROM pg_roles"
 MEMBERSHIPS = "SELECT roleid, member, to_jsonb(m) FROM pg_auth_members m ORDER BY 1, 2"
 ENTRIES = "(SELECT json_agg(json_build_array(grantee::int8, privilege_type, is_grantable)) FROM aclexplode({}))"
 IN_SCHEMA = r"nspname !~ '^(pg_|(information_schema|scalableapp_(guard|locks|policies))$)'"
-# The kind for GRANT, the name, a column, the owner, the kind for ALTER ... OWNER if it has an owner of its own, and the entries.
-# A table comes before its columns and its sequences.
+# Selects each object's kind for GRANT, name, column, owner, kind for ALTER ... OWNER (if it has its own owner) and ACL entries. A table
+# comes before its columns and its sequences.
 OBJECTS = f"""
     SELECT kind, name, attname, owner, CASE WHEN NOT is_member THEN altered END, {ENTRIES.format("coalesce(acl, acldefault(code, owner))")}
     FROM (
@@ -69,7 +69,7 @@ class Reader:
         return not is_superuser and not restrictions.RESERVED_ROLES.fullmatch(name)
 
     def _grantee(self, role: int, database: str) -> str | None:
-        """Returns its quoted name in the copy, or None for a superuser and for a role that the bundle looks after."""
+        """Returns the role's quoted name in the copy, or None for a superuser and for a role that the bundle manages."""
         if role == 0:
             return "PUBLIC"
         name = self._roles[role][0]
@@ -93,7 +93,7 @@ class Reader:
         return [f"GRANT {', '.join(granted)} ON {on} TO {grantee}" for grantee, granted in privileges.items()]
 
     def of_database(self, cursor: Any, database: str) -> list[str]:
-        """Returns the commands for each object as one text. cursor: the superuser's, in that database."""
+        """Returns one text of commands for each object. `cursor` is the superuser's, in that database."""
         defaults = [row for row in sql.rows(cursor, DEFAULTS) if self._is_carried(row[0])]
         self._named.update(filter(self._is_carried, (role for role, in sql.rows(
             cursor, "SELECT DISTINCT r.oid FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"))))
@@ -126,7 +126,7 @@ class Reader:
         for group, member, row in memberships:
             if member in self._named and (group in self._named or self._roles[group][0] in DATA_ROLES):
                 options = ", ".join(f"{one.upper()} {json.dumps(row[one + '_option'])}" for one in ("inherit", "set")
-                                    if one + "_option" in row)  # since PostgreSQL 16
+                                    if one + "_option" in row)  # these options exist since PostgreSQL 16
                 commands.append(f"GRANT {self._quoted(self._roles[group][0])} TO {self._quoted(self._roles[member][0])}" +
                                 (" WITH " + options if options else ""))
         names = [self._roles[role][0] for role in sorted(self._named)]

@@ -31,7 +31,7 @@ class Relation(NamedTuple):
     oid: str
     name: str
     owner: str
-    settings: environment.Settings  # of the owner's own sessions, on which the result of a function can depend
+    settings: environment.Settings  # the settings of the owner's own sessions, on which a function's result can depend
 
 
 def is_transient(error: psycopg2.Error) -> bool:
@@ -67,7 +67,7 @@ def maintenance(database: str) -> Iterator[Any]:
 
 
 def relations(cursor: Any, condition: str) -> list[Relation]:
-    """A superuser's relations get no settings, because the application can choose those of its database."""
+    """Returns the matching relations. A superuser's get no settings, because the application can choose those of its database."""
     found = sql.rows(cursor, RELATIONS.format(condition))
     restricted = {name for name, in sql.rows(cursor, "SELECT lower(name) FROM pg_settings WHERE context <> 'user'")}
     settings = {}
@@ -79,7 +79,7 @@ def relations(cursor: Any, condition: str) -> list[Relation]:
 
 
 def run_as_owner(cursor: Any, command: str, relation: Relation) -> None:
-    """command: with {} for the relation. After an error, only a rollback makes the session usable again."""
+    """Runs `command`, with {} for the relation, as the relation's owner. After an error, the session needs a rollback."""
     sql.run(cursor, "SET SESSION AUTHORIZATION {}", relation.owner)
     for setting in relation.settings.items():
         cursor.execute("SELECT pg_catalog.set_config(%s, %s, false)", setting)
@@ -101,8 +101,8 @@ def failing_as(what: str, remedy: str) -> Iterator[None]:
 
 
 def refresh_views(cursor: Any, database: str, waiting: list[Relation], remedy: str) -> None:
-    """The catalog does not show what a view reads through a function. So all views are emptied first, and a view that reads an
-    empty one is tried again later. One transaction keeps a failure from leaving any view empty."""
+    """Refreshes the views in one transaction, so that a failure leaves none empty. The catalog does not show what a view reads through a
+    function, so all views are emptied first, and a view that reads an empty one is tried again later."""
     def failing(view: Relation) -> contextlib.AbstractContextManager[None]:
         return failing_as(f"refresh the materialized view {view.name} of {database}", remedy)
 
@@ -139,7 +139,7 @@ def analyze(cursor: Any, database: str) -> None:
 
 
 def scrub(database: str, unchanged: Collection[str]) -> None:
-    """unchanged: the OIDs of tables that need no rewrite. Call end_older_transactions() first."""
+    """Removes old values from a database, without rewriting the tables in `unchanged` (OIDs). Call end_older_transactions() first."""
     with maintenance(database) as cursor:
         refresh_views(cursor, database, relations(cursor, "relkind = 'm' AND relispopulated"),
                       "let the mask drop that view, or refresh it WITH NO DATA")

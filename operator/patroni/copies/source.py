@@ -12,7 +12,7 @@ import time
 from .. import contract, paths, programs
 from ..backup import pgbackrest, recovery, restore
 
-READY = "copy-ready"  # below WORK. The readiness probe looks for it, and a dump locks it
+READY = "copy-ready"  # a file below WORK, which the readiness probe checks and a dump locks
 IDLE_SECONDS = int(os.environ.get("SCALABLEAPP_IDLE_SECONDS", "900"))
 
 
@@ -41,7 +41,7 @@ def serve(settings: contract.RehearsalSettings, target: float | None) -> None:
 
 
 def main() -> None:
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # process 1 would ignore it
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))  # as process 1, it would otherwise ignore SIGTERM
     target = datetime.datetime.fromisoformat(sys.argv[2]).timestamp() if sys.argv[2] else None
     try:
         serve(contract.load(contract.RehearsalSettings, sys.argv[1]), target)

@@ -24,13 +24,13 @@ class Database:
 @dataclasses.dataclass(frozen=True)
 class Contents:
     databases: list[Database]
-    roles: list[str]  # that policies and privileges name
+    roles: list[str]  # the roles that policies and privileges name
     left_out: list[str]
-    # A bundle of 0.8 neither sends nor reads the rest, and accepts no further field in a Database.
+    # A bundle of 0.8 neither sends nor reads the fields below, and accepts no further field in a Database.
     role_commands: list[str] = dataclasses.field(default_factory=list)
     privileges: dict[str, list[str]] = dataclasses.field(default_factory=dict)  # by database, the commands for each object
     locales: dict[str, dict[str, str]] = dataclasses.field(default_factory=dict)  # by database
-    role_settings: dict[str, dict[str, dict[str, str]]] = dataclasses.field(default_factory=dict)  # by database and role, but the owner
+    role_settings: dict[str, dict[str, dict[str, str]]] = dataclasses.field(default_factory=dict)  # by database and role, without the owner
 
 
 def send(out: IO[bytes], blocks: Iterable[bytes]) -> None:

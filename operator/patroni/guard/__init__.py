@@ -9,7 +9,7 @@ LONGEST_MESSAGE = 300
 
 
 def group_of(database: str) -> str | None:
-    """Databases of one group have the same schema, so a statement of one counts for all. None: the database is not guarded."""
+    """Returns the database's group, or None if it is not guarded. A group shares one schema, so a statement of one counts for all."""
     if re.fullmatch(r"shard_\d+", database):
         return "shards"
     return database if database == shards.APPLICATION else None

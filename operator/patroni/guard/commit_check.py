@@ -14,7 +14,7 @@ from .usage import Usage
 # Only a superuser can create an event trigger, so the schema of its function is not one that the application has made.
 IS_INSTALLED = ("SELECT FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid JOIN pg_namespace n ON n.oid = pronamespace "
                 f"JOIN pg_roles r ON r.oid = nspowner WHERE evtname = '{SCHEMA}' AND nspname = '{SCHEMA}' AND rolsuper")
-# Of the tables and columns. Without partitions, which applications add while they serve, and the tables of declared extensions.
+# A hash of the tables and columns. It omits partitions, which applications add while they serve, and declared extensions' tables.
 FINGERPRINT = """
     SELECT coalesce(sum(hashtextextended(concat_ws(' ', c.oid, nspname, relname, attname, atttypid, atttypmod, attnotnull, atthasdef),
                                          0)), 0)
@@ -43,7 +43,7 @@ def refusal_file(database: str) -> str:
 
 
 def run_row(cursor: Any) -> dict[str, Any]:
-    """Empty: nothing is installed. A row that was stored by 0.3 has neither `gaps` nor `fingerprint`."""
+    """Returns the installed run, or {} if there is none. A row that was stored by 0.3 has neither `gaps` nor `fingerprint`."""
     found = sql.rows(cursor, IS_INSTALLED) and sql.rows(cursor, f"SELECT to_json(run) FROM {SCHEMA}.run")
     return dict(found[0][0]) if found else {}
 
@@ -64,7 +64,7 @@ def was_bypassed(database: str) -> bool:
 
 
 def search_path(cursor: Any) -> str:
-    """The one that a session of the application starts with. cursor: a session that has not set it in its options."""
+    """Returns the search path with which the application's sessions start. The session of `cursor` must not have set it in its options."""
     found = sql.rows(cursor, "SELECT substr(setting, 13) FROM pg_db_role_setting, unnest(setconfig) setting WHERE setrole = %s::regrole "
                              "AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database())) "
                              "AND starts_with(setting, 'search_path=') ORDER BY setdatabase DESC", logins.OWNER)
@@ -73,7 +73,7 @@ def search_path(cursor: Any) -> str:
 
 
 def install(database: str, run: contract.GuardedRun, calls: Mapping[str, int], seconds: int) -> Basis:
-    """calls: of the running release, by text."""
+    """Installs the commit check. `calls` has the running release's call count for each statement text."""
     with contextlib.suppress(FileNotFoundError):
         os.remove(refusal_file(database))
     with connect(database) as cursor, access.local(database, logins.OWNER).connect() as as_owner:
@@ -100,7 +100,7 @@ def refusal(database: str) -> contract.GuardFinding | None:
     try:
         with open(refusal_file(database), encoding="ascii") as file:
             message = bytes.fromhex(file.read()).decode(errors="replace")
-    except (FileNotFoundError, ValueError):  # also while it is being written
+    except (FileNotFoundError, ValueError):  # the file may also be half written
         return None
     return contract.GuardFinding(database, BREAKS, message, accepted=False) if message else None
 

@@ -12,7 +12,7 @@ from .. import logins, sql
 EVERY_SECONDS = 0.025
 MODES = ["AccessShareLock", "RowShareLock", "RowExclusiveLock", "ShareUpdateExclusiveLock", "ShareLock", "ShareRowExclusiveLock",
          "ExclusiveLock", "AccessExclusiveLock"]
-# A row and a column for each mode. X: they conflict.
+# The conflict matrix of the lock modes, in which X marks a conflict.
 CONFLICTS = [".......X",
              "......XX",
              "....XXXX",
@@ -21,10 +21,10 @@ CONFLICTS = [".......X",
              "..XXXXXX",
              ".XXXXXXX",
              "XXXXXXXX"]
-# Unlike pg_locks, this view does not hold up the lock manager.
+# Unlike pg_locks, pg_stat_activity does not hold up the lock manager.
 BOTH_WAIT = "SELECT count(DISTINCT usename = %s) = 2 FROM pg_stat_activity WHERE wait_event_type = 'Lock'"
-# Not pg_blocking_pids(), which also lists who is ahead in a queue: PostgreSQL resolves such a cycle by reordering, and fails nobody.
-# A parallel query counts as its leader, which waits for the workers without a lock.
+# pg_blocking_pids() is not used, because it also lists sessions ahead in a queue, and PostgreSQL resolves such cycles by reordering. A
+# parallel query counts as its leader, which waits for the workers without a lock.
 CYCLES = """
     WITH RECURSIVE locks AS MATERIALIZED (
         SELECT coalesce(leader_pid, pid) AS pid, usename, datname, application_name, granted, waitstart, locktype, relation,
@@ -49,7 +49,7 @@ CYCLES = """
 
 @dataclasses.dataclass(frozen=True)
 class Deadlock:
-    pid: int  # of the migration's session
+    pid: int  # the migration's session
     database: str
     relation: int | None  # the table that it blocks; None for an advisory lock
 
@@ -62,7 +62,7 @@ def find(cursor: Any) -> list[Deadlock]:
 
 
 def wait_for_one(cursor: Any, seconds: float) -> list[Deadlock]:
-    """Empty if there is none in that time."""
+    """Waits for deadlocks and returns them. The list is empty if none occurs within `seconds`."""
     end = time.monotonic() + seconds
     while True:
         time.sleep(EVERY_SECONDS)

@@ -38,7 +38,7 @@ logger = logging.getLogger(__name__)
 
 
 def long_transaction(databases: list[str], seconds: int) -> str | None:
-    """The oldest one that a migration could queue behind. With its start, because an age would change the tag every second."""
+    """Describes the oldest transaction that a migration could queue behind. It gives the start, as an age would keep changing the tag."""
     with sql.superuser() as cursor:
         found = sql.rows(cursor, """
             SELECT format('a transaction of %%s in %%s, open since %%s', usename, datname,
@@ -57,7 +57,7 @@ def table_name(database: str, relation: int | None) -> str:
 
 
 def end_session(cursor: Any, pid: int) -> bool:
-    """False if it has already ended."""
+    """Terminates a session of the migration. Returns False if it has already ended."""
     return bool(sql.rows(cursor, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid = %s AND usename = %s",
                          pid, logins.MIGRATION))
 
@@ -69,7 +69,7 @@ class Watch:
         self._reported: set[int] = set()
 
     def poll(self, cursor: Any, run: contract.GuardedRun) -> None:
-        """Waits first, for EVERY_SECONDS or until it finds a deadlock."""
+        """Waits for EVERY_SECONDS or until it finds a deadlock, and then checks the waiting sessions."""
         if run.accept:
             time.sleep(EVERY_SECONDS)
         else:
@@ -82,7 +82,7 @@ class Watch:
             if one.pid not in self._reported and end_session(cursor, one.pid):
                 self._reported.add(one.pid)
                 ended.append(one)
-        for one in ended:  # afterwards, because table_name connects, and PostgreSQL may fail the application meanwhile
+        for one in ended:  # a second loop, because table_name connects, and PostgreSQL may fail the application meanwhile
             blocked = f", while it blocked {table_name(one.database, one.relation)}" if one.relation else ""
             self._tell(run, one.database, BLOCKED, f"{DEADLOCK} with another session{blocked}")
 
@@ -101,7 +101,7 @@ class Watch:
         for pid, database, sessions, relation, mode in findings:
             table = table_name(database, relation)
             others = f"{sessions} session{'' if sessions == 1 else 's'} waited for up to {limit} s"
-            # One that has only just got its lock has spent most of the limit in the queue.
+            # A session that has only just got its lock has spent most of the limit in the queue.
             if pid in self._waited and now - self._waited[pid][0] < limit / 2:
                 self._tell(run, database, BLOCKED, f"it waited for {self._waited[pid][1]}, and {others} behind it for {table}")
             else:

@@ -12,8 +12,8 @@ Reading = tuple[int, str]
 
 
 def read(cursor: Any) -> Reading | None:
-    """Two equal readings mean that there was no login between them. None: that is not known, as for a session that is still open.
-    A crash resets the count, so the reading includes the time of the last reset."""
+    """Returns a reading, or None if it is unknown, as while a session is open. Two equal readings mean that there was no login between
+    them. A crash resets the count, so the reading includes the time of the last reset."""
     found = sql.rows(cursor, "SELECT pg_stat_get_numscans('pg_tablespace'::regclass), pg_stat_get_bgwriter_stat_reset_time()::text "
                              "WHERE current_setting('track_counts')::boolean "
                              "AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE usename = %s)", logins.MIGRATION)

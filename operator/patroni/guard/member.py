@@ -20,7 +20,7 @@ from .databases import guarded_databases
 STARTING, WAITING, PASSWORD, READY, DISARMED = "Starting", "Waiting", "NeedsPassword", "Ready", "Disarmed"
 LONGEST_WAIT_SECONDS = 60  # for long transactions, and for a commit check that cannot be installed
 MOST_FINDINGS = 8
-BASELINE = "statement-counts.json"  # beside the data directory
+BASELINE = "statement-counts.json"  # a file beside the data directory
 LONGEST_GAPS = 512
 BYPASSED = (f"the schema changed, but not through the guarded login {logins.MIGRATION}: take the migration's host, user and password "
             "from DATABASE_URL or the database's Secret")
@@ -34,7 +34,7 @@ def armed_run(cursor: Any) -> str | None:
 
 
 def prepare_login(cursor: Any, run: str) -> None:
-    """Without a password, because it may be that of another region's operator. Its statements must not count as the release's."""
+    """Prepares the migration's role. It clears the password, which may be from another region, and leaves its statements uncounted."""
     if not sql.rows(cursor, "SELECT FROM pg_roles WHERE rolname = %s", logins.MIGRATION):
         sql.run(cursor, "CREATE ROLE {} IN ROLE {}", logins.MIGRATION, logins.OWNER)
     is_counted = sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track'")
@@ -48,7 +48,7 @@ def can_log_in(cursor: Any) -> bool:
 
 
 def joined(gaps: list[str]) -> str | None:
-    """The operator splits the text at the semicolons."""
+    """Joins the gaps with semicolons, at which the operator splits the text."""
     return "; ".join(dict.fromkeys(filter(None, gaps)))[:LONGEST_GAPS] or None
 
 
@@ -58,15 +58,15 @@ class Guard:
         self._lock = threading.Lock()
         self._findings: dict[tuple[str, str, bool], contract.GuardFinding] = {}
         self._tag = contract.GuardTag(step=STARTING)
-        self._watched: contract.GuardedRun | None = None  # stays until all is removed
-        self._accept: bool | None = None  # as the databases have it
+        self._watched: contract.GuardedRun | None = None  # stays set until the run's objects are removed
+        self._accept: bool | None = None  # the value of `accept` that is installed in the databases
         self._deadline = 0.0
-        self._logins: login_count.Reading | None = None  # from when this process prepared the login
+        self._logins: login_count.Reading | None = None  # read when this process prepared the login
 
     def tag(self) -> contract.GuardTag:
-        """Every member has one, which tells the operator that this bundle can guard."""
+        """Returns the guard's tag. Every member has one, which tells the operator that this bundle can guard."""
         with self._lock:
-            # The canary and the rollback depend on a breaking change that was accepted, so that is never the one that is left out.
+            # Accepted breaking changes come first, so that they are never cut off. The canary and the rollback depend on them.
             first = sorted(self._findings.values(), key=lambda one: (not (one.accepted and one.reason == BREAKS), one.accepted))
             return dataclasses.replace(self._tag, findings=tuple(first[:MOST_FINDINGS]) or None, recorder=self.recorder.identity())
 
@@ -82,7 +82,7 @@ class Guard:
         self._accept, self._deadline = None, time.monotonic() + LONGEST_WAIT_SECONDS
 
     def follow(self, wanted: contract.Guard | None, is_primary: bool, standbys: Callable[[], list[str]]) -> None:
-        """standbys: gives the addresses of the other members."""
+        """Arms or disarms the guard as the settings say. `standbys` returns the addresses of the other members."""
         run = wanted.run if wanted else None
         self.recorder.follow_canary(bool(wanted and wanted.canary))
         if not is_primary:
@@ -160,7 +160,7 @@ class Guard:
                                  unenforced=joined([*gaps, *(gap for one in bases.values() for gap in one.gaps)]))
 
     def _disarm(self) -> None:
-        """Also what a former primary, a restored backup or an earlier operator has left."""
+        """Removes the guard, including one that a former primary, a restored backup or an earlier operator has left."""
         with sql.superuser() as cursor:
             if run := armed_run(cursor):
                 if self._tag.id != run:
@@ -182,7 +182,7 @@ class Guard:
         self._tag = dataclasses.replace(self._tag, step=DISARMED, waits_for=None)
 
     def watch_locks(self) -> None:
-        """Returns when no run is guarded."""
+        """Watches the migration's locks until the run is no longer guarded."""
         if not (run := self._watched):
             return
         watch, first = locks.Watch(self._note), run.id
@@ -191,7 +191,7 @@ class Guard:
                 watch.poll(cursor, run)
 
     def set_password(self, password: str) -> bool:
-        """False: no run waits for it. The migration can log in from then on."""
+        """Sets the password with which the migration can log in. Returns False if no run waits for one."""
         if self._tag.step not in (PASSWORD, READY):
             return False
         with sql.superuser() as cursor:

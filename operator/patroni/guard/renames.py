@@ -29,7 +29,7 @@ def current_names(cursor: Any) -> set[Name]:
 
 
 def reset_stale(cursor: Any, schema: str, gone: set[Name] | None) -> None:
-    """schema: that of the extension. gone: None if the earlier names are unknown, so that any entry may be stale."""
+    """Resets the entries that mention a name in `gone`, or all entries if it is None. `schema` is the extension's schema."""
     if gone is not None and not gone:
         return
     patterns = [(texts.word_pattern(name), texts.word_pattern(column or name)) for name, column, _ in gone or ()

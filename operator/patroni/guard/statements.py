@@ -11,13 +11,13 @@ from typing import Any
 from .. import logins, sql
 from . import group_of, renames
 
-MOST_CHARACTERS = 8 << 20  # of all texts, because a member has little memory to spare
+MOST_CHARACTERS = 8 << 20  # the limit for all texts together, because a member has little memory to spare
 DAY = 86400
 
 
 @dataclasses.dataclass(frozen=True)
 class Seen:
-    seconds: int  # the period
+    seconds: int  # the length of the recorded period
     calls: Mapping[str, Mapping[str, int]]  # by group of databases and text
     left_out: int = 0  # statements whose text was too long or is lost
     evicted: bool = False  # PostgreSQL has dropped entries to make room
@@ -48,12 +48,12 @@ def merged(parts: list[Seen]) -> Seen:
 
 
 def loss_matters(noted: Mapping[str, Any], lost_at: float, now: float) -> bool:
-    """Until the statistics cover a day, and more time than was lost."""
+    """Whether lost statistics still matter, which they do until the new ones cover a day and more time than was lost."""
     return bool("at" in noted and noted["release"] and now - lost_at < max(DAY, lost_at - noted["at"]))
 
 
 def extension_schema(cursor: Any) -> str | None:
-    """Quoted. None: this server collects no statements. A database of the first release may have got the library later."""
+    """Returns the quoted schema of pg_stat_statements, or None if it collects nothing. It creates the extension if that is missing."""
     if not sql.rows(cursor, "SELECT FROM pg_settings WHERE name = 'pg_stat_statements.track' AND setting <> 'none'"):
         return None
     if not sql.rows(cursor, "SELECT pg_is_in_recovery() OR EXISTS (SELECT FROM pg_extension WHERE extname = 'pg_stat_statements')")[0][0]:
@@ -83,7 +83,7 @@ class Recorder:
             self._noted = json.load(file)
 
     def follow(self, release: str | None) -> None:
-        """None: the application has no guard."""
+        """Records the baseline when the release changes. `release` is None if the application has no guard."""
         if release is None:
             if self._noted is not None:
                 self._noted = None
@@ -95,7 +95,7 @@ class Recorder:
         with sql.superuser() as cursor:
             schema = extension_schema(cursor)
             if schema and self._noted is None:
-                # When the guard is new, nobody knows since when the release runs, so all that was counted belongs to it.
+                # When the guard is new, the release's start is unknown, so all counted calls are attributed to it.
                 reset = reset_now_and_evictions(cursor, schema)[0]
                 noted.update(reset=reset, at=reset, evictions=0, calls={})
             elif schema and self._noted:
@@ -106,8 +106,8 @@ class Recorder:
         self._store(noted)
 
     def follow_canary(self, runs: bool) -> None:
-        """PostgreSQL does not know who sent a statement. Those that first appeared during a canary's test count only if they are sent
-        again after it. A rollout during the test discards `known`, so nothing of a promoted release is ignored."""
+        """Ignores statements that first appeared during a canary's test until they are sent again, because PostgreSQL does not know their
+        sender. A rollout during the test discards `known`, so nothing of a promoted release is ignored."""
         if self._noted is None or self._noted.get("canary", False) == runs:
             return
         noted: dict[str, Any] = {**self._noted, "canary": runs}
@@ -125,7 +125,7 @@ class Recorder:
         return (self._noted or {}).get("identity")
 
     def follow_peers(self, present: set[str]) -> None:
-        """A member with a new volume cannot know that it had another, so the others note since when an identity is missing."""
+        """Records since when each peer's identity is missing, because a member with a new volume cannot know that it lost one."""
         if self._noted is None:
             return
         before = self._noted.get("peers", {})
@@ -147,7 +147,7 @@ class Recorder:
             return [reset_now_and_evictions(cursor, schema)[0], (self._noted or {}).get("at", 0)] if schema else []
 
     def seen(self) -> Seen | None:
-        """None: this server collects no statements."""
+        """Returns the statements of the running release, or None if this server collects no statements."""
         with sql.superuser() as cursor:
             if not (schema := extension_schema(cursor)):
                 return None

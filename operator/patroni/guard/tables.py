@@ -5,7 +5,7 @@ from typing import Any
 from .. import sql
 from . import SCHEMA, texts
 
-MOST_SCHEMAS = 50  # with a table of one name, because each commit of the migration waits for the check
+MOST_SCHEMAS = 50  # the most schemas checked for one table name, because each commit of the migration waits for the check
 TABLES = f"""
     SELECT c.oid, nspname, relname, ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0
                                           AND NOT attisdropped ORDER BY attnum), ARRAY(SELECT {SCHEMA}.required(c.oid)::text)
@@ -19,12 +19,12 @@ class Table:
     schema: str
     name: str
     columns: list[str]
-    required: list[str]  # an INSERT has to give them a value
+    required: list[str]  # the columns for which an INSERT must give a value
 
 
 class Tables:
     def __init__(self, cursor: Any, path: str, chosen: set[str]) -> None:
-        """path: the search path that the application's sessions start with. chosen: schemas that they have put on it with SET."""
+        """`path` is the search path that the application's sessions start with. `chosen` has the schemas that they add with SET."""
         self._cursor, self._chosen = cursor, chosen
         self._schemas = texts.listed_names(path)
         self._by_oid: dict[int, list[Table]] = {}
@@ -39,7 +39,7 @@ class Tables:
         return [table for oid in oids for table in self._by_oid[oid]]
 
     def meant_by(self, mention: texts.Mention) -> list[Table]:
-        """A name that is not on the default path may be in any schema, because PostgreSQL does not record a connection's path."""
+        """Returns the tables that a name may mean. Off the default path any schema counts, as PostgreSQL records no connection's path."""
         if mention not in self._by_name:
             self._by_name[mention] = self._read(
                 "%s IN ('', nspname) AND relname = %s ORDER BY array_position(%s::name[], nspname), nspname <> ALL(%s::name[]), c.oid "

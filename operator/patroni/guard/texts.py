@@ -10,7 +10,7 @@ FIRST_WORD = re.compile(rf"(?:{COMMENTS}\()*+{COMMENTS}(\w+)", re.DOTALL)
 INSERT = re.compile(rf"\binsert\s+into\s+({NAME}(?:\s*\.\s*{NAME})?)(?:\s+as\s+{NAME})?\s*"
                     rf"(?:\(\s*({NAME}(?:\s*,\s*{NAME})*+)\s*\)|(default\s+values))?", re.IGNORECASE)
 PREPARABLE = ("select", "insert", "update", "delete", "merge", "with")
-# They use tables too, but PREPARE does not take them.
+# Statements that use tables, but that PREPARE does not accept.
 UNPREPARABLE = ("call", "copy", "declare", "do", "execute", "prepare", "refresh", "truncate")
 # Comments, strings and numbers match without a group. The body of a DO block is read as SQL.
 TOKEN = re.compile(rf"--[^\n]*+|/\*(?>.*?\*/)|[eE]'(?:[^'\\]|\\.|'')*+'|'[^']*+'|\$\w*+\$?|\d[\w.]*+|({NAME}|::|\S)", re.DOTALL)
@@ -23,20 +23,20 @@ Mention = tuple[str, str]  # a qualifier, which may be empty, and a name
 
 @dataclasses.dataclass(frozen=True)
 class Names:
-    words: frozenset[Mention]  # with keywords, and with a `*` that stands for columns
-    tables: frozenset[Mention]  # those that stand where a table can
+    words: frozenset[Mention]  # all words, including keywords and a `*` that stands for columns
+    tables: frozenset[Mention]  # the words in a place where a table name can be
 
     def columns_of(self, table: str) -> set[str]:
-        """The words that may be its columns."""
+        """Returns the words that may be columns of the table."""
         others = {name for _, name in self.tables} - {table}
         return {name for qualifier, name in self.words if qualifier not in others}
 
 
 @dataclasses.dataclass(frozen=True)
 class Insert:
-    table: str  # as it is written
-    columns: list[str] | None  # None: by position
-    positions: frozenset[int] | None = None  # that have a value other than DEFAULT in every row; None: all
+    table: str  # the name as the statement spells it
+    columns: list[str] | None  # None if the statement lists no columns
+    positions: frozenset[int] | None = None  # the positions that are not DEFAULT in any row; None means all
 
     def given(self, of_table: list[str]) -> list[str]:
         return [name for position, name in enumerate(of_table if self.columns is None else self.columns)
@@ -49,7 +49,7 @@ def first_word(text: str) -> str:
 
 
 def uses_data(text: str) -> bool:
-    """Not BEGIN, SET and the like."""
+    """Whether the statement can use tables, unlike BEGIN, SET and the like."""
     return first_word(text) in (*PREPARABLE, *UNPREPARABLE)
 
 
@@ -58,7 +58,7 @@ def names_catalog(text: str) -> bool:
 
 
 def for_prepare(text: str) -> str | None:
-    """None: it cannot be prepared. With a semicolon, PREPARE could be followed by a statement that is executed."""
+    """Returns the text for PREPARE, or None if it cannot be prepared. A semicolon is refused, as a second statement would be executed."""
     text = text.rstrip("; \t\r\n")
     if first_word(text) not in PREPARABLE or ";" in text:
         return None
@@ -68,7 +68,7 @@ def for_prepare(text: str) -> str | None:
 
 
 def is_administration(text: str) -> bool:
-    """A dump names every column, and a block of DDL those that it changes, whether or not the release uses them."""
+    """Whether the statement is a dump or a block of DDL. These name columns whether or not the release uses them."""
     return bool(OF_PG_DUMP.fullmatch(text)) or (
         first_word(text) == "do" and any(token.lower() in ("create", "alter", "drop") for token in tokens(text)))
 
@@ -126,7 +126,7 @@ def names(text: str) -> Names:
 
 
 def positions_with_values(text: str, start: int) -> frozenset[int] | None:
-    """start: after the columns of an INSERT. None: no VALUES follows."""
+    """Returns the positions that have a value in every row of VALUES, or None without VALUES. `start` is after the column list."""
     rest = itertools.dropwhile(("overriding", "system", "user", "value").__contains__, map(str.lower, tokens(text, start)))
     if next(rest, "") != "values":
         return None

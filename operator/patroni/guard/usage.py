@@ -8,25 +8,25 @@ from .. import sql
 from . import SCHEMA, texts
 from .tables import MOST_SCHEMAS, Table, Tables
 
-MOST_PATHS = 3  # with which a statement is prepared, beside the default. In further schemas only its names are protected.
+MOST_PATHS = 3  # the most extra search paths with which a statement is prepared; in further schemas only its names are protected
 
 
 @dataclasses.dataclass(slots=True)
 class Use:
     calls: int = 0
-    by_name: bool = False  # a statement that is not prepared names it
+    by_name: bool = False  # named by a statement that could not be prepared
 
 
 class Usage:
     def __init__(self, as_owner: Any, path: str, calls: Mapping[str, int]) -> None:
-        """path: the search path that the application's sessions start with. calls: by text."""
+        """`path` is the search path that the application's sessions start with. `calls` has the count for each statement text."""
         self._cursor, self._path = as_owner, path
         self._tables = Tables(as_owner, path, {schema for text in calls for schema in texts.schemas_set_by(text)})
         self._prepared: list[tuple[str, str, int, list[int] | None]] = []
         self._inserts: collections.Counter[tuple[int, str, str, tuple[str, ...]]] = collections.Counter()
         # By table and column. The empty name stands for the table itself.
         self._uses: dict[int, dict[str, Use]] = collections.defaultdict(lambda: collections.defaultdict(Use))
-        self._omitted: dict[int, set[str]] = collections.defaultdict(set)  # by an INSERT
+        self._omitted: dict[int, set[str]] = collections.defaultdict(set)  # the columns that an INSERT omits, by table
         self._unchecked_kinds: set[int] = set()  # cursors and CALL can have an entry for each call
         self._has_too_many_schemas = False
         self.checked = self.unchecked = 0
@@ -55,7 +55,7 @@ class Usage:
                                      if ("", table.name) in names.tables and not self._tables.is_on_path(table)))
         probed = self._probe(query, schemas[:MOST_PATHS]) if query else {}
         if not named and not any(probed.values()) and (texts.names_catalog(text) or ([] in probed.values() and "(" not in text)):
-            return  # such as the questions of drivers and poolers
+            return  # catalog queries, such as those of drivers and poolers
         if probed:
             self.checked += 1
         else:
@@ -90,7 +90,7 @@ class Usage:
         self._inserts[table.oid, insert.table, path, tuple(sorted(covered))] += calls
 
     def gaps(self) -> list[str]:
-        """Most applications have a few statements that cannot be prepared, which are no reason for a warning."""
+        """Returns warnings about what is unprotected. A few statements that cannot be prepared are normal and cause none."""
         out = []
         kinds = len(self._unchecked_kinds)
         if kinds > self.checked or (kinds >= 5 and 3 * kinds > self.checked):
@@ -101,7 +101,7 @@ class Usage:
         return out
 
     def store(self, cursor: Any) -> None:
-        """cursor: the superuser's, which must not read the application's tables."""
+        """Stores the usage for the commit check. `cursor` is the superuser's, and must not read the application's tables."""
         cursor.execute("BEGIN")
         cursor.executemany(f"INSERT INTO {SCHEMA}.statements VALUES (%s, %s, %s, %s::oid[])", self._prepared)
         cursor.executemany(f"INSERT INTO {SCHEMA}.inserts VALUES (%s, %s, %s, %s::name[], %s)",

@@ -2,7 +2,7 @@
 
 
 class Problem(Exception):
-    """Its text is for the status: it names the remedy, and contains no password."""
+    """An error whose message goes into the status. It names the remedy and contains no password."""
 
 
 class Unfit(Problem):

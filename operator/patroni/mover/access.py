@@ -20,11 +20,11 @@ OF_REPLICATION = {**NEUTRAL, "wal_sender_timeout": "60s"}
 OTHER_LOCALE = ("use an image with the source's locale, or choose another with `database.locale`. That needs a new database, so go back to "
                 "`external` and delete the PVCs first")
 
-Locale = dict[str, str]  # options of CREATE DATABASE, with the encoding; empty: those of the cluster
+Locale = dict[str, str]  # options of CREATE DATABASE, including the encoding; empty for the cluster's defaults
 
 
 def worker_of(owner: str) -> str:
-    """No role of the spec can have a hyphen."""
+    """Returns the mover's login for an owner. It cannot collide with a role of the spec, whose names have no hyphen."""
     return owner + "-mover"
 
 
@@ -33,8 +33,8 @@ def replicator_of(owner: str) -> str:
 
 
 def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> source.Source:
-    """Every member writes this password file, because a subscription names it. With a second region, the superuser also needs a
-    member's certificate."""
+    """Returns the address of a cluster, and writes the password file that subscriptions name on every member. With a second region, the
+    superuser also needs a member's certificate."""
     certificate = dict.fromkeys(("sslcert", "sslkey"), certificates.OWN) if user == logins.MOVER else {}
     return source.Source("shards", {"host": host, "dbname": database, "user": user, "password": logins.movers_password(),
                                     "options": " ".join(f"-c {name}={value}" for name, value in NEUTRAL.items()),
@@ -42,7 +42,7 @@ def server(host: str, database: str = "postgres", user: str = logins.MOVER) -> s
 
 
 def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
-    """No policy hides a row from it. The owner could turn its tables' policies off anyway."""
+    """Creates a login with the owner's privileges and BYPASSRLS. The owner could turn its tables' policies off anyway."""
     found = sql.rows(cursor, "SELECT rolpassword, rolbypassrls FROM pg_authid WHERE rolname = %s", user)
     if not found:
         sql.run(cursor, f"CREATE ROLE {{0}} BYPASSRLS {rights} IN ROLE {{1}}; COMMENT ON ROLE {{0}} IS '{logins.MOVER}'", user, owner)
@@ -53,7 +53,7 @@ def ensure_login(cursor: Any, user: str, owner: str, rights: str = "") -> None:
 
 
 def ensure_replicator(cursor: Any, owner: str) -> None:
-    """It reads only in a read-only transaction. Its settings are the role's, because a subscriber sends `options` of its own."""
+    """Creates the replication login, which only reads. The settings are on the role, because a subscriber sends its own `options`."""
     ensure_login(cursor, replicator_of(owner), owner, "REPLICATION")
     sql.run(cursor, sql.LOCK_ROLES + "GRANT {} TO {}", worker_of(owner), replicator_of(owner))  # for tables that the owner may not read
     settings = {**OF_REPLICATION, **({"transaction_timeout": "0"} if cursor.connection.server_version >= 170000 else {})}
@@ -81,12 +81,12 @@ class Database:
         return server(self.host, self.name, replicator_of(self.owner))
 
     def connect(self) -> contextlib.AbstractContextManager[Any]:
-        """With the owner's privileges."""
+        """Connects with the owner's privileges."""
         return self.as_owner.connect()
 
 
 def local(name: str, owner: str) -> Database:
-    """On this member, which has to be the primary."""
+    """Returns a database on this member, which has to be the primary."""
     with sql.superuser() as cursor:
         ensure_login(cursor, worker_of(owner), owner)
     return Database(paths.SOCKETS, name, owner, "postgres")
@@ -111,7 +111,7 @@ def create(cursor: Any, name: str, owner: str, locale: Locale, more: str = "") -
 
 
 def create_closed(cursor: Any, name: str, owner: str, locale: Locale) -> None:
-    """A database to which no client of the application can connect."""
+    """Creates a database to which no client of the application can connect."""
     ensure_login(cursor, worker_of(owner), owner)
     create(cursor, name, owner, locale, "CONNECTION LIMIT 0")
     sql.run(cursor, "REVOKE CONNECT ON DATABASE {0} FROM PUBLIC, {1}; GRANT CONNECT ON DATABASE {0} TO {2}; "

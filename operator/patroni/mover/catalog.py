@@ -8,9 +8,9 @@ from .. import sql
 from . import Unfit, some, source
 
 LATER_TABLES = "scalableapp_policies"  # the schema of later_tables.py, and the prefix of its event triggers
-SHARED_TABLES = "scalableapp_shared"  # the same of shards/shared/lost_key.py
+SHARED_TABLES = "scalableapp_shared"  # the schema and trigger prefix of shards/shared/lost_key.py
 IN_EXTENSION = "EXISTS (SELECT FROM pg_depend WHERE classid = '{}'::regclass AND objid = {} AND deptype = 'e')"
-# Without what belongs to PostgreSQL, to an extension, to a session or to the guard of a migration.
+# The application's relations, without those of PostgreSQL, an extension, a session or the guard of a migration.
 RELATIONS = ("pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname !~ '^pg_' AND "
              "nspname NOT IN ('information_schema', 'scalableapp_guard') AND NOT " + IN_EXTENSION.format("pg_class", "c.oid"))
 HAS_IDENTITY = ("(relreplident = 'f' OR EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND indisvalid AND "
@@ -24,17 +24,17 @@ HIDDEN = {IS_HIDDEN: "row-level security would hide rows of {} from the copy: na
                      "REPLICATION, BYPASSRLS and the owner's role"}
 NOT_OWNED = {"relkind IN ('r', 'p', 'S') AND NOT pg_has_role(relowner, 'USAGE')":
              "the login does not own {}: run ALTER TABLE ... OWNER TO the owner of the database"}
-# They describe the application's tables in catalogs of their own, which only their own tools can restore.
+# These extensions describe the application's tables in their own catalogs, which only their own tools can restore.
 IMMOVABLE_EXTENSIONS = ["citus", "timescaledb"]
-# Cloud SQL, AlloyDB, RDS, Aurora and Azure install these for their own use. No image has them, and an import leaves them out.
+# Extensions that Cloud SQL, AlloyDB, RDS, Aurora and Azure install for their own use. No image has them, so an import omits them.
 OF_PROVIDERS = "(google|alloydb|aws|rds|aurora|apg|azure)_[a-z0-9_]+|azure|pgaadauth"
-# The functions in what PostgreSQL evaluates when it stores a row. 0 stands for any table.
+# The expressions that PostgreSQL evaluates when it stores a row. The table ID 0 stands for any table.
 CODE_OF_ROWS = r"""
     SELECT conrelid, conbin::text FROM pg_constraint
     UNION ALL SELECT indrelid, concat(indexprs, indpred) FROM pg_index
     UNION ALL SELECT tgrelid, concat(':funcid ', tgfoid, tgqual) FROM pg_trigger WHERE tgenabled IN ('R', 'A')
     UNION ALL SELECT 0, ':funcid ' || rngsubdiff::oid FROM pg_range"""
-# Those that it may evaluate as early as in CREATE TABLE.
+# The expressions that PostgreSQL may evaluate as early as in CREATE TABLE.
 CODE_OF_TABLES = """
     SELECT adrelid, adbin::text FROM pg_attrdef JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum WHERE attgenerated <> ''
     UNION ALL SELECT 0, partexprs::text FROM pg_partitioned_table"""
@@ -52,7 +52,7 @@ def relations(cursor: Any, condition: str) -> list[tuple[str, str]]:
 
 
 def tables(cursor: Any, condition: str = "true") -> list[tuple[int, str]]:
-    """The ID and the quoted name of each that has rows of its own."""
+    """Returns the OID and the quoted name of each table that has rows of its own."""
     return sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {RELATIONS} AND relkind = 'r' AND {condition} ORDER BY c.oid")
 
 
@@ -61,7 +61,7 @@ def publishable_tables(cursor: Any) -> dict[int, str]:
 
 
 def columns(cursor: Any, table: str, generated: bool = False) -> str:
-    """Quoted, and by name, because a restore can change the order of an inheriting table's columns."""
+    """Returns the quoted columns, sorted by name, because a restore can change the order of an inheriting table's columns."""
     return ", ".join(name for name, in sql.rows(
         cursor, "SELECT quote_ident(attname) FROM pg_attribute WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped AND "
                 "(%s OR attgenerated = '') ORDER BY attname", table, generated))
@@ -89,7 +89,7 @@ def refuse(cursor: Any, messages: dict[str, str], only: str = "true") -> None:
 
 
 def check_comparable(cursor: Any, oids: list[int]) -> None:
-    """Without a key, the subscriber finds a row by comparing all its columns, which json and some other types cannot."""
+    """Refuses a table without a key if a column, such as json, has no equality. The subscriber finds its rows by all columns."""
     for _, table in tables(cursor, among(oids) + " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indimmediate AND "
                                                  "indisvalid AND (indisprimary OR indisreplident))"):
         try:
@@ -100,7 +100,7 @@ def check_comparable(cursor: Any, oids: list[int]) -> None:
 
 
 def untrusted_functions(cursor: Any, code: str, oids: list[int] | None = None) -> list[str]:
-    """Those in `code` that a lesser user has written, and the built-in ones that run a query."""
+    """Returns the functions in `code` that a non-superuser has written, and the built-in ones that run a query."""
     return [name for name, in sql.rows(
         cursor, rf"SELECT DISTINCT p.oid::regprocedure::text FROM ({code}) AS code (relation, tree), "
                 r"regexp_matches(tree, ':(?:op)?funcid (\d+)', 'g') AS called JOIN pg_proc p ON p.oid = called[1]::oid "
@@ -109,24 +109,24 @@ def untrusted_functions(cursor: Any, code: str, oids: list[int] | None = None) -
 
 
 def check_tables(cursor: Any, oids: list[int], target_version: int) -> None:
-    """For a caller that gives them a replica identity itself."""
+    """Refuses tables that cannot be replicated. It does not check the replica identity, which is left to the caller."""
     refuse(cursor, {**UNPUBLISHABLE, **NOT_OWNED}, among(oids))
     check_comparable(cursor, oids)
-    # Before 16 they run as the subscription's owner, who can point it at another server.
+    # Before PostgreSQL 16 these functions run as the subscription's owner, who can point it at another server.
     if target_version < 160000 and (found := untrusted_functions(cursor, f"{CODE_OF_ROWS} UNION ALL {CODE_OF_TABLES}", oids)):
         raise Unfit(f"before PostgreSQL 16, replication would run {some(found)} with more than the application's privileges: use 16 or "
                     "later, or review the function and run ALTER FUNCTION ... OWNER TO postgres")
 
 
 def check_nothing_stays_behind(cursor: Any) -> None:
-    """Of a database that moves as a whole. A shard has an empty copy of every unsharded table, which need not be replicated."""
+    """Refuses data that the move of a whole database would leave behind. A shard's empty unsharded tables need no replication."""
     refuse(cursor, UNPUBLISHABLE, "pg_relation_size(c.oid) > 0")
     if sql.rows(cursor, "SELECT FROM pg_largeobject_metadata LIMIT 1"):
         raise Unfit("large objects are not replicated: store them as bytea, and remove them with lo_unlink()")
 
 
 def check_no_jobs(cursor: Any, database: str) -> None:
-    """cursor: in a database of the source that may have pg_cron. The jobs of `database` would fail once that is closed."""
+    """Refuses pg_cron jobs of `database`, which would fail once it is closed. `cursor` is in a source database that may have pg_cron."""
     if not sql.rows(cursor, "SELECT FROM pg_extension WHERE extname = 'pg_cron'"):
         return
     where = sql.rows(cursor, "SELECT current_database()")[0][0]
@@ -141,14 +141,14 @@ def check_no_jobs(cursor: Any, database: str) -> None:
 
 
 def check_event_functions(cursor: Any) -> None:
-    """Before a superuser's DDL."""
+    """Refuses event triggers whose untrusted functions a superuser's DDL would run."""
     if found := sql.untrusted_event_triggers(cursor):
         raise Unfit(f"an event trigger would run {some(found)} as a superuser: drop the trigger, or review the function and run "
                     "ALTER FUNCTION ... OWNER TO postgres")
 
 
 def check_schema(origin: Any, target: Any) -> None:
-    """What no copy of the schema can have."""
+    """Refuses a schema that the target cannot reproduce."""
     extensions = [name for name, in sql.rows(origin, "SELECT extname FROM pg_extension ORDER BY 1") if not re.fullmatch(OF_PROVIDERS, name)]
     available = {name for name, in sql.rows(target, "SELECT name FROM pg_available_extensions")}
     if missing := [name for name in extensions if name not in available]:

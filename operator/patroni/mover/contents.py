@@ -11,14 +11,14 @@ import psycopg2
 from .. import paths, sql
 from . import Problem, Unfit, access, catalog, some
 
-# pg_cron would run its jobs in the copy too.
+# The tables of extensions, except those of pg_cron, which would run its jobs in the copy too.
 OF_EXTENSIONS = f"""
     pg_class c JOIN pg_depend ON classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e'
     JOIN pg_extension e ON refclassid = 'pg_extension'::regclass AND e.oid = refobjid AND extname !~ '^(pg_cron|{catalog.OF_PROVIDERS})$'"""
 OF_A_PROVIDER = f"""EXISTS (
     SELECT FROM pg_depend JOIN pg_extension e ON e.oid = refobjid
     WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e' AND extname ~ '^({catalog.OF_PROVIDERS})$')"""
-# Changes with each write, once the writer's session has ended or reported its statistics.
+# A value that changes with each write to a table, once the writer's session has ended or reported its statistics.
 VERSION = ("concat_ws(' ', relfilenode, relispopulated, pg_stat_get_tuples_inserted(c.oid), pg_stat_get_tuples_updated(c.oid), "
            "pg_stat_get_tuples_deleted(c.oid))")
 OF_A_REFRESH = ("search_path", "timezone", "datestyle", "intervalstyle", "extra_float_digits", "bytea_output")  # see source.SESSION
@@ -52,7 +52,7 @@ def let_worker_use_extensions(superuser: Any, owner: str, privileges: str) -> No
 
 
 def copy_grants_on_extensions(origin: Any, superuser: Any, owner: str) -> None:
-    """The owner does not own these objects, so it could not use them without."""
+    """Copies the owner's privileges on the objects of extensions, which it does not own and could otherwise not use."""
     for command, in sql.rows(origin, f"""
             SELECT format('GRANT %%s ON %%s TO %%I', privilege_type, name, %s) FROM (
                 SELECT c.oid::regclass::text, relacl, relowner FROM {OF_EXTENSIONS}
@@ -64,7 +64,7 @@ def copy_grants_on_extensions(origin: Any, superuser: Any, owner: str) -> None:
 
 
 def share_extensions(original: access.Database, copy: access.Database) -> None:
-    """Between two databases of the operator."""
+    """Gives the mover and the owner access to the extensions' objects, for a copy between two of the operator's databases."""
     with original.as_superuser.connect() as old, copy.as_superuser.connect() as new:
         let_worker_use_extensions(old, original.owner, "SELECT")
         let_worker_use_extensions(new, copy.owner, "ALL")
@@ -85,14 +85,14 @@ def copy_rows(origin: Any, query: str, target: Any, table: str, columns: str) ->
 
 
 def checksum(cursor: Any, table: str, condition: str, recode: bool = False) -> Any:
-    """recode: the two databases have different encodings."""
+    """Returns the row count and a hash of the rows. Set `recode` if the two databases have different encodings."""
     row = f"ROW({catalog.columns(cursor, table, generated=True)})::text"
     row = f"encode(convert_to({row}, 'UTF8'), 'hex')" if recode else row
     return sql.rows(cursor, f'SELECT count(*), sum(hashtextextended({row} COLLATE "C", 0)) FROM ONLY {table} WHERE {condition}')[0]
 
 
 def carried_extension_tables(origin: Any, target: Any, whole: bool) -> dict[str, tuple[str, str]]:
-    """With the conditions for their rows on both sides. A table without the user's rows is left to a different version."""
+    """Returns the extension tables to copy, with each side's row condition. Tables without user rows need the same version."""
     theirs, found = extension_tables(target), {}
     for name, table in extension_tables(origin).items():
         if name not in theirs:
@@ -114,10 +114,10 @@ def filled_views(cursor: Any) -> list[str]:
 
 
 def refresh_views(target: Any, filled: list[str], only: set[str] | None = None) -> None:
-    """By age, so a view of a restored schema comes after those that it reads."""
+    """Refreshes materialized views, oldest first, so that a view of a restored schema comes after those that it reads."""
     for view, in sql.rows(target, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind = 'm' ORDER BY c.oid"):
         if only is None or view in only:
-            # With the database's own settings, on which its rows can depend. As its owner sees the rows.
+            # The refresh uses the database's own settings, on which the rows can depend, and sees the rows as the view's owner does.
             target.execute("".join(f"SET LOCAL {name} TO DEFAULT; " for name in OF_A_REFRESH) +
                            f"SET LOCAL row_security = on; REFRESH MATERIALIZED VIEW {view}" +
                            ("" if view in filled else " WITH NO DATA"))
@@ -134,7 +134,7 @@ class Unreplicated:
         return [name for name, version in now.items() if self._copied.get(name) != version]
 
     def update(self, origin: Any, target: Any, seen: dict[str, str]) -> None:
-        """seen: versions() from before the copy last caught up."""
+        """Copies what has changed. `seen` is the result of versions() from before the copy last caught up."""
         changed = set(self.changed(seen))
         tables = {name: rows for name, rows in carried_extension_tables(origin, target, self._whole).items() if name in changed}
         if any(checksum(origin, name, ours) != checksum(target, name, theirs) for name, (ours, theirs) in tables.items()):
@@ -144,7 +144,7 @@ class Unreplicated:
 
     @staticmethod
     def _replace(origin: Any, target: Any, tables: dict[str, tuple[str, str]]) -> None:
-        """All together and in the order of their creation, because of their foreign keys."""
+        """Replaces the rows of all tables in one transaction and in the order of their creation, because of their foreign keys."""
         target.execute("BEGIN; SET LOCAL search_path TO DEFAULT")
         try:
             for name, (_, rows) in reversed(tables.items()):
@@ -159,7 +159,7 @@ class Unreplicated:
         target.execute("COMMIT")
 
     def check_current(self, origin: Any) -> None:
-        """While the source is closed."""
+        """Fails if something has changed since the last update. Call it while the source is closed."""
         if changed := self.changed(versions(origin)):
             raise Problem(f"{some(changed)} changed while being copied: it is tried again, and works once that pauses")
 
@@ -185,19 +185,19 @@ def copy_sequences(origin: Any, target: Any) -> None:
 
 
 def check_sequences(origin: Any, target: Any) -> None:
-    """Before the commit, because no snapshot keeps a sequence's value."""
+    """Fails if a sequence differs in the copy. Call it before the commit, because no snapshot keeps a sequence's value."""
     copied = sequence_values(target)
     if different := [name for name, value in sequence_values(origin).items() if copied.get(name) != value]:
         raise Problem(f"the sequence {some(different)} has another value in the copy: it is tried again")
 
 
 def begin_comparison(target: Any) -> None:
-    """Clients write again right after the commit, so the comparison needs a snapshot from before."""
+    """Takes the snapshot for the comparison. It must precede the commit, because clients write again right afterwards."""
     target.execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT 1")
 
 
 def everything(origin: Any) -> dict[str, str]:
-    """Each table that has data, as the catalog lists it and whatever was copied, with the condition for the user's rows."""
+    """Returns every table that the catalog lists, whether it was copied or not, with the condition for the user's rows."""
     of_extensions = extension_tables(origin)
     return {name: of_extensions[name].rows if name in of_extensions else "true" for name, in sql.rows(
         origin, "SELECT oid::regclass::text FROM pg_class c WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't' AND "
@@ -205,7 +205,7 @@ def everything(origin: Any) -> dict[str, str]:
 
 
 def differences(origin: Any, target: Any, filters: dict[str, str], is_part: bool = False) -> tuple[list[str], dict[str, int]]:
-    """The tables that differ or cannot be compared, and the origin's number of rows in each. is_part: the filters select a shard."""
+    """Returns the tables that differ or cannot be compared, and the origin's row counts. With `is_part`, the filters select a shard."""
     recode = len({cursor.connection.get_parameter_status("server_encoding") for cursor in (origin, target)}) > 1
     different, counts = [], {}
     for table, rows in filters.items():

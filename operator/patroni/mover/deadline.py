@@ -13,7 +13,7 @@ from . import Problem
 
 
 class Overdue(Problem):
-    """The sessions are disconnected."""
+    """The deadline has passed, and the sessions have been disconnected."""
 
 
 @contextlib.contextmanager
@@ -22,7 +22,7 @@ def within(seconds: float, cursors: Iterable[Any], what: str) -> Iterator[None]:
     commit of a move."""
     expired = threading.Event()
     with contextlib.ExitStack() as stack:
-        # Duplicates, because libpq may close a descriptor, and its number may be used again.
+        # The sockets are duplicated, because libpq may close a descriptor, and its number may be used again.
         links = [stack.enter_context(socket.socket(fileno=os.dup(cursor.connection.fileno()))) for cursor in cursors]
 
         def disconnect() -> None:

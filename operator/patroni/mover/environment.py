@@ -8,20 +8,20 @@ from psycopg2 import extensions
 from .. import sql
 from . import Unfit, access
 
-# These change results, so an import also takes them from the configuration of the source's server.
+# Settings that change query results, so an import also takes them from the configuration of the source's server.
 OF_RESULTS = ("timezone", "timezone_abbreviations", "datestyle", "intervalstyle", "search_path", "default_text_search_config",
               "lc_monetary", "lc_numeric", "lc_time", "bytea_output", "extra_float_digits", "xmlbinary", "xmloption", "array_nulls",
               "transform_null_equals", "standard_conforming_strings", "default_transaction_isolation")
-# The operator decides these: an import keeps no tablespaces, and `database.durability` has to hold.
+# Settings that the operator decides: an import keeps no tablespaces, and `database.durability` has to hold.
 OF_THE_OPERATOR = ("default_tablespace", "temp_tablespaces", "synchronous_commit")
-# These change results too, but need a superuser's review or a library of the image.
+# Settings that change results too, but need a superuser's review or a library of the image.
 IMMOVABLE = ("session_replication_role", "session_preload_libraries", "local_preload_libraries")
 
 Settings = dict[str, str]  # by name, in lower case
 
 
 def stored(cursor: Any, database: str, role: str | None) -> Settings:
-    """What ALTER DATABASE and ALTER ROLE have set for the sessions of `role`. None: for those of every role."""
+    """Returns what ALTER DATABASE and ALTER ROLE have set for the sessions of `role`, or of every role if it is None."""
     found = sql.rows(cursor, "SELECT setconfig FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase "
                              "WHERE (datname = %s OR setdatabase = 0) AND setrole IN (0, quote_ident(%s)::regrole) "
                              "ORDER BY setrole, setdatabase", database, role)

@@ -24,9 +24,9 @@ SHOWN_AS = {"Preparing": "Copying", "Fencing": "CuttingOver", "Cancelling": "Cut
 POLL_SECONDS = 3
 RETRY_SECONDS = 10
 RETRY_COPY_SECONDS = 60  # each attempt dumps the schema and creates a database
-APPLICATION_SECONDS = 60  # between two checks of its settings and restrictions
-KEPT = "app-copy-"  # and its number: the name of a complete copy that may have rows which the source lacks
-CONSENT = " accept-loss"  # at the end of a request
+APPLICATION_SECONDS = 60  # the time between two checks of the application's settings and restrictions
+KEPT = "app-copy-"  # the name prefix of a complete copy that is kept because it may have rows which the source lacks
+CONSENT = " accept-loss"  # the suffix of a request that accepts the loss of data
 APPLICATION = declared_objects.APPLICATION
 
 logger = logging.getLogger(__name__)
@@ -55,7 +55,7 @@ def application_of_secret() -> source.Source:
         uri = urllib.parse.urlsplit((paths.secret(LOGIN_MOUNT, "uri") or "").strip())
         given = {"user": uri.username or "", "password": uri.password or "", "options": "",
                  **{name: value for name, _, value in (one.partition("=") for one in uri.query.split("&"))}}
-    except ValueError:  # its text can quote the password
+    except ValueError:  # the error's text can quote the password
         given = {"user": ""}
     if not given["user"]:
         raise Problem("the Secret of `database.import.secretName` needs the key `uri`, as postgresql://USER:PASSWORD@HOST:PORT/DATABASE")
@@ -92,8 +92,8 @@ class Importer:
         self._kept: list[str] = []
         self._problem = ""
         self._next = 0.0
-        self._next_check = 0.0  # at the application
-        self._pause = RETRY_SECONDS  # after a failure of what is being tried
+        self._next_check = 0.0  # when to check the application's settings again
+        self._pause = RETRY_SECONDS  # the wait after the current step fails
         self._request = ""
 
     def _warning(self) -> str:
@@ -105,7 +105,7 @@ class Importer:
         return ""
 
     def tag(self) -> contract.ImportTag | None:
-        """None until the state is known. The lag is coarse, because a tag is an annotation."""
+        """Returns the import's tag, or None until the state is known. The lag is coarse, because a tag is an annotation."""
         state, progress = self._state, self._progress
         if not state:
             return None
@@ -182,7 +182,7 @@ class Importer:
         self._record(step="Preparing", slot="scalableapp_" + secrets.token_hex(6), copies=0, estimate=estimates.of_import(size))
 
     def _loss_of_source(self) -> str:
-        """Why the copy may be the only one. Empty: the source has its data."""
+        """Returns why the copy may be the only one left, or an empty string if the source still has its data."""
         try:
             mover = self._move()
             if self._state.get("closed"):
@@ -225,7 +225,7 @@ class Importer:
                      restrictions=commands, restricted=None)
 
     def _begin_again(self, mover: move.Move, why: str, slot_is_lost: bool) -> None:
-        """Only a source that still has the slot is sure to have every row of the copy."""
+        """Restarts the copy. If the slot is lost, a complete copy is kept, because the source may no longer have all its rows."""
         if mover.source_is_empty():
             raise Problem("the source has none of the copy's tables, so the copy stays: use it with `import cutover --accept-loss`, or "
                           "delete it with `import cancel --accept-loss`")

@@ -13,10 +13,10 @@ from .. import sql
 from . import Problem, access, catalog, contents, environment, replication, restrictions, schema, single_owner, some, source, trial
 from .deadline import within
 
-CATCH_UP_SECONDS = 30  # while the source is closed
+CATCH_UP_SECONDS = 30  # the limit for catching up while the source is closed
 CUTOVER_SECONDS = 90  # from closing the source to the commit
-MOST_LAG_BYTES = 64 << 20  # at which the source may be closed
-USABLE_SHARE = 0.7  # of the free space; WAL needs the rest
+MOST_LAG_BYTES = 64 << 20  # the largest lag at which the source may be closed
+USABLE_SHARE = 0.7  # the share of the free space that data may take; WAL needs the rest
 
 Login = Callable[[], source.Source]  # a function, so that a cancellation works without its Secret
 
@@ -45,7 +45,7 @@ def restrict(superuser: Any, commands: list[str]) -> None:
 
 
 def use_without_source(name: str, target: access.Database, commands: list[str]) -> None:
-    """commands: the restrictions that were last read. Sequences are not replicated, so each goes on after the values in its columns."""
+    """Puts the copy into use with `commands`, the last known restrictions. Each sequence continues after the values in its columns."""
     unsubscribe(name, target.name)
     with target.connect() as cursor:
         for sequence, table, column, rises in sql.rows(cursor, f"""
@@ -65,9 +65,9 @@ def use_without_source(name: str, target: access.Database, commands: list[str]) 
 @dataclasses.dataclass
 class Move:
     source: source.Source
-    name: str  # of the slot, the publication and the subscription
+    name: str  # the name of the slot, the publication and the subscription
     target: access.Database
-    application: Login  # its own, at the source
+    application: Login  # the application's own login at the source
 
     def check_empty(self) -> None:
         with sql.superuser(self.target.name) as target:
@@ -76,7 +76,7 @@ class Move:
                               "drop the tables, or import under another name")
 
     def check(self) -> int:
-        """Changes nothing on either side. Returns the source's size."""
+        """Checks that the import can work, without changing either side. Returns the source's size."""
         with self.source.connect() as cursor, sql.superuser() as target, self.source.connect_beside():
             if cursor.connection.server_version // 10000 > target.connection.server_version // 10000:
                 raise Problem(f"the source has PostgreSQL {cursor.connection.server_version // 10000}: use an image of that or a "
@@ -91,7 +91,7 @@ class Move:
                               "owner's role")
             catalog.refuse(cursor, {**catalog.NOT_OWNED, **catalog.HIDDEN})
             catalog.check_tables(cursor, [oid for oid, _ in catalog.tables(cursor)], target.connection.server_version)
-            catalog.refuse(cursor, catalog.NO_IDENTITY)  # only now, because its advice does not suit every table
+            catalog.refuse(cursor, catalog.NO_IDENTITY)  # checked last, because its advice does not suit every table
             catalog.check_nothing_stays_behind(cursor)
             catalog.check_schema(cursor, target)
             contents.check_readable(cursor)
@@ -128,7 +128,7 @@ class Move:
             return restrictions.read(cursor, login, superuser, into.owner, is_import=True)
 
     def locale(self) -> access.Locale:
-        """The source's, unless the cluster was created with another `database.locale` than the default."""
+        """Returns the source's locale, or {} if this cluster was created with a `database.locale` other than the default."""
         with self.source.connect() as cursor, sql.superuser() as target:
             own = access.locale_of(target, "template0")
             is_default = own["LC_COLLATE"] == "C.UTF-8" and own["LOCALE_PROVIDER"] != "icu"
@@ -158,7 +158,7 @@ class Move:
                 restrictions.impose(superuser, commands)
 
     def start(self) -> tuple[schema.Baseline, list[str]]:
-        """Also returns the restrictions."""
+        """Copies the schema and starts the replication. Returns the schema's baseline and the application's restrictions."""
         with self.source.connect() as cursor:
             stored, tables = schema.storage(cursor), catalog.tables(cursor)
             baseline = schema.Baseline.of(stored, self._copy_schema(cursor, self.target), self.target.as_superuser)
@@ -185,7 +185,7 @@ class Move:
             return bool(catalog.relations(cursor, catalog.IS_HIDDEN))
 
     def source_is_empty(self) -> bool:
-        """It has none of the copy's tables, as after it was created again."""
+        """Whether the source has none of the copy's tables, as after it was recreated."""
         with self.source.connect() as cursor, sql.superuser(self.target.name) as target:
             copied = set(catalog.relations(target, "relkind = 'r'"))
             return bool(copied) and copied.isdisjoint(catalog.relations(cursor, "relkind = 'r'"))
@@ -197,8 +197,8 @@ class Move:
             contents.copy_sequences(cursor, target)
 
     def prepare_cutover(self, baseline: schema.Baseline, unreplicated: contents.Unreplicated) -> list[str]:
-        """Everything that can fail or take long while the source is still open. Returns the restrictions. They are read last, so a
-        later GRANT or REVOKE changes the fingerprint."""
+        """Does everything that can fail or take long while the source is still open. Returns the restrictions, which are read last, so that
+        a later GRANT or REVOKE changes the fingerprint."""
         with self.source.connect() as cursor, self.target.connect() as target:
             seen = contents.versions(cursor)
             self._catch_up(cursor, sql.rows(cursor, "SELECT pg_current_wal_flush_lsn()")[0][0])

@@ -8,8 +8,8 @@ from . import access, source, trial
 
 
 def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str) -> None:
-    """From PostgreSQL 16 on, its workers switch to each table's owner. Before, they run as the subscription's owner, which has to
-    be a superuser only at the moment when it gets the subscription."""
+    """Creates the subscription. From PostgreSQL 16 on, its workers switch to each table's owner. Before, they run as the subscription's
+    owner, which has to be a superuser only at the moment when it gets the subscription."""
     superuser.execute("BEGIN")
     superuser.execute(f"CREATE SUBSCRIPTION {name} CONNECTION %s PUBLICATION {name} WITH (create_slot = false, {options})", (conninfo,))
     if superuser.connection.server_version < 160000:
@@ -19,7 +19,7 @@ def subscribe(superuser: Any, name: str, conninfo: str, owner: str, options: str
 
 
 def drop_subscription(superuser: Any, name: str) -> None:
-    """Works without the source, and leaves its slot. Event triggers do not fire."""
+    """Drops the subscription without contacting the source, whose slot stays. Event triggers do not fire."""
     superuser.execute("SET session_replication_role = replica")
     for command in ("ALTER SUBSCRIPTION {} DISABLE", "ALTER SUBSCRIPTION {} SET (slot_name = NONE)", "DROP SUBSCRIPTION {}"):
         sql.run(superuser, command, name)
@@ -35,7 +35,7 @@ class Progress:
 
 
 def progress_of(origin: Any, superuser: Any, name: str) -> Progress | None:
-    """None: the slot or the subscription is lost."""
+    """Returns the replication's progress, or None if the slot or the subscription is lost."""
     lag = source.lag_bytes(origin, name)
     found = sql.rows(superuser, "SELECT oid FROM pg_subscription WHERE subname = %s", name)
     if lag is None or not found:
@@ -45,13 +45,13 @@ def progress_of(origin: Any, superuser: Any, name: str) -> Progress | None:
                                          "WHERE srsubid = %s", subscription)[0]
     errors = 0 if superuser.connection.server_version < 150000 else sql.rows(
         superuser, "SELECT sum(value::int8)::int8 FROM pg_stat_subscription_stats s, jsonb_each_text(to_jsonb(s)) WHERE subid = %s AND "
-                   "key ~ '_error_count$'", subscription)[0][0]  # their names differ between versions
+                   "key ~ '_error_count$'", subscription)[0][0]  # the counters' names differ between versions
     runs = sql.rows(superuser, "SELECT FROM pg_stat_subscription WHERE subid = %s AND relid IS NULL AND pid IS NOT NULL", subscription)
     return Progress(tables, copied, lag, errors, bool(runs))
 
 
 def failure(superuser: Any, server: str) -> str:
-    """With what server_log.py has noted."""
+    """Describes why the replication fails, using the error that server_log.py has recorded."""
     noted = sql.rows(superuser, "SELECT pg_read_file(current_setting('unix_socket_directories') || '/' || %s, 0, 4096, true)",
                      server_log.ERROR_FILE)[0][0]
     if not noted:

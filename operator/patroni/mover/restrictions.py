@@ -21,7 +21,7 @@ IS_OWN_ROUTINE = "NOT " + catalog.IN_EXTENSION.format("pg_proc", "p.oid")
 # Whether the policies of the table `c` bind the role `r`.
 BINDS = "(relrowsecurity AND NOT (r.rolsuper OR r.rolbypassrls) AND (relforcerowsecurity OR NOT pg_has_role(r.oid, relowner, 'USAGE')))"
 STAND_IN = "named by a policy"  # the comment of a role that exists only for that reason
-# The bundle creates these when it needs them, with privileges that it would not add to an existing role.
+# Roles that the bundle creates when it needs them, with privileges that it would not add to an existing role.
 RESERVED_ROLES = re.compile(f"{logins.SECOND}|{logins.MIGRATION}|.*(_pooler|-mover|-replication)|(pg_|scalableapp-).*")
 
 
@@ -63,21 +63,21 @@ def logins_of(cursor: Any) -> set[str]:
 
 
 def create_roles_of_policies(origin: Any, superuser: Any) -> None:
-    """A policy cannot be restored without its roles. They get no login and no privileges."""
+    """Creates the roles that policies name, without a login or privileges. A policy cannot be restored without them."""
     for role, in sql.rows(origin, "SELECT DISTINCT rolname FROM pg_roles r JOIN pg_policy ON r.oid = ANY(polroles)"):
         if not RESERVED_ROLES.fullmatch(role) and not sql.rows(superuser, "SELECT FROM pg_roles WHERE rolname = %s", role):
             sql.run(superuser, f"CREATE ROLE {{0}}; COMMENT ON ROLE {{0}} IS '{STAND_IN}'", role)
 
 
 def drop_unused_roles(superuser: Any) -> None:
-    """A later policy for the source's login has to fail, because it would never apply to the application."""
+    """Drops unused stand-in roles, so that a later policy for the source's login fails instead of never applying to the application."""
     for role, in sql.rows(superuser, "SELECT rolname FROM pg_roles r WHERE shobj_description(oid, 'pg_authid') = %s AND NOT EXISTS "
                                      "(SELECT FROM pg_shdepend WHERE refclassid = 'pg_authid'::regclass AND refobjid = r.oid)", STAND_IN):
         sql.run(superuser, "DROP ROLE {}", role)
 
 
 def of_policies(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
-    """The owner takes the place of the login and of its groups. A role of the spec keeps the policies of its name."""
+    """Returns the commands that bind the owner by the policies of the login and its groups. Roles of the spec keep their policies."""
     commands = [f"ALTER TABLE ONLY {table} FORCE ROW LEVEL SECURITY" for table, in sql.rows(
         origin, f"SELECT c.oid::regclass::text FROM pg_roles r, {catalog.RELATIONS} AND rolname = %s AND (relforcerowsecurity OR {BINDS}) "
                 "ORDER BY c.oid", login)]
@@ -95,7 +95,7 @@ def of_policies(origin: Any, login: str, superuser: Any, owner: str) -> list[str
 
 
 def of_privileges(origin: Any, login: str, superuser: Any, owner: str) -> list[str]:
-    """The mover's login keeps all privileges, so that the database can be compared and moved again."""
+    """Returns the commands that limit the owner to the login's privileges. The mover keeps all, so it can compare and move the data."""
     worker, owner = (extensions.quote_ident(role, origin) for role in (access.worker_of(owner), owner))
     commands = []
     for one in limited_relations(origin, login).values():
@@ -126,14 +126,14 @@ def read(origin: Any, login: str, superuser: Any, owner: str, is_import: bool = 
 
 
 def impose(superuser: Any, commands: list[str]) -> None:
-    """In one transaction. An autovacuum of the new rows would hold up each table's lock for a second."""
+    """Runs the commands in one transaction. It cancels autovacuum first, which would hold up each table's lock for a second."""
     if commands:
         superuser.execute("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE datname = current_database() AND "
                           "backend_type = 'autovacuum worker'; " + "; ".join(commands))
 
 
 def lift(superuser: Any, owner: str) -> None:
-    """Only for a copy that no client uses yet."""
+    """Removes the restrictions. Use it only on a copy that has no clients yet."""
     quoted = extensions.quote_ident(owner, superuser)
     commands = [f"ALTER TABLE ONLY {table} NO FORCE ROW LEVEL SECURITY" for table, in sql.rows(
         superuser, f"SELECT c.oid::regclass::text FROM {catalog.RELATIONS} AND relforcerowsecurity")]

@@ -24,7 +24,7 @@ EXTENSIONS = re.compile(KIND + r'(?:EXTENSION -|COMMENT - EXTENSION) "?([^" ]+)'
 # pg_cron can only be created in the database `app`.
 OF_PG_CRON = re.compile(KIND + r"((EXTENSION -|COMMENT - EXTENSION) pg_cron|(POLICY|ROW SECURITY) cron) ")
 OF_PROVIDER = re.compile(KIND + f"(EXTENSION -|COMMENT - EXTENSION) ({catalog.OF_PROVIDERS}) ")
-TRIGGER_SCHEMAS = f"({catalog.LATER_TABLES}|{catalog.SHARED_TABLES})"  # of the operator's own event triggers
+TRIGGER_SCHEMAS = f"({catalog.LATER_TABLES}|{catalog.SHARED_TABLES})"  # the schemas of the operator's own event triggers
 OF_EVENT_TRIGGERS = re.compile(KIND + f"(SCHEMA -|FUNCTION|EVENT TRIGGER -) {TRIGGER_SCHEMAS}(_start|_end)? ")
 BARE = ("--no-owner", "--no-privileges", "--no-tablespaces")
 HEADING = re.compile(r"^--\n-- Name: (.*); Type: (.*); Schema: (.*); Owner: -\n--\n", re.MULTILINE)
@@ -43,15 +43,15 @@ CATALOGS = """
 TRANSIENT = """
     WITH spaces AS (SELECT oid FROM pg_namespace WHERE nspname ~ '^(pg_temp|pg_toast|scalableapp$)'),
          transient AS (TABLE spaces UNION ALL SELECT oid FROM pg_class WHERE relnamespace IN (TABLE spaces))"""
-# A table that is created again, or rewritten by ALTER COLUMN ... USING, has the same dump and other rows.
+# Detects a table that was recreated, or rewritten by ALTER COLUMN ... USING. Such a table has the same dump but other rows.
 STORAGE = (f"SELECT sum(hashtext(concat(attrelid, ' ', attnum, ' ', xmin))) FROM pg_attribute WHERE attnum > 0 AND attrelid IN "
            f"(SELECT c.oid FROM {catalog.RELATIONS} AND relkind = 'r')")
 
-Objects = dict[str, str]  # their SQL, by kind and name
+Objects = dict[str, str]  # each object's SQL, by kind and name
 
 
 class Changed(Problem):
-    """The copy has to begin again."""
+    """The schema has changed, so the copy has to begin again."""
 
 
 def run(*words: str) -> str:
@@ -93,7 +93,7 @@ def objects_of(database: source.Source) -> Objects:
 
 
 def extensions_of_owner(origin: Any, target: access.Database) -> set[str]:
-    """Those that a lesser user created, and may create here. A later migration may drop or update them."""
+    """Returns the extensions that a non-superuser created and may also create here. A later migration may drop or update them."""
     with target.as_superuser.connect() as cursor:
         allowed = sql.rows(cursor, "SELECT name FROM pg_available_extension_versions JOIN pg_available_extensions e USING (name) "
                                    "WHERE version = default_version AND (trusted OR NOT superuser)")
@@ -102,7 +102,7 @@ def extensions_of_owner(origin: Any, target: access.Database) -> set[str]:
 
 
 def copy(origin: Any, address: source.Source, target: access.Database, with_pg_cron: bool = True) -> Objects:
-    """origin: a cursor at `address`. Returns what was copied. The copy has no restrictions until they are imposed."""
+    """Copies the schema and returns its objects. `origin` is a cursor at `address`. Restrictions are imposed separately."""
     of_owner = extensions_of_owner(origin, target)
     with target.as_superuser.connect() as superuser:
         restrictions.create_roles_of_policies(origin, superuser)
@@ -129,8 +129,8 @@ def copy(origin: Any, address: source.Source, target: access.Database, with_pg_c
 
 
 def keep_reviewed_functions(origin: Any, superuser: Any) -> None:
-    """Between two databases of the operator. Those that a superuser owns count as reviewed (catalog.untrusted_functions), and would
-    otherwise have to be reviewed again in each shard. The application's code may have replaced one while the schema was restored."""
+    """Keeps reviewed functions (catalog.untrusted_functions) owned by a superuser in a copy between the operator's databases, so that each
+    shard needs no new review. The application's code may have replaced one while the schema was restored."""
     for name, definition in sql.rows(origin, "SELECT p.oid::regprocedure::text, pg_get_functiondef(p.oid) FROM pg_proc p JOIN pg_roles r "
                                              "ON r.oid = proowner WHERE p.oid >= 16384 AND rolsuper AND prokind = 'f' AND NOT prosecdef "
                                              "AND pronamespace::regnamespace::text !~ %s AND NOT " +
@@ -145,7 +145,7 @@ def storage(cursor: Any) -> str:
 
 
 def fingerprint(cursor: Any) -> str:
-    """Changes with any row of the catalog that DDL writes. It is fast enough for a pause, and says when pg_dump has to look again."""
+    """Returns a hash of the catalog rows that DDL writes. It is fast enough for a pause, and shows when pg_dump has to run again."""
     parts = []
     for name, columns in sql.rows(cursor, CATALOGS):
         owners = [column for column in columns if re.search("(relid|namespace|^ev_class|^objoid|^oid)$", column)]
@@ -167,18 +167,18 @@ def digest_of_copy(original: Objects, target: source.Source) -> str:
 
 @dataclasses.dataclass
 class Baseline:
-    """Each side is compared with its own dump of the time of the copy: PostgreSQL prints some expressions differently once restored."""
+    """The schema digests at the time of the copy. Each side has its own, as some expressions print differently once restored."""
     original: str
     copy: str
-    verified: str = ""  # the fingerprint with which the original last had that dump
+    verified: str = ""  # the fingerprint at which the original's dump last matched
 
     @classmethod
     def of(cls, stored: str, copied: Objects, target: source.Source) -> "Baseline":
-        """stored: storage() from before the dump."""
+        """`stored` is the result of storage() from before the dump."""
         return cls(digest(stored, copied), digest_of_copy(copied, target))
 
     def check(self, origin: Any, address: source.Source, target: source.Source | None = None) -> None:
-        """With `target` it dumps both. Otherwise it dumps the original, and only if its catalog has changed."""
+        """Raises Changed if a schema differs. With `target` it dumps both sides, otherwise the original if its catalog has changed."""
         seen = fingerprint(origin)
         if target is None and seen == self.verified:
             return

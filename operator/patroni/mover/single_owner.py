@@ -12,7 +12,7 @@ from psycopg2 import extensions
 from .. import sql
 from . import Unfit, catalog, restrictions, some
 
-WRITTEN = "written "  # before a table's name, it stands for the table's triggers and rules
+WRITTEN = "written "  # a prefix that makes a table's name stand for its triggers and rules
 # Only a trigger can call a trigger function, which often has the name of a table or of a column.
 ROUTINE_NAME = "CASE prorettype WHEN 'trigger'::regtype THEN 'trigger_' || p.oid ELSE proname::text END"
 NAME = r'(?:"(?:[^"]|"")+"|\w+)'
@@ -46,8 +46,8 @@ ANSWERING_CODE = f"""
     UNION ALL SELECT 'function', p.oid::regprocedure::text, quote_ident({ROUTINE_NAME}), prorettype <> 'trigger'::regtype
     FROM {restrictions.ROUTINES} AND {restrictions.IS_OWN_ROUTINE} AND CASE prorettype WHEN 'trigger'::regtype
         THEN p.oid IN (SELECT tgfoid FROM pg_trigger) ELSE has_function_privilege(%s, p.oid, 'EXECUTE') END ORDER BY 1 DESC, 2"""
-# The signs of a role for each tenant: the policies of one table and command, or the tables of one name, are for different roles of
-# the login.
+# Finds signs of one role per tenant: the policies of one table and command, or the tables of one name, are for different roles of the
+# login.
 TENANTS_ROLES = f"""
     WITH own AS (SELECT r.oid, r.rolname FROM pg_roles r, pg_roles l
                  WHERE l.rolname = %s AND r.oid <> l.oid AND NOT l.rolsuper AND pg_has_role(l.oid, r.oid, %s)),
@@ -83,7 +83,7 @@ class Reach:
     privileges: set[tuple[str, str]] = dataclasses.field(default_factory=set)  # with the table's name
 
     def may_use(self, table: str) -> bool:
-        """Dynamic SQL can use any table."""
+        """Whether the code may use the table. Dynamic SQL can use any table."""
         return not self.names.isdisjoint((table.lower(), "execute"))
 
 
@@ -120,7 +120,7 @@ def bound_tables(cursor: Any, role: str, only: str = "true") -> dict[tuple[str, 
 
 
 def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[tuple[str, Reach]]:
-    """For each policy that applies to `login`, its name with that of its table."""
+    """Yields each policy that applies to `login`, as its name with its table, and what the policy uses."""
     if policies := [oid for oids in bound_tables(cursor, login, only).values() for oid in oids]:
         code = Code(cursor, login)
         for label, text in sql.rows(cursor, "SELECT polname || ' of ' || polrelid::regclass, concat(pg_get_expr(polqual, polrelid), ' ', "
@@ -130,7 +130,7 @@ def reach_of_policies(cursor: Any, login: str, only: str = "true") -> Iterator[t
 
 
 def check_materialized_views(cursor: Any, login: str, only: str = "true") -> None:
-    """A copy refreshes them while no policy binds it."""
+    """Refuses a materialized view that reads a table with policies, because a copy refreshes it while no policy applies."""
     if bound := bound_tables(cursor, login, only):
         code = Code(cursor, login)
         for label, reach in ((label, code.reach(text)) for kind, label, _, text, _ in code.objects if kind == "materialized view"):
@@ -167,7 +167,7 @@ def check_login(cursor: Any, login: str, declared: set[str]) -> None:
 
 
 def check_names_of_the_user(cursor: Any, login: str, owner: str, code: Code) -> None:
-    """Code that writes may have the user's name, because it usually only records who has written."""
+    """Refuses code that depends on the user's name. Code that writes may use the name, because it usually only records the writer."""
     used = [(f"policy {label}", reach.names) for label, reach in reach_of_policies(cursor, login)]
     for kind, label, text, answers in sql.rows(cursor, ANSWERING_CODE, login):
         reach = code.reach(with_current_user(text))
@@ -190,9 +190,9 @@ def check_definers(cursor: Any, login: str, code: Code) -> None:
 
 
 def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
-    """The constraint, and a privilege that its checks and actions need. They lock rows, which needs UPDATE of any column."""
+    """Yields each constraint with a privilege that its checks and actions need. They lock rows, which needs UPDATE of any column."""
     def has(oid: int, privilege: str, columns: list[str] | None = None) -> bool:
-        """Without columns: for any column."""
+        """Whether the login has the privilege on `columns`, or on any column if none are given."""
         allowed = limited[oid].lacking.get(privilege) if oid in limited else None
         return allowed is None or bool(allowed) and set(columns or ()) <= set(allowed)
 
@@ -211,7 +211,7 @@ def needs_of_foreign_keys(cursor: Any, login: str, limited: dict[int, restrictio
 
 
 def needs_of_sequences(reach: Reach, limited: dict[int, restrictions.Limited], defaults: list[tuple[int, str]]) -> Iterator[str]:
-    """Of a function. defaults: each sequence with the name of a table that has it in a default."""
+    """Yields the sequence privileges that a function needs and the login lacks. `defaults` pairs sequences with the tables using them."""
     filled = {oid for oid, table in defaults if ("INSERT", table.lower()) in reach.privileges}
     for oid, one in limited.items():
         is_named = one.is_sequence and one.name.lower() in reach.names
@@ -222,7 +222,7 @@ def needs_of_sequences(reach: Reach, limited: dict[int, restrictions.Limited], d
 
 
 def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, restrictions.Limited]) -> Iterator[tuple[str, str]]:
-    """The object, and a privilege that it uses. Code that this search misses fails with an error."""
+    """Yields each object that acts as its owner with a privilege that it uses. Code that this search misses fails with an error."""
     withheld = restrictions.withheld_routines(cursor, login)
     defaults = sql.rows(cursor, f"SELECT seqrelid, relname FROM ({catalog.SEQUENCE_COLUMNS}) AS uses JOIN pg_attribute USING (attrelid, "
                                 "attnum) JOIN pg_class c ON c.oid = attrelid WHERE attidentity = ''")
@@ -238,7 +238,7 @@ def needs_of_definers(cursor: Any, login: str, code: Code, limited: dict[int, re
 
 
 def check(cursor: Any, login: str, owner: str, declared: set[str]) -> None:
-    """For an import. declared: the roles that can log in at the target."""
+    """Runs all checks for an import. `declared` has the roles that can log in at the target."""
     check_login(cursor, login, declared - {owner})
     check_materialized_views(cursor, login)
     code, limited = Code(cursor, login), restrictions.limited_relations(cursor, login)

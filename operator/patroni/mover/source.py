@@ -11,13 +11,13 @@ from .. import paths, sql
 from . import Problem, Unfit, some
 from .deadline import within
 
-# They monitor managed servers, write no application data, and cannot be disconnected.
+# These users monitor managed servers, write no application data, and cannot be disconnected.
 PROVIDERS_USERS = ["rdsadmin", "cloudsqladmin", "cloudsqlagent", "azuresu", "azure_superuser"]
 SESSIONS_END_SECONDS = 5
 SLOT_SECONDS = 60
 FENCE_SECONDS = 30
 UNPUBLISH_SECONDS = 5
-# Most of them make rows print alike on every server. Without row_security, a query fails if a policy could hide a row from it.
+# Most of these settings make rows print alike on every server. Without row_security, a query fails if a policy could hide a row.
 SESSION = ("SET search_path = pg_catalog; SET statement_timeout = 0; SET lock_timeout = '10s'; SET synchronous_commit = local; "
            "SET idle_in_transaction_session_timeout = 0; SET timezone = UTC; SET datestyle = ISO; SET intervalstyle = postgres; "
            "SET extra_float_digits = 3; SET bytea_output = hex; SET jit = off; SET row_security = off")
@@ -32,7 +32,7 @@ def text_of(error: Problem | psycopg2.Error) -> str:
 
 
 def parse(uri: str) -> dict[str, str]:
-    """libpq's errors quote the URI, and an unescaped character moves a part of the password into another field."""
+    """Parses a URI without leaking its password: libpq's errors quote the URI, and a bad character moves a part into another field."""
     try:
         values = dict(extensions.parse_dsn(uri))
     except (psycopg2.Error, ValueError):
@@ -69,11 +69,11 @@ class Source:
             yield cursor
 
     def connect_beside(self) -> contextlib.AbstractContextManager[Any]:
-        """A database can only be closed and opened from another one."""
+        """Connects to another database of the server, because a database can only be closed and opened from another one."""
         return self.connect("template1" if self.database == "postgres" else "postgres")
 
     def set_open(self, is_open: bool) -> str:
-        """Unlike a connection limit, this also stops superusers. Returns a position that is after every earlier commit."""
+        """Allows or forbids connections, even those of superusers. Returns a WAL position that is after every earlier commit."""
         with self.connect_beside() as cursor, within(FENCE_SECONDS, (cursor,), f"ALTER DATABASE on {self._called}"):
             cursor.execute("BEGIN")  # a server that gets to the statement after the deadline must not commit it
             sql.run(cursor, "ALTER DATABASE {} ALLOW_CONNECTIONS " + str(is_open), self.database)
@@ -88,7 +88,7 @@ def sessions(cursor: Any, spared: int = 0) -> list[tuple[int, str]]:
 
 
 def end_sessions(cursor: Any, spared: int = 0) -> None:
-    """A session that was let in just before the fence appears a moment later, so the list has to be empty twice."""
+    """Ends the sessions. One that was let in just before the fence appears a moment later, so the list has to be empty twice."""
     deadline, empty = time.monotonic() + SESSIONS_END_SECONDS, 0
     while empty < 2:
         found = sessions(cursor, spared)
@@ -108,8 +108,8 @@ def end_sessions(cursor: Any, spared: int = 0) -> None:
 
 
 def publish(cursor: Any, name: str, filters: dict[str, str]) -> None:
-    """filters: the condition for its rows, by quoted table. A publication makes PostgreSQL refuse updates of a table whose replica
-    identity does not suit it, so that is tried before the commit."""
+    """Creates the publication. `filters` has the row condition for each quoted table. A publication makes PostgreSQL refuse updates of a
+    table whose replica identity does not suit it, so that is tried before the commit."""
     listed = ", ".join("ONLY " + table + ("" if rows == "true" else f" WHERE ({rows})") for table, rows in filters.items())
     cursor.execute(f"BEGIN; CREATE PUBLICATION {name}" + (" FOR TABLE " + listed if filters else ""))
     try:
@@ -142,7 +142,7 @@ def unpublish(cursor: Any, name: str) -> None:
 
 
 def take_out(cursor: Any, name: str, table: str, lock_timeout: str) -> bool:
-    """False if the table is locked. Whatever stays in the publication goes with DROP PUBLICATION."""
+    """Removes a table from the publication. Returns False if it is locked. DROP PUBLICATION removes whatever stays."""
     try:
         cursor.execute(f"SET LOCAL lock_timeout = '{lock_timeout}'; ALTER PUBLICATION {name} DROP TABLE ONLY {table}")
     except (errors.LockNotAvailable, errors.DeadlockDetected):  # CREATE INDEX CONCURRENTLY waits for this statement's snapshot
@@ -159,7 +159,7 @@ def writers(cursor: Any) -> set[str]:
 
 
 def create_slot(cursor: Any, name: str) -> None:
-    """It waits for the transactions that are open."""
+    """Creates the replication slot, which waits for the open transactions."""
     cursor.execute(f"SET lock_timeout = 0; SET statement_timeout = '{SLOT_SECONDS}s'")
     try:
         sql.rows(cursor, "SELECT pg_create_logical_replication_slot(%s, 'pgoutput')", name)
@@ -173,7 +173,7 @@ def system_identifier(cursor: Any) -> str:
 
 
 def drop_slots(cursor: Any, name: str, database: str, subscriber: str) -> None:
-    """subscriber: its system identifier, with which the slots of its initial copy end."""
+    """Drops the slot and those of the initial copy, whose names end with `subscriber`, the subscriber's system identifier."""
     for _ in range(50):
         slots = sql.rows(cursor, "SELECT slot_name FROM pg_replication_slots WHERE slot_name = %s OR (database = %s AND slot_name ~ %s)",
                          name, database, f"^pg_[0-9]+_sync_[0-9]+_{subscriber}$")
@@ -187,7 +187,7 @@ def drop_slots(cursor: Any, name: str, database: str, subscriber: str) -> None:
 
 
 def lag_bytes(cursor: Any, name: str, position: str | None = None) -> int | None:
-    """How far the subscriber is before `position`, or before the end of the WAL. None: the slot is lost."""
+    """Returns how far the subscriber is behind `position` or the end of the WAL, or None if the slot is lost."""
     found = sql.rows(cursor, "SELECT (coalesce(%s::pg_lsn, pg_current_wal_flush_lsn()) - confirmed_flush_lsn)::int8 "
                              "FROM pg_replication_slots s WHERE slot_name = %s AND to_jsonb(s) ->> 'wal_status' IS DISTINCT FROM 'lost'",
                      position, name)

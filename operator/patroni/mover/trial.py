@@ -12,7 +12,7 @@ from . import Problem, Unfit, access, catalog, contents
 
 DATABASE = "scalableapp-trial"
 LOCK = 0x545249414C  # "TRIAL"
-MOST_ROWS, MOST_BYTES = 200, 4 << 20  # of each table
+MOST_ROWS, MOST_BYTES = 200, 4 << 20  # the limits for each table
 # Two C libraries can have a locale of the same name and sort by other rules: musl sorts every locale by bytes.
 TEXT_ORDER = "SELECT array_agg(word ORDER BY word) FROM unnest(ARRAY['a', 'B', 'b', 'a b', 'ab', 'a-c', 'A1', '_z', '9', '10']) AS word"
 
@@ -51,7 +51,7 @@ def refusal(subject: str, error: psycopg2.Error) -> Unfit:
 
 
 def act_as_subscriber(target: Any) -> None:
-    """It checks no foreign key, fires only some triggers, and has no search_path. Only a superuser could ask for that by a setting."""
+    """Makes the database behave as for a subscriber: no foreign keys, only some triggers, no search_path. The setting needs a superuser."""
     for command, in sql.rows(target, """
             SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) FROM pg_constraint
             WHERE contype = 'f' AND conparentid = 0 AND conrelid IN (SELECT c.oid FROM """ + catalog.RELATIONS + """)
@@ -79,7 +79,7 @@ def copy_samples(origin: Any, target: Any, tables: list[str]) -> None:
 
 
 def copy_unreplicated(origin: Any, target: Any, whole: bool) -> None:
-    """A view may fail for the rows that the sample lacks, so only a missing object counts."""
+    """Tries the views and extension tables. A view may fail for the rows that the sample lacks, so only a missing object is an error."""
     try:
         contents.Unreplicated(whole).update(origin, target, contents.versions(origin))
     except psycopg2.ProgrammingError as error:

@@ -21,7 +21,7 @@ class Configuration:
 
     def apply(self, databases: list[pgbouncer.Database] | None = None, has_new_certificate: bool = False,
               others: list[str] | None = None) -> None:
-        """Raises OSError unless PgBouncer has it afterwards, apart from pinned routes."""
+        """Writes the configuration, except for pinned routes, and reloads PgBouncer. Raises OSError if the reload fails."""
         with self._lock:
             self._databases = self._databases if databases is None else databases
             self._others = self._others if others is None else others
@@ -32,7 +32,7 @@ class Configuration:
             self._must_reload = False
 
     def route(self, databases: list[pgbouncer.Database], app_pool: int) -> None:
-        """As `apply`. app_pool: the size of the pools of the application's own database."""
+        """Applies new routes. `app_pool` is the pool size of the application's own database."""
         with self._lock:
             self._settings = dataclasses.replace(self._settings, pool_size=app_pool)
         self.apply(databases)

@@ -26,8 +26,8 @@ def clients() -> list[dict[str, Any]]:
 
 
 def read_only_at_login(database: str) -> str | None:
-    """The value that the pool gives a new client, or None. It needs no server connection, except that psycopg2 would use one to
-    replace another DateStyle."""
+    """Returns the read-only default that the pool gives a new client, or None. This needs no server connection, except that psycopg2 would
+    use one to replace another DateStyle."""
     with (contextlib.suppress(psycopg2.Error, TimeoutError),
           pgbouncer.connected(LOGIN_SECONDS, options="-cDateStyle=ISO", **pgbouncer.as_client(database)) as cursor):
         return str(cursor.connection.get_parameter_status(READ_ONLY))
@@ -36,7 +36,7 @@ def read_only_at_login(database: str) -> str | None:
 
 class Defaults:
     def __init__(self, ask: Callable[[str, str], Any], keeps_sessions: bool) -> None:
-        """ask: takes a database and a query, and returns the first row or None."""
+        """`ask` takes a database and a query, and returns the first row or None."""
         self._ask = ask
         self._keeps_sessions = keeps_sessions
         self._known: dict[str, dict[str, str]] = {}  # by database
@@ -65,7 +65,7 @@ class Defaults:
             return False
         changed = {name for name, value in found[0].items() if self._known[database].get(name, value) != value}
         self._known[database] = found[0]
-        # The servers of a read-only pool can differ in that parameter, and nobody writes there.
+        # The servers of a read-only pool can differ in READ_ONLY, which does not matter because no client writes there.
         if changed - ({READ_ONLY} if database.endswith(pgbouncer.READ_SUFFIX) else set()):
             logger.warning("disconnecting the clients of %s, because the default of %s has changed", database, ", ".join(sorted(changed)))
             self._outdated |= {one["id"] for one in clients() if one["database"] == database} - self._following
@@ -74,7 +74,7 @@ class Defaults:
     def disconnect_outdated(self) -> None:
         """Disconnects the marked clients. In `Transaction` mode, it does so only between two transactions."""
         for _ in range(jdbc.ATTEMPTS):
-            if not self._outdated or not (everybody := pgbouncer.show("CLIENTS")):  # the console lists itself
+            if not self._outdated or not (everybody := pgbouncer.show("CLIENTS")):  # a working console always lists itself
                 return
             self._outdated &= {one["id"] for one in everybody}
             for one in everybody:

@@ -17,7 +17,7 @@ from .. import login_check
 from . import failover, pgbouncer, pool_commands
 from .holds import Holds
 
-POLL_SECONDS = 0.25  # above server_login_retry, before which PgBouncer starts no other login
+POLL_SECONDS = 0.25  # longer than server_login_retry, during which PgBouncer starts no other login
 LOGIN_SECONDS = 2
 CONNECTED = ("sv_active", "sv_idle", "sv_used", "sv_tested")
 CLOSED = ("DatabaseMissing", "LoginFailed")
@@ -32,7 +32,7 @@ def pools() -> dict[str, Row]:
 
 
 def uses() -> dict[str, int]:
-    """By database: a count that grows with each client that could have caused a server login."""
+    """Returns a count for each database that grows with each client that could have caused a server login."""
     return {row["database"]: row["total_query_count"] + row.get("total_client_login_count", 0) for row in pgbouncer.show("STATS")}
 
 
@@ -41,7 +41,7 @@ def is_logging_in(pool: Row) -> bool:
 
 
 def problem_of(database: Row) -> str | None:
-    """Logs in beside PgBouncer. A failure in the pool would make it reject the clients that it now lets wait for the server."""
+    """Tests a login directly at the server. A failure through the pool would make PgBouncer reject its waiting clients."""
     try:
         with pgbouncer.connected(LOGIN_SECONDS, **pgbouncer.as_pool(database)):
             return None
@@ -57,12 +57,12 @@ class FailedLogins:
         self._problems: dict[str, str] = {}
 
     def cannot_connect(self, name: str) -> bool:
-        """The pool has no server connection, and the server gives it none."""
+        """Whether the pool has no server connection and cannot get one."""
         return name in self._problems
 
     def _renew(self, name: str) -> None:
-        """A query that gets the old error makes PgBouncer log in again. One that succeeds leaves its transaction open, so PgBouncer
-        closes the server connection, and an unused pool holds no slot."""
+        """Clears the cached error with a query, which makes PgBouncer log in again. A query that succeeds leaves its transaction open, so
+        PgBouncer closes the server connection, and an unused pool holds no slot."""
         with contextlib.suppress(psycopg2.Error, TimeoutError), self._holds.postponed(name) as is_open:
             if not is_open:
                 return
@@ -72,7 +72,7 @@ class FailedLogins:
                     self._uses_when_good[name] = count
 
     def _check(self, databases: list[Row]) -> None:
-        """Those of one host, in turns. A round ends at the first failure, so many shards cause no flood of logins."""
+        """Checks the databases of one host in turns. A round ends at the first failure, so many shards cause no flood of logins."""
         for database in sorted(databases, key=lambda one: self._checked_at.get(one["name"], 0)):
             name = database["name"]
             self._checked_at[name] = time.monotonic()

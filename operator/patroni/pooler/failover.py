@@ -18,12 +18,12 @@ logger = logging.getLogger("pooler")
 
 
 def servers_of(databases: list[str]) -> list[dict[str, Any]]:
-    """Those that have logged in."""
+    """Returns the databases' server connections that have logged in."""
     return [one for one in pgbouncer.show("SERVERS") if one["database"] in databases and one["state"] != "new"]
 
 
 def close(databases: list[str], dead: set[int]) -> None:
-    """dead: ids of server connections. A client that has none of them keeps its connection, which KILL would close."""
+    """Closes the server connections whose IDs are in `dead`. Other clients keep their connections, which KILL would close."""
     servers = servers_of(databases)
     for database in databases:
         are_dead = [one["id"] in dead for one in servers if one["database"] == database]
@@ -39,13 +39,13 @@ def close(databases: list[str], dead: set[int]) -> None:
 
 
 class Primary:
-    """Of one cluster."""
+    """Watches the primary of one cluster."""
 
     def __init__(self, holds: Holds) -> None:
         self._holds = holds
         self._checked_at = time.monotonic()
         self._identity: Any = None
-        self._dead: set[int] | None = None  # the connections that were open when it stopped answering
+        self._dead: set[int] | None = None  # the connections that were open when the primary stopped answering
 
     def is_lost(self) -> bool:
         return self._dead is not None

@@ -23,7 +23,7 @@ class ForcedFailover:
         self._is_holding = False
 
     def announce(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """Cluster 0 repeats this until it is promoted, so the time limit counts from then."""
+        """Starts the hold for a forced term. Cluster 0 repeats the request until it is promoted, so the time limit counts from then."""
         with self._lock:
             self._term, self._until = max(self._term, int(body["term"])), time.monotonic() + LONGEST_SECONDS
         self.follow()

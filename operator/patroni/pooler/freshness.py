@@ -15,10 +15,10 @@ from .holds import Holds
 
 POLL_SECONDS = 1
 ANSWER_SECONDS = 2
-REPEAT_AFTER_SECONDS = 5  # for standbys, of which a poll sees only one
+REPEAT_AFTER_SECONDS = 5  # the wait before a repeat for standbys, because a poll sees only one of them
 
 SETTINGS = f"SELECT (SELECT sum(hashtext(concat(setdatabase, ' ', setrole, setconfig))) FROM pg_db_role_setting), ({defaults.DEFAULTS})"
-# What decides the columns of a result.
+# A hash of the catalog entries that determine the columns of a result.
 SCHEMA = """SELECT sum(hash) FROM (
     SELECT hashtext(concat(c.oid, ' ', attnum, attname, atttypid, ' ', atttypmod, ' ', attcollation))
     FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
@@ -42,13 +42,13 @@ class Freshness:
         self._settings: dict[str, Any] = {}  # the last answers, by database
         self._schemas: dict[str, Any] = {}
         self._repeat_at: dict[str, float] = {}
-        self._uncompared: set[str] = set()  # since their last RECONNECT
+        self._uncompared: set[str] = set()  # the pools whose defaults were not compared since their last RECONNECT
         self._ask = ask_beside_sessions if keeps_sessions else ask
         self._jdbc = jdbc.Clients(ask)
         self._defaults = defaults.Defaults(self._ask, keeps_sessions)
 
     def _schema_changed(self, database: str, has_jdbc_clients: bool) -> bool:
-        """Also at the first look, because a statement may have been prepared just before a change."""
+        """Whether the schema has changed. The first check also counts, because a statement may have been prepared just before a change."""
         if has_jdbc_clients:
             self._jdbc.observe(database)
         before = self._schemas.get(database)
@@ -60,7 +60,7 @@ class Freshness:
         by_address = collections.defaultdict(set)
         for server in servers:
             by_address[server["addr"]].add(server["database"])
-        # Only pools that have a server connection again, because a query would take the last slot of a full database.
+        # Only pools that have a server connection again are compared, because a query would take the last slot of a full database.
         renewed = self._uncompared & {server["database"] for server in servers}
         self._uncompared -= {name for name in renewed if self._defaults.compare(name)}
         self._defaults.disconnect_outdated()
@@ -81,7 +81,7 @@ class Freshness:
         self._jdbc.disconnect_outdated()
 
     def _follow_settings(self, answers: dict[str, Any], sessions: set[int]) -> None:
-        """answers: by database. One that had no server connection at the time of a change is renewed when it has one again."""
+        """Reconnects the databases whose settings have changed. One that had no server connection is renewed when it has one again."""
         changed = {name: answer for name, answer in answers.items() if answer and answer != self._settings.get(name)}
         if not changed and not self._repeat_at and not self._uncompared and all(answers.values()):
             self._defaults.note_unchanged(sessions)

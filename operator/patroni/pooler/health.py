@@ -16,7 +16,7 @@ ROUNDS_UNTIL_CUT_OFF = 3
 
 
 def accepts_connections(host: str) -> bool:
-    """Does not log in, so neither full connection slots nor a busy server change the result."""
+    """Whether the host accepts TCP connections. It does not log in, so full slots or a busy server do not change the result."""
     for address in resolver.addresses(host, ROUND_SECONDS):
         with contextlib.suppress(OSError), socket.create_connection((address, pgbouncer.PORT), ROUND_SECONDS):
             return True
@@ -32,7 +32,7 @@ def peer_serves(address: str) -> bool:
 
 
 class Health:
-    """The endpoints only read what `follow` has found, so they never wait."""
+    """The pod's health. Its HTTP endpoints only read what `follow` has found, so they never wait."""
 
     def __init__(self, write_host: str, supervisor: Supervisor, lacks_connection: Callable[[], bool]) -> None:
         self._write_host, self._supervisor, self._lacks_connection = write_host, supervisor, lacks_connection
@@ -46,7 +46,7 @@ class Health:
         return self.has_served.is_set() and self._reaches_primary and not self._supervisor.is_hung() and not self._lacks_connection()
 
     def note_lack_of_slot(self, peers_host: str | None) -> None:
-        """Before the first query has passed. It looks the peers up itself, because their first poll may not have ended."""
+        """Handles a full database at startup: the pod is ready if no peer serves. It finds the peers itself, as no poll may have ended."""
         others = self.peers
         with contextlib.suppress(OSError, ValueError):
             others = peers.find(peers_host) if peers_host else []

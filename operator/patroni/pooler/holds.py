@@ -17,13 +17,13 @@ logger = logging.getLogger("pooler")
 class Holds:
     def __init__(self) -> None:
         self._lock = threading.Condition()
-        self._names: dict[str, list[str]] = {}  # by holder
+        self._names: dict[str, list[str]] = {}  # the paused database names, by holder
         self._released_at: dict[str, float] = {}  # by name
         self._logging_in: list[str] = []
 
     def hold(self, holder: str, names: list[str], seconds: float, at_once: bool = False, reads_only: bool = False) -> bool:
-        """True if their open transactions have ended in time. They stay paused either way.
-        at_once: does not wait for server logins, for a caller to whom a late write is worse than an error."""
+        """Pauses the databases, and returns whether their open transactions ended in time. They stay paused either way. `at_once` skips the
+        wait for server logins, for a caller to which a late write is worse than an error."""
         suffixes = (pgbouncer.READ_SUFFIX,) if reads_only else ("", pgbouncer.READ_SUFFIX)
         with contextlib.suppress(psycopg2.Error, TimeoutError), contextlib.ExitStack() as stack:
             with self._lock:
@@ -32,7 +32,7 @@ class Holds:
                 self._lock.wait_for(lambda: set(own).isdisjoint(self._logging_in), deadline - time.monotonic())
                 if holder not in self._names:  # released during the wait
                     return False
-                # All at once, because PgBouncer answers only when the database is idle.
+                # All commands are sent at once, because PgBouncer answers only when the database is idle.
                 commands = stack.enter_context(pool_commands.sent_between_logins("PAUSE", own, deadline))
             deadline = time.monotonic() + seconds
             return all(pgbouncer.finishes(command, deadline) for command in commands)
@@ -48,7 +48,7 @@ class Holds:
 
     @contextlib.contextmanager
     def postponed(self, name: str) -> Iterator[bool]:
-        """For a block that causes a server login: a pause waits for it. Yields False if the database is paused already."""
+        """Delays pauses during a block that causes a server login. Yields False if the database is already paused."""
         with self._lock:
             is_open = not self._is_held(name)
             self._logging_in.append(name)
@@ -60,11 +60,11 @@ class Holds:
                 self._lock.notify_all()
 
     def reconnect(self, name: str, seconds: float) -> bool:
-        """Has each server connection closed when its transaction has ended. False if that has to be repeated, as during a pause,
-        which would abort the login that follows."""
+        """Closes each server connection when its transaction ends. Returns False if the call has to be repeated, as during a pause, which
+        would abort the login that follows."""
         if self._is_held(name):
             return False
-        if full_pools.is_full(name):  # its clients keep the server connections in use
+        if full_pools.is_full(name):  # the pool's clients already keep its server connections in use
             return pool_commands.reconnect_between_logins(name, seconds)
         with (contextlib.suppress(psycopg2.Error, TimeoutError), pool_commands.server_in_use(name, seconds),
               self.postponed(name) as is_open):

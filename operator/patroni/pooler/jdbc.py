@@ -17,7 +17,7 @@ from . import pgbouncer
 
 APPLICATION_NAME = "PostgreSQL JDBC Driver"
 ATTEMPTS, ATTEMPT_SECONDS = 10, 0.02  # at each poll, to meet a busy client between two transactions
-STARTING_SECONDS = 600  # for which a new address counts as a program that starts
+STARTING_SECONDS = 600  # how long a new address counts as a starting program
 FORGET_ADDRESS_SECONDS = 60
 SHORT_QUIET_SECONDS, LONG_QUIET_SECONDS = 2, 60
 LONGEST_STEP_SECONDS = 900
@@ -27,7 +27,7 @@ TYPES = """SELECT json_object_agg(name, types) FROM (
     SELECT c.oid::regclass::text, string_agg(atttypid::text, ' ' ORDER BY attnum)
     FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attrelid >= 16384 AND attnum > 0
     WHERE relkind IN ('r', 'p', 'v', 'm', 'f') AND relpersistence <> 't' AND NOT relispartition GROUP BY c.oid) AS tables (name, types)"""
-# It sees one server connection, which is the one that PgBouncer uses most.
+# This query sees only one server connection, which is the one that PgBouncer uses most.
 NEW_STATEMENTS = """SELECT json_object_agg(hashtext(statement), statement) FROM pg_prepared_statements
     WHERE hashtext(statement) <> ALL ('{%s}'::int[])"""
 MOST_KNOWN_STATEMENTS = 1000
@@ -49,13 +49,13 @@ def is_retyped(before: str, now: str) -> bool:
 @dataclasses.dataclass
 class Database:
     types: dict[str, str] | None = None  # by table
-    statements: set[int] = dataclasses.field(default_factory=set)  # hashes of the prepared ones that were seen
-    # Each word of those that return rows, with the time when it was first seen. The second has only those that select `*`.
+    statements: set[int] = dataclasses.field(default_factory=set)  # hashes of the prepared statements seen so far
+    # When each word was first seen in a statement that returns rows. `read_whole_since` covers only statements that select `*`.
     read_since: dict[str, float] = dataclasses.field(default_factory=dict)
     read_whole_since: dict[str, float] = dataclasses.field(default_factory=dict)
     migrating_since: float = 0
     changed_at: float = -math.inf
-    long_statement_at: float = -math.inf  # of a client that may be migrating
+    long_statement_at: float = -math.inf  # when a client that may be migrating last ran a long statement
 
     def note_statement(self, text: str, now: float) -> None:
         words = set(re.findall(r"\w+", text))
@@ -67,7 +67,7 @@ class Database:
                 self.read_whole_since.setdefault(word, now)
 
     def affected_since(self, table: str, has_new_type: bool) -> list[float]:
-        """Since when statements have been prepared that this change affects. An added column affects none that names its columns."""
+        """Returns when the statements that a change affects were first seen. An added column affects only those that select `*`."""
         since = self.read_since if has_new_type else self.read_whole_since
         name = re.findall(r"\w+", table.lower())[-1:]
         return [since[word] for word in (*name, ANY_TABLE) if word in since]
@@ -81,7 +81,7 @@ class Address:
 
 class Clients:
     def __init__(self, ask: Callable[[str, str], Any], clock: Callable[[], float] = time.monotonic) -> None:
-        """ask: takes a database and a query, and returns the first row or None."""
+        """`ask` takes a database and a query, and returns the first row or None."""
         self._ask = ask
         self._clock = clock
         self._databases: dict[str, Database] = {}
@@ -91,7 +91,7 @@ class Clients:
         self._disconnected_at: float | None = None
 
     def databases_in_use(self) -> set[str]:
-        """Those in which such a client has prepared a statement. It begins a poll."""
+        """Begins a poll, and returns the databases in which a JDBC client has prepared a statement."""
         now, clients = self._clock(), all_clients()
         self._addresses = {name: one for name, one in self._addresses.items() if now - one.last_seen < FORGET_ADDRESS_SECONDS}
         for client in clients:
@@ -105,7 +105,7 @@ class Clients:
         return database.types or {}
 
     def observe(self, name: str) -> None:
-        """Of a database that has such clients, before its schema is polled."""
+        """Records the prepared statements of a database that has JDBC clients. Call it before polling the schema."""
         database = self._databases.setdefault(name, Database())
         if database.types is None:
             self._read_types(name)
@@ -117,7 +117,7 @@ class Clients:
             database.note_statement(text.lower(), self._clock())
 
     def _quiet_seconds(self, address: str, migrating_since: float, affected_since: list[float]) -> float | None:
-        """None: its clients stay connected."""
+        """Returns how long the schema must be quiet before this address's clients are disconnected, or None if they stay connected."""
         first_seen = self._addresses[address].first_seen if address in self._addresses else self._clock()
         if migrating_since - first_seen > STARTING_SECONDS:
             # The polls can miss a rare statement.
@@ -129,7 +129,7 @@ class Clients:
         return SHORT_QUIET_SECONDS if was_serving else LONG_QUIET_SECONDS
 
     def note_change(self, name: str) -> None:
-        """After its server connections were replaced."""
+        """Marks the clients that a schema change affects. Call it after the database's server connections were replaced."""
         database = self._databases.get(name)
         if database is None or (before := database.types) is None or (types := self._read_types(name)) == before:
             return
@@ -146,7 +146,7 @@ class Clients:
                     self._outdated[one["id"]] = seconds and max(seconds, self._outdated.get(one["id"], 0))
 
     def _note_long_statements(self, clients: list[dict[str, Any]]) -> None:
-        """A step of a migration may run for long without changing a column."""
+        """Records long-running requests, because a step of a migration may run for long without changing a column."""
         requests = {one["id"]: one["request_time"] for one in clients if one["link"] and self._outdated[one["id"]] == LONG_QUIET_SECONDS}
         for one in clients:
             database = self._databases[one["database"]]

@@ -20,8 +20,8 @@ def is_ready(pod: dict[str, Any]) -> bool:
 
 
 def addresses(namespace: str, selector: str) -> dict[str, bool]:
-    """Each with whether the pod is ready. From the API server, because DNS may lack a pod that has just started. Without
-    terminating pods: the requests have a password, and such an address may already belong to another pod."""
+    """Returns each pooler's address with its readiness. It asks the API server, because DNS may lack a new pod. Terminating pods are left
+    out, because the requests have a password and such an address may already belong to another pod."""
     pods = api_server.call(f"namespaces/{namespace}/pods?labelSelector={urllib.parse.quote(selector)}", timeout=3)["items"]
     return {pod["status"]["podIP"]: is_ready(pod) for pod in pods
             if pod["status"].get("phase") == "Running" and "podIP" in pod["status"] and "deletionTimestamp" not in pod["metadata"]}
@@ -41,7 +41,7 @@ def tell_all(hosts: list[str], path: str, change: dict[str, Any]) -> None:
 
 @contextlib.contextmanager
 def paused(namespace: str, selector: str, cluster: int, reads_only: bool = False) -> Iterator[None]:
-    """A pooler that cannot be paused does not hold up the change."""
+    """Pauses the poolers during the block. A pooler that cannot be paused does not hold up the change."""
     try:
         hosts = list(addresses(namespace, selector))
     except OSError as error:
@@ -57,7 +57,7 @@ def paused(namespace: str, selector: str, cluster: int, reads_only: bool = False
 
 def install(ha_class: Any, postgresql_class: Any, api_class: Any, namespace: str,
             settings_of: Callable[[Any], contract.MemberSettings]) -> None:
-    """All are Patroni's classes. The pause begins after Patroni's checks, just before it signals the server."""
+    """Pauses the poolers around planned stops. The pause begins after Patroni's checks, just before it signals the server."""
     planned = threading.local()
 
     def pause_of(ha: Any) -> Any:
@@ -80,7 +80,7 @@ def install(ha_class: Any, postgresql_class: Any, api_class: Any, namespace: str
         before_stop(server)
 
     def reconnect(request: Any) -> None:
-        """A pause closes the poolers' connections, so that a standby which leaves has none."""
+        """Pauses the poolers briefly, which closes their server connections, so that a departing standby has none."""
         if request.server.check_access(request):
             with pause_of(request.server.patroni.ha):
                 request.write_response(200, "done")

@@ -9,7 +9,7 @@ from .configuration import Configuration
 from .holds import Holds
 from .routes import Routes
 
-DRAIN_SECONDS = 0.7  # for open transactions; the mover tries again later if one is longer
+DRAIN_SECONDS = 0.7  # the wait for open transactions; the mover tries again later if one takes longer
 LEASE_SECONDS = 5
 
 
@@ -17,7 +17,7 @@ class Moves:
     def __init__(self, routes: Routes, holds: Holds, configuration: Configuration) -> None:
         self._routes, self._holds, self._configuration = routes, holds, configuration
         self._lock = threading.Lock()
-        self._paused: dict[str, float] = {}  # since when, by name
+        self._paused: dict[str, float] = {}  # when each database was paused
 
     def refresh(self, _: dict[str, Any]) -> tuple[int, Any]:
         self._routes.refresh()
@@ -54,7 +54,7 @@ class Moves:
                     self._holds.release(name, with_reload=True)
 
     def _resume_in_time(self, name: str, started: float) -> None:
-        """If the mover dies behind the fence, clients wait for its successor instead of failing."""
+        """Ends a pause after its lease. If the mover died with the shard closed, clients wait for its successor instead of failing."""
         time.sleep(LEASE_SECONDS)
         while self._paused.get(name) == started and self._is_closed(name) and time.monotonic() - started < pause.LONGEST_PAUSE_SECONDS:
             time.sleep(0.1)

@@ -9,7 +9,7 @@ from . import pgbouncer
 from .holds import Holds
 from .routes import Routes
 
-DRAIN_SECONDS = 5  # for open transactions; a longer one is cut off by the change
+DRAIN_SECONDS = 5  # the wait for open transactions; the change cuts off a longer one
 LONGEST_PAUSE_SECONDS = 30
 
 logger = logging.getLogger("pooler")
@@ -18,12 +18,12 @@ logger = logging.getLogger("pooler")
 class Change(NamedTuple):
     cluster: int
     name: str
-    reads_only: bool  # a standby changes
+    reads_only: bool  # true if the change affects only a standby
 
 
 class Pause:
-    """Of the databases on one cluster, for one change. Each has its own hold, because the next member may begin to restart before the
-    pause for the previous one has ended."""
+    """The pause of one cluster's databases for one change. Each pause has its own hold, because the next member may begin to restart before
+    the pause for the previous one has ended."""
 
     def __init__(self, settings: contract.PoolerSettings, change: Change, routes: Routes, holds: Holds) -> None:
         self.change, self._routes, self._holds = change, routes, holds
@@ -38,13 +38,13 @@ class Pause:
         return pgbouncer.first_row(query, 1, host=host, application_name="scalableapp-pooler", **pgbouncer.server_login())
 
     def _leader(self, may_follow: bool = True) -> Any:
-        """The leader's process, and whether it follows another region. The Service may be behind Patroni or ahead of it, so the query
-        waits a moment for a promotion to end."""
+        """Returns the leader's start time, and whether it follows another region. The Service may be behind Patroni or ahead of it, so the
+        query waits a moment for a promotion to end."""
         return self._ask(self._write_host, "SELECT pg_postmaster_start_time(), pg_is_in_recovery() FROM generate_series(1, 60) "
                                            f"WHERE {may_follow} OR NOT pg_is_in_recovery() OR pg_sleep(0.01) IS NULL LIMIT 1")
 
     def begin(self) -> bool:
-        """True if the open transactions have ended."""
+        """Starts the pause. Returns True if the open transactions have ended."""
         try:
             before = None if self.change.reads_only else self._leader()
             drained = self._holds.hold(self._holder, self._routes.all_names_on(self.change.cluster), DRAIN_SECONDS,

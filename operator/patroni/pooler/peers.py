@@ -16,7 +16,7 @@ HOSTS_FILE = "/etc/hosts"
 
 @functools.cache
 def own_address() -> str:
-    """The one that the headless Service has. A dual-stack pod has two, and the kubelet writes the first one first."""
+    """Returns this pod's address in the headless Service. A dual-stack pod has two, and the kubelet lists that one first."""
     if not paths.LISTEN:
         with contextlib.suppress(OSError), open(HOSTS_FILE, encoding="utf-8") as hosts:
             for words in map(str.split, hosts):
@@ -26,12 +26,12 @@ def own_address() -> str:
 
 
 def id_of(address: str) -> int:
-    """Pods have no numbers, and each has to know the others' IDs. One pair in 16,383 collides, and loses some cancellations."""
+    """Derives a peer ID from an address, as pods have no numbers. One pair in 16,383 collides, and loses some cancellations."""
     return zlib.crc32(address.encode()) % HIGHEST_ID + 1
 
 
 def find(host: str) -> list[str]:
-    """host: the headless Service."""
+    """Returns the addresses of the other poolers behind the headless Service `host`."""
     by_id = {id_of(address): address for address in sorted(network.addresses_of(host))}
     by_id.pop(id_of(own_address()), None)
     return list(by_id.values())

@@ -27,10 +27,10 @@ ADMIN = {"host": paths.WORK, "user": "pgbouncer", "dbname": "pgbouncer"}
 class Database:
     """A shard, or one of `database.databases`."""
     name: str
-    hosts: dict[str, str]  # "write" and "read"
-    database: str  # on those
+    hosts: dict[str, str]  # the host names for "write" and "read"
+    database: str  # the database's name on those hosts
     pool_size: int
-    verifier: str | None  # of the password of its own user; None: it has the application's
+    verifier: str | None  # the password verifier of the database's own user; None if it uses the application's
 
 
 def client_login() -> dict[str, str]:
@@ -59,10 +59,11 @@ def lines_of(database: Database) -> list[str]:
 
 
 def access_rules(owners: list[str]) -> str:
-    """PgBouncer logs in to each database as a fixed user, so a client must reach only its own. Only this pod has the Unix socket."""
+    """Returns hba.conf. PgBouncer logs in to each database as a fixed user, so a client must reach only its own database. The Unix socket
+    is trusted, because only this pod has it."""
     rules = []
     for owner in owners:
-        user = quoted(owner, '"')  # or `all` would be a keyword
+        user = quoted(owner, '"')  # quoted, because `all` would otherwise be a keyword
         databases = user + "," + quoted(owner + READ_SUFFIX, '"')
         rules += [(f"{databases} {user}", "scram-sha-256"), (f"{databases} all", "reject"), (f"all {user}", "reject")]
     return "local all all trust\n" + "".join(f"host {who} {network} {method}\n" for who, method in (*rules, ("all all", "scram-sha-256"))
@@ -70,13 +71,13 @@ def access_rules(owners: list[str]) -> str:
 
 
 def without_taken_names(databases: list[Database], first: str) -> list[Database]:
-    """Earlier releases accepted names that the pooler uses itself. Such a database must not take over the other's clients."""
+    """Drops databases whose names the pooler uses itself. Earlier releases accepted them, but they would take over other clients."""
     taken = {ADMIN["dbname"], *(name + READ_SUFFIX for name in (first, *(database.name for database in databases)))}
     return [database for database in databases if database.name not in taken]
 
 
 def configure(settings: contract.PoolerSettings, databases: list[Database], others: list[str]) -> bool:
-    """others: the addresses of the other pooler pods. True if PgBouncer has to reload."""
+    """Writes the configuration, and returns whether PgBouncer has to reload. `others` has the addresses of the other pooler pods."""
     client, server = client_login(), server_login()
     databases = without_taken_names(databases, client["dbname"])
     # PgBouncer goes on accepting a user that has logged in once and is then removed from this file.
@@ -93,7 +94,7 @@ def configure(settings: contract.PoolerSettings, databases: list[Database], othe
                "ignore_startup_parameters": "extra_float_digits",  # the JDBC driver sends it
                "client_tls_sslmode": "require" if settings.tls_required else "prefer", "server_tls_sslmode": "prefer",
                "client_tls_cert_file": certificates.FOR_CLIENTS, "client_tls_key_file": certificates.FOR_CLIENTS,
-               # Not used to verify, but PgBouncer would otherwise load the system's CAs, which the image lacks.
+               # The CA files are not used to verify, but PgBouncer would otherwise load the system's CAs, which the image lacks.
                "client_tls_ca_file": certificates.CA, "server_tls_ca_file": certificates.CA,
                # The defaults of 15 s would outlast a failover.
                "server_login_retry": 0.2, "server_connect_timeout": 3,
@@ -122,7 +123,7 @@ def finishes(connection: Any, deadline: float) -> bool:
 
 @contextlib.contextmanager
 def connected(seconds: float, **address: Any) -> Iterator[Any]:
-    """Yields a cursor. libpq's own timeout is two seconds at least, and does not cover a query."""
+    """Yields an asynchronous cursor, because libpq's own timeout is at least two seconds and does not cover a query."""
     deadline = time.monotonic() + seconds
     with contextlib.closing(psycopg2.connect(async_=True, port=PORT, **resolver.resolved(address, seconds))) as connection:
         if not finishes(connection, deadline):
@@ -136,7 +137,7 @@ def as_client(database: str) -> dict[str, str]:
 
 
 def as_pool(database: dict[str, Any]) -> dict[str, str]:
-    """The address of a pool's server, with the pool's login. database: a row of SHOW DATABASES."""
+    """Returns the address and login that a pool uses for its server. `database` is a row of SHOW DATABASES."""
     return {**server_login(), "host": database["host"], "user": database["force_user"], "dbname": database["database"],
             "application_name": "scalableapp-pooler"}
 
@@ -152,7 +153,7 @@ def answer(query: str, seconds: float, **address: Any) -> tuple[list[str], list[
 
 
 def first_row(query: str, seconds: float, **address: Any) -> Any:
-    """None if there is no row or no answer in time."""
+    """Returns the query's first row, or None if there is no row or no answer in time."""
     found = answer(query, seconds, **address)
     return found[1][0] if found and found[1] else None
 

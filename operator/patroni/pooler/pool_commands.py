@@ -48,7 +48,7 @@ def sent_between_logins(command: str, databases: list[str], deadline: float) -> 
 
 
 def reconnect_between_logins(database: str, seconds: float) -> bool:
-    """Needs no server connection. True if PgBouncer has confirmed RECONNECT."""
+    """Sends RECONNECT without using a server connection. Returns True if PgBouncer has confirmed it."""
     with (contextlib.suppress(psycopg2.Error, TimeoutError),
           sent_between_logins("RECONNECT", [database], time.monotonic() + seconds) as (command,)):
         return pgbouncer.finishes(command, time.monotonic() + seconds)
@@ -64,7 +64,7 @@ def server_in_use(database: str, seconds: float) -> Iterator[None]:
 
 
 def reconnect_and_await_login(database: str, seconds: float) -> bool:
-    """To be called within `server_in_use`. True if PgBouncer has confirmed RECONNECT."""
+    """Sends RECONNECT and waits for a server login. Call it within `server_in_use`. Returns True if PgBouncer has confirmed it."""
     if not pgbouncer.admin("RECONNECT " + pgbouncer.quoted(database, '"'), seconds):
         return False
     # After RECONNECT, PgBouncer admits a new client only when a server login has succeeded. It starts one even if the pool is full.
@@ -79,7 +79,7 @@ def query_message(query: str) -> bytes:
 
 
 def reload_and_resume(databases: set[str]) -> tuple[bool, bool]:
-    """Whether PgBouncer has reloaded, and whether all have resumed.
+    """Sends RELOAD and RESUME together. Returns whether PgBouncer has reloaded, and whether all databases have resumed.
 
     Once a database has a new route, a connecting client starts a server login even during a pause, which
     aborts it. PgBouncer serves no client between commands that arrive in one write, but libpq sends only one at a time."""

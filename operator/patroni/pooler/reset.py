@@ -3,13 +3,13 @@
 PgBouncer ignores an error of its reset query, so `exit_on_error` makes PostgreSQL close the connection instead. PgBouncer also limits that
 query to 506 bytes. The query therefore has only the statements that isolate clients, and the members store the rest in two settings of
 the poolers' roles."""
-# PgBouncer keeps these for each client, and sets them on each server connection that the client gets.
+# PgBouncer tracks these parameters for each client, and sets them on each server connection that the client gets.
 TRACKED = ("application_name", "client_encoding", "DateStyle", "default_transaction_read_only", "IntervalStyle", "scram_iterations",
            "search_path", "standard_conforming_strings", "TimeZone")
-# Drivers and frameworks set the first two on each connection, and they change no result.
+# Parameters that are not reported as session state. Drivers set the first two on each connection, and they change no result.
 UNREPORTED = ("client_min_messages", "extra_float_digits", "exit_on_error")
 LOG_PREFIX = "pooled state: "
-CUSTOM_SETTINGS = "scalableapp.custom"  # of a server connection: the application's own settings, with hashes of their defaults
+CUSTOM_SETTINGS = "scalableapp.custom"  # lists the application's own settings, with hashes of their defaults, on a server connection
 # A scan for session state takes about a millisecond, so a busy connection scans only ten times a second. An idle connection saves up
 # its unused scans for at most SAVED_SECONDS.
 SECONDS_PER_SCAN, SAVED_SECONDS = 0.1, 30
@@ -64,13 +64,13 @@ _WRITER = f"""SELECT CASE WHEN nullif(current_setting('scalableapp.look_after', 
     THEN {_STATEMENTS} ELSE current_setting('scalableapp.look') END {_PREPARED}"""
 ROLE_SETTINGS = [f"scalableapp.{name}={' '.join(text.split())}" for name, text in (("reset", _WRITER), ("look", _SCAN))]
 
-# For a primary that has not stored those settings, as in another region that still runs 0.8. It reports nothing.
+# The fallback for a primary that has not stored the reset's settings, as in another region that still runs 0.8. It reports nothing.
 _PLAIN_WRITER = (f"SELECT format('%s;{_RESET_ALL};SELECT 1/(current_setting(''search_path'')=%L AND NOT {_LISTENS})::int',{_DEALLOCATIONS},"
                  "current_setting('search_path'))FROM pg_prepared_statements WHERE from_sql")
 _REST = "RESET ROLE;CLOSE ALL;UNLISTEN*;DISCARD TEMP;DISCARD SEQUENCES;SELECT pg_advisory_unlock_all()"
 
-# By mode. Any simple query also drops the unnamed statement, which PgBouncer does not track. In `Transaction` mode, the named statements
-# of the protocol stay, because PgBouncer shares them between its clients.
+# The reset query of each mode. Any simple query also drops the unnamed statement, which PgBouncer does not track. In `Transaction` mode,
+# the named statements of the protocol stay, because PgBouncer shares them between its clients.
 QUERIES = {
     "Session": f"SET LOCAL exit_on_error=on;DO $$DECLARE p text:=current_setting('search_path');BEGIN {_RESET_ALL};"
                f"ASSERT p=current_setting('search_path') OR {REPORTS_SEARCH_PATH},'closing a pooled connection with another search_path';"

@@ -1,5 +1,5 @@
-"""Where each shard is. A pooler reads that from the clusters' own records (shards/records.py), so it needs neither the operator nor the
-mover, and finds a move that nobody told it of."""
+"""Finds the cluster of each shard. A pooler reads the clusters' own records (shards/records.py), so it needs neither the operator nor the
+mover, and notices a move even without a notification."""
 import collections
 import concurrent.futures
 import contextlib
@@ -26,13 +26,13 @@ logger = logging.getLogger("pooler")
 
 
 class Reader:
-    """Keeps its connection and the last answer of one cluster."""
+    """Reads one cluster's records, and keeps its connection and its last answer."""
 
     def __init__(self, number: int, host: str) -> None:
         self._number, self._host = number, host
         self._lock = threading.Lock()
         self._connection: Any = None
-        self.routing: dict[str, Any] | None = None  # None: it has never answered
+        self.routing: dict[str, Any] | None = None  # None until the cluster has answered once
         self.records: list[Record] = []
         self.forced_term = 0
 
@@ -70,7 +70,7 @@ class Routes:
         self._readers = {0: Reader(0, settings.write_host)}
         self.routing: dict[str, Any] = {}
         self.located: dict[str, Record] = {}
-        self.is_known = False  # a cluster has answered, and PgBouncer has what it said
+        self.is_known = False  # a cluster has answered, and PgBouncer has its routes
         self.after_refresh: Callable[[], None] = lambda: None
 
     @property
@@ -85,22 +85,22 @@ class Routes:
         return [name for name, record in self.located.items() if record.cluster == cluster]
 
     def all_names_on(self, cluster: int) -> list[str]:
-        """With the application's own database, which is on the first cluster."""
+        """Returns the database names on a cluster, including the application's own database on cluster 0."""
         return self.names_on(cluster) + ([pgbouncer.client_login()["dbname"]] if cluster == 0 else [])
 
     def _in_own_namespace(self, routing: dict[str, Any]) -> dict[str, Any]:
-        """A region that follows has the primary region's hosts."""
+        """Rewrites the hosts to this namespace, because the records in a region that follows name the primary region's hosts."""
         if "hosts" not in routing or not os.path.isdir(os.path.join(paths.MOUNTS, "regions")):
             return routing
         domain = "".join(self._settings.write_host.partition(".")[1:])
         return {**routing, "hosts": records.hosts_in(routing, domain)}
 
     def _is_own(self, routing: dict[str, Any]) -> bool:
-        """A restored cluster has the hosts of the original application until the mover has replaced them."""
+        """Whether the routing is this application's. A restored cluster has the original's hosts until the mover replaces them."""
         return bool(routing.get("hosts", {}).get("0", {}).get("write") == self._settings.write_host)
 
     def _merge(self) -> bool:
-        """True if there is a new cluster to read."""
+        """Combines the clusters' answers into routes. Returns True if there is a new cluster to read."""
         with self._lock:
             answers = (self._in_own_namespace(reader.routing or {}) for _, reader in sorted(self._readers.items()))
             routing = next(filter(self._is_own, answers), self.routing)
@@ -113,7 +113,7 @@ class Routes:
             located = {name: record for name, record in located.items() if record.cluster in hosts}
             if (routing, located) != (self.routing, self.located):
                 self._on_change(self._databases(routing, located), routing.get("appPool", self._settings.pool_size))
-                self.routing, self.located = routing, located  # only now, so that nobody resumes clients on the old routes
+                self.routing, self.located = routing, located  # set last, so that no client is resumed on the old routes
         return bool(new)
 
     def refresh(self, clusters: list[int] | None = None) -> None:
@@ -141,7 +141,7 @@ class Routes:
             time.sleep(POLL_SECONDS)
 
     def _databases(self, routing: dict[str, Any], located: dict[str, Record]) -> list[pgbouncer.Database]:
-        """The operator computes the pools (plan/database/sharding/pools.h)."""
+        """Returns PgBouncer's databases. The operator computes their pool sizes (plan/database/sharding/pools.h)."""
         sharing = collections.Counter(record.cluster for record in located.values())
         found = []
         for name, record in sorted(located.items()):

@@ -21,7 +21,7 @@ class Slots:
 
     @staticmethod
     def _clients() -> int:
-        """Without the one that asks."""
+        """Counts the connected clients, without this query's own connection."""
         return sum(int(row["items"]) for row in pgbouncer.show("LISTS") if row["list"] == "used_clients") - 1
 
     @staticmethod
@@ -33,7 +33,7 @@ class Slots:
 
     @staticmethod
     def _remove_abandoned(waiting: list[dict[str, Any]]) -> None:
-        """This pod's own queries. PgBouncer does not notice that a waiting client has left, so each would hold a slot for two minutes."""
+        """Removes this pod's abandoned queries. PgBouncer would not notice that they have left, and keep their slots for two minutes."""
         for one in waiting:
             if one["addr"] == "unix" and one["wait"] >= ABANDONED_SECONDS:
                 pgbouncer.admin(f"KILL_CLIENT {one['id']}", 1)

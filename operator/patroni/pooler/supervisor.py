@@ -17,7 +17,7 @@ logger = logging.getLogger("pooler")
 
 
 def context_switches(pid: int) -> str | None:
-    """None while the process runs or waits for a CPU. An idle PgBouncer wakes up three times a second."""
+    """Returns the context switch counts, or None while the process is runnable. An idle PgBouncer wakes up three times a second."""
     try:
         with open(f"/proc/{pid}/status", encoding="utf-8") as file:
             lines = file.readlines()
@@ -51,7 +51,7 @@ class Supervisor:
 
     def _check(self, switches_before: str | None) -> None:
         deadline = time.monotonic() + CHECK_SECONDS
-        # Only a suspect is asked. A PgBouncer that is short of CPU may not answer in time, but it does run.
+        # PgBouncer is queried only after a failed check. One that is short of CPU may not answer in time, although it does run.
         answers = self._failed_checks > 0 and pgbouncer.admin("SHOW VERSION", CHECK_SECONDS)
         time.sleep(max(deadline - time.monotonic(), 0))
         has_run = switches_before is None or context_switches(self._process.pid) != switches_before

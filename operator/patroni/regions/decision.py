@@ -45,7 +45,7 @@ def take_over(view: View, claim: Claim) -> Step:
 
 
 def first_claim(view: View) -> Claim | None:
-    """For data that begins in this region. None unless this is the primary region."""
+    """Returns the first claim for data that begins in this region, or None unless this is the primary region."""
     wish, first = view.wish, view.leading_first
     if wish.cluster:
         return first and Claim(wish.name, wish.name, first.term, alone=True, forced=first.forced)
@@ -53,7 +53,7 @@ def first_claim(view: View) -> Claim | None:
 
 
 def may_initialize(view: View) -> bool:
-    """A region that is rebuilt from an old manifest must not start an empty database beside the real one."""
+    """Whether this region may run initdb. One that is rebuilt from an old manifest must not start an empty database beside the real one."""
     return first_claim(view) is not None and isinstance(view.answer, Problem) and view.answer.reason == "PeerUnreachable"
 
 
@@ -125,7 +125,7 @@ def while_writing(view: View, claim: Claim) -> Step:
 
 
 def all_are_complete(view: View, term: int, theirs: Claim) -> bool:
-    """A cluster that was added during the handover has no twin to wait for."""
+    """Whether all siblings have their twins' WAL for this term. A cluster added during the handover has no twin to wait for."""
     return all(one.claim and one.claim.term == term and (one.claim.complete == term or one.mode is Mode.WRITES)
                for number, one in view.siblings.items() if one.has_data and number in theirs.clusters)
 
@@ -163,7 +163,7 @@ def asked_to_lead(view: View, claim: Claim) -> Step | Problem:
 
 
 def needs_other_twins(view: View) -> bool:
-    """Only a force, a handover that is taken back, and a new term of the primary region depend on them."""
+    """Whether the siblings' twins must be asked: only for a force, a handover that is taken back, or the primary region's new term."""
     wish, claim = view.wish, view.claim
     if wish.cluster or claim is None or wish.primary != wish.name:
         return False
@@ -220,7 +220,7 @@ def decide(view: View) -> Step:
 
 
 def promotion_refusal(view: View, seconds_without_primary: float) -> str:
-    """Checked before each promotion, also that of a region which returns with its old settings. Empty: the member may write."""
+    """Returns why the member must not be promoted, or an empty string. This also covers a region that returns with old settings."""
     claim, peer, theirs = view.claim, view.kin, view.kin and view.kin.claim
     if claim is None or not view.wish.peer:
         return ""

@@ -18,14 +18,14 @@ logger = logging.getLogger(__name__)
 
 
 def use_shared_passwords() -> None:
-    """Roles are replicated, so every region needs the passwords of the one that created the database."""
+    """Uses the passwords of the region that created the database. Every region needs them, because roles are replicated."""
     for key in ("replication", "rewind"):
         if password := paths.secret("regions", key):
             os.environ[f"{key.upper()}_PASSWORD"] = os.environ[f"PATRONI_{key.upper()}_PASSWORD"] = password
 
 
 def is_other_region(source: Any) -> bool:
-    """Patroni also wraps a local leader as a RemoteMember, but under that member's name."""
+    """Whether the source is the other region. Patroni also wraps a local leader as a RemoteMember, but under that member's name."""
     return source is not None and str(source.name).startswith("remote_member:")
 
 
@@ -44,7 +44,7 @@ def secure_link(remote_class: Any, config_class: Any) -> None:
 
 def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
     def check_if_allowed(check: Method, rewind: Any, source: Any) -> None:
-        """Returning without a result makes Patroni ask again in its next cycle."""
+        """Runs Patroni's rewind check only if a rewind is safe. Without a result, Patroni asks again in its next cycle."""
         if is_other_region(source):
             view = member.view
             if not view or not view.peer or not view.claim or view.peer.standby:
@@ -58,14 +58,14 @@ def guard_rewind(rewind_class: Any, member: Member, data: str) -> None:
                 return
             if lost and view.wish.discard_term != view.claim.term and (
                     lost > decision.HARMLESS_REWIND_BYTES or not diverged_wal.has_room(os.path.dirname(data), lost)):
-                return  # it may have commits that exist nowhere else, and their WAL could not be saved
+                return  # this member may have commits that exist nowhere else, and their WAL could not be saved
         check(rewind, source)
 
     patch(rewind_class, "_check_timeline_and_lsn", check_if_allowed)
 
 
 def keep_lock_in_handover(ha_class: Any) -> None:
-    """Without a WAL archive, Patroni would pass the lock to a standby, whose WAL may end before the primary's."""
+    """Keeps the lock during a handover. Without a WAL archive, Patroni would pass it to a standby, whose WAL may end earlier."""
     def unless_handing_over(is_possible: Method, ha: Any, *arguments: Any, **options: Any) -> bool:
         return ha._async_executor.scheduled_action != "demoting to a standby cluster" and bool(is_possible(ha, *arguments, **options))
 
@@ -117,7 +117,7 @@ def needs_copy(ha: Any, member: Member) -> bool:
 
 
 def copy_if_needed(ha: Any, member: Member) -> bool:
-    """The leader copies from the other region, and the others from it once it follows again."""
+    """Copies the data again if needed: the leader from the other region, and the others from the leader once it follows again."""
     if ha.cluster is None or ha.cluster.is_unlocked() or not needs_copy(ha, member):
         return False
     if ha.is_leader():
@@ -147,7 +147,7 @@ def run(ha: Any, member: Member) -> None:
 
 
 def fence(postgresql_class: Any, ha_class: Any, member: Member) -> None:
-    """Patroni promotes a server only if `_pre_promote` returns True."""
+    """Checks each promotion. Patroni promotes a server only if `_pre_promote` returns True."""
     own_ha: Any = None
 
     def remember(ha: Any) -> None:

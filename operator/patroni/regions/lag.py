@@ -46,7 +46,7 @@ class Lag:
         return Problem("RegionBehind", f"{standby} has not caught up for over {IN_SYNC_SECONDS} s")
 
     def tag(self, now: float) -> contract.RegionTag:
-        """A tag is an annotation, so it must not change with every write: the bytes are exact only once they stand still."""
+        """Returns the lag as a tag. The bytes are exact only at rest, because an annotation must not change with every write."""
         if self.in_sync(now):
             return contract.RegionTag(in_sync=True, behind_bytes=0)
         behind = self._behind_bytes

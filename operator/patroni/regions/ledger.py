@@ -33,7 +33,7 @@ def write(table: str, region: int, seconds: float, host: str | None, numbers: It
         try:
             connection = connection or connect(host)
             cursor = connection.cursor()
-            # Asked first, because each refused INSERT would be an error in the standby's log.
+            # This is checked first, because each refused INSERT would be an error in the standby's log.
             exists, writable = sql.rows(cursor, "SELECT to_regclass(%s) IS NOT NULL, NOT pg_is_in_recovery()", table)[0]
             if has_seen_table and not exists:
                 return

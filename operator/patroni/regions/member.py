@@ -18,7 +18,7 @@ from .state import Mode
 from .view import UPGRADE_PENDING, Problem, View
 
 LEADER_SECONDS, HANDOVER_SECONDS, STANDBY_SECONDS = 1, 0.2, 5
-SIBLINGS_SECONDS = 3  # outside a handover
+SIBLINGS_SECONDS = 3  # how often siblings are read outside a handover
 EXPECT_HANDOVER_SECONDS = 90  # the primary region may drain for a minute
 NOTE_EVERY_SECONDS = 5
 RELOAD_AFTER_SECONDS = 2
@@ -32,7 +32,7 @@ class Member:
         self.tag = contract.RegionTag()
         self.view: View | None = None
         self.step: decision.Step | None = None
-        self.refusal = ""  # of the last promotion
+        self.refusal = ""  # why the last promotion was refused
         self.copying = False
         self.flush = takeover.FlushHold()
         self._note = os.path.join(volume, "region-had-primary")  # its modification time outlives a restart
@@ -47,7 +47,7 @@ class Member:
         self._hold_poolers = hold_poolers
         self._siblings = siblings.Siblings()
         self._is_changing = False
-        self._asked = (0, 0.0)  # the manifest's term, and since when
+        self._asked = (0, 0.0)  # the manifest's term, and when it was first seen
 
     def _look(self, ha: Any, cluster: Any, config: dict[str, Any], wish: state.Wish, fresh: bool) -> View:
         self._major = self._major or int(programs.major_version())
@@ -65,7 +65,7 @@ class Member:
             return math.inf
 
     def _note_primary(self, ha: Any, mode: Mode) -> None:
-        """By PostgreSQL, because after a power cut the leader lock still names the old primary."""
+        """Records when this region last had a primary. It asks PostgreSQL, as after a power cut the lock still names the old primary."""
         server = ha.state_handler
         if mode is not Mode.WRITES:
             self.refusal = ""
@@ -108,7 +108,7 @@ class Member:
         return dataclasses.replace(view, lag_seconds=self._lag.seconds(now))
 
     def _with_news(self, view: View, step: decision.Step) -> decision.Step:
-        """What the other region needs to know besides the term."""
+        """Adds to the step's claim what the other region needs to know besides the term."""
         if step.claim is None or (view.own is None and step.claim == view.claim):
             return step
         wish, reason = view.wish, problem.reason if (problem := view.problem or step.problem) else ""
@@ -121,7 +121,7 @@ class Member:
             claim = dataclasses.replace(claim, unfit=f"its {low.message.partition(' is ')[0]} is lower")
         elif step.mode is Mode.FOLLOWS and self._checks.tags().login == "LoginFailed":
             claim = dataclasses.replace(claim, unfit="its Secrets have other passwords")
-        # The other region's member streams only after it has acknowledged, which this one may be unable to ask.
+        # The other region streams only after it has acknowledged the term, so its stream is proof even if this member cannot ask it.
         if claim.alone and view.wish.peer and view.own and not view.own.standby:
             with sql.superuser() as cursor:
                 claim = dataclasses.replace(claim, alone=not sql.rows(
@@ -129,7 +129,7 @@ class Member:
         return step._replace(claim=claim)
 
     def _store(self, ha: Any, cluster: Any, config: dict[str, Any], view: View, step: decision.Step) -> bool:
-        """True if the configuration had to change. The write fails if it has changed since the decision."""
+        """Stores the step, and returns whether the configuration had to change. The write fails if that has changed since the decision."""
         wanted = state.configured(config, view.wish, step.claim, step.mode) if step.claim else config
         if wanted == config:
             return False
@@ -143,7 +143,7 @@ class Member:
         return True
 
     def _reload_if_unpublished(self, ha: Any, view: View, now: float) -> None:
-        """Patroni does not apply a change that arrives while PostgreSQL starts, and the other region would wait for it for good."""
+        """Reloads if the claim is not in effect. Patroni drops a change while PostgreSQL starts, and the other region waits for it."""
         if view.own is None or view.own.claim == view.claim:
             self._published = now
         elif now - self._published > RELOAD_AFTER_SECONDS:
@@ -162,7 +162,7 @@ class Member:
         wish, claim, problem = view.wish, step.claim, step.problem
         writes = step.mode is Mode.WRITES and bool(view.system)
         if problem and problem.reason == "PeerUnreachable" and self._lag.in_sync(now):
-            problem = None  # a failover in the other region
+            problem = None  # probably a failover inside the other region
         if writes and self.refusal and not (view.own and not view.own.standby):
             name, writes, problem = "Fenced", False, Problem("PromotionRefused", self.refusal)
         elif writes and self.flush.holds():
@@ -181,7 +181,7 @@ class Member:
         else:
             problem = problem or self._lag.problem(now, wish.name)
             name = "Following" if self._lag.in_sync(now) or (problem and problem.reason == "CatchingUp") else "CannotFollow"
-        # Only after the promotion, or reads of WAL that is not replayed yet could fill the cache again.
+        # The takeover is reported only after the promotion, or reads of data that is not replayed yet could fill the cache again.
         took_over = claim.takeover if claim and step.mode is Mode.WRITES and view.own and not view.own.standby else 0
         kin = view.kin
         was_replaced = kin and not kin.standby and kin.claim and view.system in kin.claim.replaced and step.mode is Mode.FOLLOWS
@@ -194,7 +194,8 @@ class Member:
             peer_releases=kin.claim.releases if kin and kin.claim else None, peer_major=kin.major if kin and was_replaced else None)
 
     def _hold_clients_if_forced(self, ha: Any, view: View, step: decision.Step) -> None:
-        """Before the step is stored, and again until the promotion has ended. The mover ends the hold (shards/failover.py)."""
+        """Holds the poolers' clients from before a forced step is stored through the promotion. The mover ends the hold
+        (shards/failover.py)."""
         is_due = view.wish.cluster == 0 and view.siblings and step.mode is Mode.WRITES and view.own and view.own.standby
         if is_due and step.claim and step.claim.forced == step.claim.term:
             self._hold_poolers(ha, step.claim.forced)

@@ -10,14 +10,14 @@ from .state import Mode, Sibling
 
 
 def clusters_of(member: Member, patroni: Any) -> list[Sibling]:
-    """This one is the first."""
+    """Returns the state of each cluster in this region, beginning with this member's own."""
     config, view = patroni.config.dynamic_configuration, member.view
     own = Sibling(state.claim_in(config), state.mode_in(config), has_data=patroni.postgresql.role != "uninitialized")
     return [own, *(view.siblings.values() if view else ())]
 
 
 def writes(clusters: list[Sibling]) -> bool:
-    """A cluster without data is being added, and has no shard yet."""
+    """Whether all clusters accept writes. A cluster without data does not count, because it is being added and has no shard yet."""
     return clusters[0].has_data and all(one.mode is Mode.WRITES for one in clusters if one.has_data)
 
 

@@ -62,7 +62,7 @@ def ask_own() -> state.Server | None:
 
 
 def ask_peer(wish: state.Wish) -> state.Server | Problem:
-    """No text of an error leaves the member: it has addresses that change, and so would the status."""
+    """Queries the other region. A problem never quotes an error, whose changing addresses would keep changing the status."""
     silent = Problem("PeerUnreachable", f"{wish.peer} does not answer at {wish.host}:{wish.port}")
     if not wish.peer:
         return silent
@@ -79,7 +79,7 @@ def ask_peer(wish: state.Wish) -> state.Server | Problem:
 
 
 def ask_other_twins(wish: state.Wish) -> list[state.Server | None]:
-    """Those of this cluster's siblings. None for one that does not answer as the other region."""
+    """Queries the twins of this cluster's siblings. An entry is None if the server does not answer as the other region."""
     links = [dataclasses.replace(wish, host=one.host, port=one.port) for one in (wish.siblings or {}).values()]
     with concurrent.futures.ThreadPoolExecutor(max(len(links), 1)) as pool:
         return [one if isinstance(one, state.Server) and one.claim and one.claim.name == wish.peer else None

@@ -11,7 +11,7 @@ from . import state
 
 SCOPE_LABEL = "scalableapp.dev/patroni"
 REQUEST_SECONDS = 2
-UNREAD = state.Sibling(None, state.Mode.WRITES)  # passes no barrier
+UNREAD = state.Sibling(None, state.Mode.WRITES)  # the state of a sibling that was not read yet; it passes no barrier
 
 logger = logging.getLogger(__name__)
 
@@ -22,7 +22,7 @@ def parse(notes: dict[str, str]) -> state.Sibling:
 
 
 class Siblings:
-    """An old reading is safe, because terms only rise."""
+    """Caches the state of this region's other clusters. An old reading is safe, because terms only rise."""
 
     def __init__(self) -> None:
         self._by_scope: dict[str, state.Sibling] = {}
@@ -32,7 +32,7 @@ class Siblings:
         try:
             found = store._api.list_namespaced_endpoints(store._namespace, label_selector=f"{SCOPE_LABEL} in ({','.join(scopes)})",
                                                          _request_timeout=REQUEST_SECONDS, _retry=None)
-        except Exception as error:  # Patroni's client has many kinds
+        except Exception as error:  # Patroni's client raises many kinds of exceptions
             logger.warning("cannot read the other clusters of this region: %r", error)
             return
         notes = {one.metadata.name: one.metadata.annotations for one in found.items}
@@ -40,7 +40,7 @@ class Siblings:
         self._read_at = time.monotonic()
 
     def read(self, store: Any, wish: state.Wish, oldest_seconds: float) -> dict[int, state.Sibling]:
-        """store: Patroni's Kubernetes object."""
+        """Returns the siblings by number, read again after `oldest_seconds`. `store` is Patroni's Kubernetes object."""
         scopes = {int(number): one.scope for number, one in (wish.siblings or {}).items()}
         if scopes and time.monotonic() - self._read_at >= oldest_seconds:
             self._refresh(store, list(scopes.values()))

@@ -6,19 +6,19 @@ from typing import Any
 
 from .. import contract, diverged_wal
 
-# A PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
+# The claim is a PostgreSQL parameter, so that the other region can read it through the one port that it reaches.
 CLAIM = "scalableapp.region"
 READ_CLAIM = f"SELECT current_setting('{CLAIM}', true)"
 REPLACED = "scalableapp_replaced"  # in Patroni's dynamic configuration, for Claim.replaced
-SLOT = "scalableapp_region"  # also the other region's application_name
-# A standby cannot replay with lower values than the primary has. With Patroni's defaults.
+SLOT = "scalableapp_region"  # the slot's name, and also the other region's application_name
+# Parameters that must be at least as high on a standby as on the primary, with Patroni's defaults.
 LIMITS = {"max_connections": 100, "max_locks_per_transaction": 64, "max_prepared_transactions": 0, "max_worker_processes": 8}
 
 
 class Mode(enum.Enum):
     WRITES = enum.auto()
     FOLLOWS = enum.auto()
-    DETACHED = enum.auto()  # a standby of nobody: read-only, and nothing can rewind it
+    DETACHED = enum.auto()  # a standby without a source: it is read-only, and nothing can rewind it
 
 
 Wish = contract.Regions  # what the manifest asks for
@@ -37,15 +37,15 @@ class Claim:
     unfit: str = ""  # why this standby must not take over
     limits: dict[str, int] = dataclasses.field(default_factory=dict)
     releases: str = ""
-    replaced: list[str] = dataclasses.field(default_factory=list)  # the system identifiers of its data before major upgrades
-    stale: str = ""  # the reason for which its data must serve no reads
+    replaced: list[str] = dataclasses.field(default_factory=list)  # this region's system identifiers before major upgrades
+    stale: str = ""  # why this region's data must serve no reads
     takeover: int = 0  # the term in which this region last became the primary after the other one
     jobs: dict[str, int] = dataclasses.field(default_factory=dict)  # Wish.jobs of the region that stopped writing for this term
     # For the clusters of a sharded database.
     cluster: int | None = None  # None in claims that were stored before 0.4, which are of cluster 0
-    clusters: list[int] = dataclasses.field(default_factory=list)  # the others of its region
-    prepared: int = 0  # the term for which it is ready to stop writing
-    complete: int = 0  # the term for which it has all WAL of its twin
+    clusters: list[int] = dataclasses.field(default_factory=list)  # the numbers of this region's other clusters
+    prepared: int = 0  # the term for which this cluster is ready to stop writing
+    complete: int = 0  # the term for which this cluster has all WAL of its twin
 
 
 @dataclasses.dataclass(frozen=True)
@@ -60,14 +60,14 @@ class Sibling:
 class Server:
     system: str
     history: diverged_wal.History
-    position: int  # of the WAL on its disk
+    position: int  # the end of the WAL on the server's disk
     standby: bool
     major: int
     claim: Claim | None
 
 
 def from_fields(kind: Any, values: dict[str, Any]) -> Any:
-    """Ignores the fields that only another release has."""
+    """Builds a dataclass from JSON, ignoring the fields that only another release has."""
     return kind(**{field.name: values[field.name] for field in dataclasses.fields(kind) if field.name in values})
 
 
@@ -80,7 +80,7 @@ def parse_claim(text: str | None) -> Claim | None:
 
 
 def forced_term(text: str | None) -> int | None:
-    """text: the answer to READ_CLAIM. None unless this is the primary region."""
+    """Returns the last forced term from the answer to READ_CLAIM, or None unless this is the primary region."""
     claim = parse_claim(text)
     return claim.forced if claim and claim.primary == claim.name else None
 
@@ -94,7 +94,7 @@ def claim_in(config: dict[str, Any]) -> Claim | None:
 
 
 def wish_in(config: dict[str, Any]) -> Wish | None:
-    """config: Patroni's dynamic configuration."""
+    """Returns the region settings from Patroni's dynamic configuration."""
     return contract.member_settings(config).regions
 
 
@@ -109,7 +109,7 @@ def limits_in(config: dict[str, Any]) -> dict[str, int]:
 
 
 def configured(config: dict[str, Any], wish: Wish, claim: Claim, mode: Mode) -> dict[str, Any]:
-    """The operator never writes these keys."""
+    """Returns Patroni's configuration with the claim and the mode applied. The operator never writes these keys."""
     out = {name: value for name, value in config.items() if name not in ("standby_cluster", "slots")}
     out["postgresql"] = {**config["postgresql"], "parameters": {**parameters_in(config), CLAIM: json.dumps(dataclasses.asdict(claim))}}
     if mode is Mode.FOLLOWS:
@@ -122,11 +122,11 @@ def configured(config: dict[str, Any], wish: Wish, claim: Claim, mode: Mode) -> 
 
 
 def bytes_past_fork(history: diverged_wal.History, position: int, other: diverged_wal.History) -> int:
-    """The WAL of a server that the other one does not have and never will."""
+    """Returns how many bytes of a server's WAL the other server does not have and never will."""
     return max(0, position - diverged_wal.find_fork(history, other)[1])
 
 
 def reuses_timeline(history: diverged_wal.History, other: diverged_wal.History) -> bool:
-    """Both regions promoted a member and chose the same number. Patroni and pg_rewind then take the two timelines for one."""
+    """Whether both regions chose the same number for different timelines, which Patroni and pg_rewind then take for one."""
     common = diverged_wal.find_fork(history, other)[0]
     return bool({number for number, _ in history if number > common} & {number for number, _ in other})

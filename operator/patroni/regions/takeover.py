@@ -12,7 +12,7 @@ class FlushHold:
         self._deadline = 0.0
 
     def follow(self, wish: Wish, claim: Claim | None, mode: Mode) -> None:
-        """Called by the leader. The time starts again at the promotion, because a handover may stall before that."""
+        """Updates the hold on the leader. Its time limit restarts at the promotion, because a handover may stall before that."""
         stage = None
         if claim and claim.primary == wish.name and not wish.cluster and wish.flushed is not None and wish.flushed < claim.takeover:
             stage = (claim.takeover, mode is Mode.WRITES)

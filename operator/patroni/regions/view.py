@@ -19,19 +19,19 @@ class View:
     wish: Wish
     claim: Claim | None
     mode: Mode
-    system: str  # the identifier of this region's data; empty: it has none yet
+    system: str  # the system identifier of this region's data; empty if it has none yet
     major: int
     limits: dict[str, int]
     own: Server | None  # None unless this member leads and runs
-    answer: Server | Problem  # of the other region
-    lag_seconds: float | None = None  # since the standby had all that the primary had then; None: not seen yet
+    answer: Server | Problem  # the other region's answer
+    lag_seconds: float | None = None  # the time since the standby was last caught up; None if it never was
     replaced: Sequence[str] = ()  # as in Claim
     siblings: Mapping[int, Sibling] = dataclasses.field(default_factory=dict)
-    other_twins: Sequence[Server | None] = ()  # those of the siblings; None: it is silent, or was not asked
+    other_twins: Sequence[Server | None] = ()  # the siblings' twins; None for one that is silent or was not asked
 
     @property
     def problem(self) -> Problem | None:
-        """Why the answer is no evidence."""
+        """Returns why the other region's answer cannot be used as evidence, or None if it can."""
         answer, peer = self.answer, self.wish.peer
         if isinstance(answer, Problem):
             return answer
@@ -64,7 +64,7 @@ class View:
 
     @property
     def own_bytes(self) -> int:
-        """Of WAL that only this region has."""
+        """Bytes of WAL that only this region has."""
         return bytes_past_fork(self.own.history, self.own.position, self.peer.history) if self.own and self.peer else 0
 
     @property
@@ -74,18 +74,18 @@ class View:
 
     @property
     def kin(self) -> Server | None:
-        """The twin, also from the other side of a major upgrade. Its term and its role count, but its position does not."""
+        """The twin's answer, even from across a major upgrade. Its term and its role count, but its position does not."""
         problem = self.problem
         return self.answer if isinstance(self.answer, Server) and (not problem or problem.reason == UPGRADE_PENDING) else None
 
     @property
     def claims(self) -> list[Claim]:
-        """All that can tell of a newer term."""
+        """The claims of the siblings and of the twin, any of which may show a newer term."""
         return [one.claim for one in (*self.siblings.values(), self.kin) if isinstance(one, (Sibling, Server)) and one.claim]
 
     @property
     def leading_first(self) -> Claim | None:
-        """For a further cluster: the claim of cluster 0, if that writes."""
+        """The claim of cluster 0 if that cluster writes. The other clusters adopt its term."""
         first = self.siblings.get(0)
         return first.claim if first and first.has_data and first.mode is Mode.WRITES else None
 

@@ -8,7 +8,7 @@ def shard_name(number: int) -> str:
 
 
 def number_of(name: str) -> int | None:
-    """None for one of `database.databases`."""
+    """Returns the number in a shard's name, or None for one of `database.databases`."""
     return int(name.removeprefix("shard_")) if name.startswith("shard_") else None
 
 

@@ -134,7 +134,7 @@ def of_large_objects(cursor: Any, oids: list[int]) -> Iterator[str]:
 
 
 def objections(cursor: Any, wanted: contract.Tables, count: int, reads_rows: bool, in_shard: bool = False) -> list[str]:
-    """Changes nothing. cursor: in `app` before the split, and in a shard afterwards."""
+    """Returns the rules that the schema violates, and changes nothing. `cursor` is in `app` before the split, and in a shard afterwards."""
     if not in_shard and cursor.connection.server_version < 150000:
         return ["a split needs PostgreSQL 15 or later: upgrade with `database.upgradeTo` first"]
     if not wanted.sharded:

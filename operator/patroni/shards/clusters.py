@@ -15,8 +15,8 @@ LOCK = 0x5348415244  # "SHARD"
 
 
 class Cluster:
-    """Whatever decides about a shard goes through `cursor`, whose session holds the lock. So a mover that has been replaced, or whose
-    primary has, can change nothing more."""
+    """The mover's connection to one cluster. Every decision about a shard goes through `cursor`, whose session holds the lock. So a mover
+    can change nothing more once it or its primary has been replaced."""
 
     def __init__(self, number: int, host: str, cursor: Any) -> None:
         self.number, self.host, self.cursor = number, host, cursor
@@ -29,7 +29,7 @@ class Cluster:
         return database
 
     def connect(self, database: str) -> contextlib.AbstractContextManager[Any]:
-        """With the privileges of its owner."""
+        """Connects to a database with the privileges of its owner."""
         return self.database(database).connect()
 
     def connect_as_superuser(self, database: str) -> contextlib.AbstractContextManager[Any]:
@@ -49,7 +49,7 @@ class Cluster:
         self.cursor.execute("SET synchronous_commit = on")
 
     def update(self, assignment: str, *values: Any) -> None:
-        """For settings that are written again after a failover. A cluster that lacks its standby must not hold up the others."""
+        """Updates a setting without waiting for a standby, which could hold up other clusters. It is written again after a failover."""
         self.cursor.execute(f"BEGIN; SET LOCAL synchronous_commit = local; UPDATE public.scalableapp_sharding SET {assignment}; COMMIT",
                             values)
 
@@ -82,11 +82,11 @@ class Cluster:
 
 
 class Clusters:
-    """Keeps its connections, because a login costs more than reading the records."""
+    """The connections to all clusters. They stay open, because a login costs more than reading the records."""
 
     def __init__(self, exclusive: bool) -> None:
         self.reachable: dict[int, Cluster] = {}
-        self.unreachable: dict[int, str] = {}  # with the cause
+        self.unreachable: dict[int, str] = {}  # the error of each unreachable cluster
         self.routing: dict[int, dict[str, Any]] = {}
         self.records: list[Record] = []
         self._exclusive = exclusive

@@ -40,7 +40,7 @@ def with_map(tag: contract.ShardsTag, clusters: Clusters, count: int) -> contrac
 
 class Coordinator:
     def __init__(self, current: Callable[[], contract.Sharding | None], find_poolers: poolers.Finder) -> None:
-        """current: the settings, or None unless this member is the primary of cluster 0."""
+        """`current` returns the settings, or None unless this member is the primary of cluster 0."""
         self._current, self._find_poolers = current, find_poolers
         self._clusters = Clusters(exclusive=True)
         self._routing = ""
@@ -78,12 +78,12 @@ class Coordinator:
         self._next = time.monotonic() + POLL_SECONDS
 
     def _split_goes_first(self) -> bool | None:
-        """Before a migration: `app` has rows that have moved, and nothing is known that only a change of the schema can correct."""
+        """Whether the split must end before a migration: rows have left `app`, and no known problem needs a change of the schema."""
         has_begun = any(record.is_in_app and record.state != records.UNSPLIT for record in self._clusters.records)
         return (has_begun and not self._needs_migration) or None
 
     def _step(self, settings: contract.Sharding) -> bool:
-        """True if there may be more to do at once."""
+        """Does one step of the mover's work. Returns True if there may be more to do at once."""
         clusters = self._clusters
         clusters.refresh(settings.hosts)
         if 0 in clusters.unreachable:
@@ -112,7 +112,7 @@ class Coordinator:
         return time.monotonic() >= self._next_move and self._try_moves(settings, moves)
 
     def _send_heartbeat(self, settings: contract.Sharding) -> None:
-        """An idle cluster archives no WAL, and could not be restored to the same moment as the others."""
+        """Writes to every cluster now and then. An idle one archives no WAL, and could not be restored to the same moment as the others."""
         if settings.backups and time.monotonic() >= self._next_heartbeat:
             self._next_heartbeat = time.monotonic() + HEARTBEAT_SECONDS
             for cluster in self._clusters.reachable.values():
@@ -148,7 +148,7 @@ class Coordinator:
         return moves
 
     def _try_moves(self, settings: contract.Sharding, moves: list[tuple[Record, int]]) -> bool:
-        """A shard that is refused does not hold up the others, which may make room for it."""
+        """Tries the moves in turn. A shard that is refused does not hold up the others, which may make room for it."""
         problems = []
         for record, target in moves:
             attempt = transfer.Transfer(self._clusters, record, target,
@@ -173,7 +173,7 @@ class Coordinator:
             if problems[-1] != self._move_problem:
                 logger.warning("shards: %s", problems[-1])
             self._move_problem = problems[-1]
-            # Each attempt that has begun copies the shard again.
+            # The pause grows after failures, because each attempt copies the shard again.
             self._next_move = time.monotonic() + min(RETRY_MOVE_SECONDS << min(max(self._failures - 1, 0), 8), LONGEST_RETRY_SECONDS)
         return bool(problems)
 

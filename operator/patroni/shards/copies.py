@@ -21,7 +21,7 @@ def create(target: Cluster, name: str, epoch: int, origin: Cluster, original: st
 
 
 def activate(target: Cluster, record: Record, types_epoch: int = 0) -> None:
-    """The commit of a move."""
+    """Opens the copy to clients and records it as active. This is the commit of a move."""
     with target.transaction():
         sql.run(target.cursor, "GRANT CONNECT ON DATABASE {} TO PUBLIC, {}", record.name, owner_of(record.name))
         target.store(dataclasses.replace(record, state=records.ACTIVE, peer=None, note=str(types_epoch or "")))
@@ -33,7 +33,7 @@ def drop(cluster: Cluster, record: Record) -> None:
 
 
 def close(origin: Cluster, record: Record, target: int) -> Record:
-    """Records the fence. For rows in `app` the triggers follow, and for a database the end of its sessions."""
+    """Records the fence. The caller then adds the triggers for rows in `app`, or ends the sessions of a database."""
     fenced = dataclasses.replace(record, state=records.FENCED, peer=target)
     with origin.transaction():
         origin.store(fenced)
@@ -81,7 +81,7 @@ def end_replication(origin: Cluster, database: str, target: Cluster) -> None:
     source.drop_slots(origin.cursor, MOVE, database, subscriber)
     if sql.rows(origin.cursor, "SELECT FROM pg_database WHERE datname = %s AND datallowconn", database):
         try:
-            with origin.connect_as_superuser(database) as cursor:  # earlier releases created it as a superuser
+            with origin.connect_as_superuser(database) as cursor:  # earlier releases created the publication as a superuser
                 cursor.execute("SET session_replication_role = replica")
                 source.unpublish(cursor, MOVE)
         except psycopg2.Error as error:

@@ -14,9 +14,9 @@ from .guards import SCHEMA
 from .sequences import literal
 
 TRIGGER = "scalableapp_empty"
-OLD_TRIGGER = "scalableapp_unsharded"  # of shards that 0.8 has split off. It refuses only the poolers' writes
+OLD_TRIGGER = "scalableapp_unsharded"  # the trigger in shards that 0.8 split off; it refuses only the poolers' writes
 SETTING = "scalableapp.guards"  # `on` or `off` decides for a session, whatever its login is
-AS_CLIENT = "client"  # its value for a session that is to be refused whenever the poolers' clients are
+AS_CLIENT = "client"  # the value of SETTING for a session that is to be refused whenever the poolers' clients are
 NO_MIGRATION = "no migration runs"  # a comment on the mover's role, which every database of a cluster can read
 # The queries with which PostgreSQL checks that no row refers to a key, and validates a foreign key.
 # The last are its ON DELETE actions, which the replication of a shared table repeats in each shard.
@@ -51,8 +51,8 @@ BEGIN
     IF NOT FOUND THEN RETURN NULL; END IF;
     RAISE object_not_in_prerequisite_state USING MESSAGE = refused || {{message}}, HINT = {{hint}};
 END"""
-# By function: its arguments, its type, and the expressions for the table and for its maintenance. The argument is the name of the
-# statistics object, because a table can be renamed, and a regclass would block DROP TABLE once LIKE has copied the object.
+# Each function's arguments, its type, and the expressions for the table and for its maintenance. The argument is the name of the statistics
+# object, because a table can be renamed, and a regclass would block DROP TABLE once LIKE has copied the object.
 FUNCTIONS = {"refuse_write": ("", "trigger", "TG_RELID", "false"),
              "refuse_read": ("text", "boolean IMMUTABLE", "(SELECT stxrelid FROM pg_statistic_ext WHERE stxname = $1 LIMIT 1)",
                              IS_MAINTAINED)}
@@ -60,14 +60,15 @@ BY_HAND = f"A migration that is run by hand can SET {SETTING} = off."
 
 
 def note_migration(cluster: Cluster, may_run: bool) -> None:
-    """A migration starts only after the mover has confirmed its hold, so this call has to precede that."""
+    """Records whether a migration may run. Call it before the mover confirms its hold, after which the migration starts."""
     wanted = None if may_run else NO_MIGRATION
     if cluster.value("SELECT shobj_description(oid, 'pg_authid') FROM pg_roles WHERE rolname = %s", logins.MOVER) != wanted:
         cluster.cursor.execute(f'BEGIN; SET LOCAL synchronous_commit = local; COMMENT ON ROLE "{logins.MOVER}" IS %s; COMMIT', (wanted,))
 
 
 def define(cursor: Any, message: str, hint: str, spared: Collection[str] = (), is_open: bool = False) -> None:
-    """Takes no lock on any table. spared: qualified names that are never refused. is_open: only sessions that ask for it are refused."""
+    """Defines the guard functions without locking any table. They never refuse the qualified names in `spared`, and with `is_open` they
+    refuse only the sessions that ask for it."""
     names = f"ARRAY[{', '.join(map(literal, sorted(spared)))}]::text[]"
     for name, (arguments, result, table, is_maintained) in FUNCTIONS.items():
         body = BODY.format(is_open=is_open, table=table, is_maintained=is_maintained, spared=names,
@@ -78,7 +79,7 @@ def define(cursor: Any, message: str, hint: str, spared: Collection[str] = (), i
 
 
 def define_in_app(cursor: Any, serves_shards: bool) -> None:
-    """While `app` serves some shards it also has outdated rows of the others, so only the plugin's psql is refused."""
+    """Defines the guards of `app`. While it serves some shards and has outdated rows of others, only the plugin's psql is refused."""
     if serves_shards:
         define(cursor, " is being split, so app has outdated rows of it: use kubectl scalableapp sql --all-shards",
                f"To use these rows all the same, run SET {SETTING} = off.", is_open=True)
@@ -128,7 +129,7 @@ def close_in_app(cursor: Any, serves_shards: bool = False) -> None:
 
 
 def close_in_shard(cursor: Any, wanted: contract.Tables, untouched: Collection[int] = ()) -> None:
-    """The functions know the spec's names, so that a table which is renamed to one of them can be used at once."""
+    """Guards a shard's unsharded tables. The spec's names are exempt, so a table that is renamed to one of them works at once."""
     define(cursor, " is not sharded, so its rows are in the database app: connect with DATABASE_URL",
            "Or add it to sharding.tables or sharding.copiedTables. " + BY_HAND,
            [name if "." in name else "public." + name for name in (*(one.name for one in wanted.sharded), *wanted.copied)])

@@ -12,17 +12,17 @@ from ..regions import state
 from . import APPLICATION, copies, keys, records, repair
 from .clusters import Clusters
 
-WAIT_SECONDS = 20  # for the promotion of the other clusters
+WAIT_SECONDS = 20  # the wait for the promotion of the other clusters
 
 logger = logging.getLogger(__name__)
 
 
 def settle_map(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """False if a cluster or a shard is still unavailable in the end."""
+    """Repairs the map of the shards. Returns False if a cluster or a shard is still unavailable at the deadline."""
     deadline = time.monotonic() + WAIT_SECONDS
     while time.monotonic() < deadline:
         try:
-            for cluster in clusters.reachable.values():  # they lead to the other region
+            for cluster in clusters.reachable.values():  # their subscriptions lead to the other region
                 copies.drop_subscriptions(cluster)
             if not repair.repair_records(clusters, settings) and not clusters.unreachable:
                 return True
@@ -34,7 +34,7 @@ def settle_map(clusters: Clusters, settings: contract.Sharding) -> bool:
 
 
 def repaired_term(clusters: Clusters, settings: contract.Sharding) -> int | None:
-    """Repairs a new forced term before it returns it. None if the database has never had a second region."""
+    """Returns the last forced term, after repairing it if it is new. Returns None if the database has never had a second region."""
     before: int | None = clusters.routing[0].get(records.REPAIRED)
     if before is None and not settings.two_regions:
         return None

@@ -18,7 +18,7 @@ class Follower:
         self.tag: contract.ShardsTag | None = None
 
     def follow(self, settings: contract.Sharding | None, find_poolers: poolers.Finder) -> None:
-        """settings: None unless this member is the standby leader of cluster 0."""
+        """Updates the tag. `settings` is None unless this member is the standby leader of cluster 0."""
         if settings is None:
             self._clusters.close()
             self.tag = None

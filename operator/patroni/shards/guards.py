@@ -14,7 +14,7 @@ END $$"""
 
 
 def define(cursor: Any, function: str, definition: str) -> None:
-    """It takes no lock on any table. Every role that writes has to be able to call it."""
+    """Creates or replaces a guard function, without locking any table. Every role that writes has to be able to call it."""
     cursor.execute(f"SET LOCAL ROLE {APPLICATION}; SET LOCAL client_min_messages = warning; CREATE SCHEMA IF NOT EXISTS {SCHEMA}; "
                    f"CREATE OR REPLACE FUNCTION {SCHEMA}.{function} {definition}; GRANT EXECUTE ON FUNCTION {SCHEMA}.{function} TO PUBLIC")
 
@@ -28,7 +28,7 @@ def with_key_check(cursor: Any) -> set[int]:
 
 
 def add_key_check(cursor: Any, table: Table, shard: int, count: int) -> bool:
-    """False: it has rows of other shards. Their search blocks no writer, as a constraint's own would."""
+    """Adds the key check, or returns False if the table has rows of other shards. Unlike a constraint's, this search blocks no writer."""
     belongs = f"{table.shard_of(count)} = {shard}"
     if sql.rows(cursor, f"SELECT FROM {table.quoted} WHERE NOT {belongs} LIMIT 1"):
         return False
@@ -38,11 +38,11 @@ def add_key_check(cursor: Any, table: Table, shard: int, count: int) -> bool:
 
 
 def unsharded(cursor: Any, wanted: contract.Tables) -> dict[int, str]:
-    """A table with a key check stays sharded, even if the spec no longer names it."""
+    """Returns the unsharded tables. A table with a key check stays sharded, even if the spec no longer names it."""
     named, checked = [*tables.sharded(cursor, wanted.sharded), *tables.copied(cursor, wanted)], with_key_check(cursor)
     return {oid: name for oid, name in tables.others(cursor, named).items() if oid not in checked}
 
 
 def refuse_inserts(table: Table) -> str:
-    """For a sharded table in `app`. It depends on no column, which migrations may change."""
+    """Returns the trigger for a sharded table in `app`. It depends on no column, because migrations may change columns."""
     return f"CREATE OR REPLACE TRIGGER scalableapp_new AFTER INSERT ON {table.quoted} FOR EACH ROW EXECUTE FUNCTION {SCHEMA}.refuse()"

@@ -7,7 +7,7 @@ from ..mover import catalog
 from . import tables
 from .tables import Table
 
-INDEX = "scalableapp_identity_"  # and the table's OID
+INDEX = "scalableapp_identity_"  # the prefix of the index's name, followed by the table's OID
 KEY_COLUMNS = "(indkey::int2[])[0:indnkeyatts - 1]"
 
 
@@ -29,20 +29,20 @@ def own_indexes(cursor: Any, table: str) -> list[str]:
 
 
 def ensure_any(cursor: Any, oids: list[int]) -> None:
-    """For tables whose rows are all copied."""
+    """Gives each table without a replica identity the whole row as one. This suits tables whose rows are all copied."""
     for table in catalog.without_identity(cursor, oids):
         tables.alter(cursor, table, f"ALTER TABLE {table} REPLICA IDENTITY FULL")
 
 
 def widen(cursor: Any, table: Table) -> None:
-    """To the whole row, which costs only WAL. PostgreSQL 18 does not allow that with a generated column, so there it is an index."""
+    """Widens the identity to the whole row, which costs only WAL. With a generated column, PostgreSQL 18 needs an index instead."""
     for oid, leaf in table.leaves.items():
         if includes_key(cursor, oid, table.key):
             continue
         is_full, is_generated = sql.rows(cursor, "SELECT relreplident = 'f', EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND "
                                                  "attgenerated <> '' AND NOT attisdropped) FROM pg_class c WHERE oid = %s", oid)[0]
         if is_generated and cursor.connection.server_version >= 180000 and (columns := primary_key(cursor, leaf)):
-            for index in own_indexes(cursor, leaf):  # of an attempt that failed
+            for index in own_indexes(cursor, leaf):  # left by a failed attempt
                 cursor.execute("DROP INDEX CONCURRENTLY " + index)
             cursor.execute(f"CREATE UNIQUE INDEX CONCURRENTLY {INDEX}{oid} ON {leaf} ({', '.join(columns)}, {table.quoted_key})")
             tables.alter(cursor, leaf, f"ALTER TABLE {leaf} REPLICA IDENTITY USING INDEX {INDEX}{oid}")
@@ -51,7 +51,7 @@ def widen(cursor: Any, table: Table) -> None:
 
 
 def narrow(cursor: Any, table: Table) -> None:
-    """Back to the primary key, in a copy or in the emptied original."""
+    """Resets the replica identity to the primary key, in a copy or in the emptied original."""
     for leaf in table.leaves.values():
         indexes = own_indexes(cursor, leaf)
         is_full = sql.rows(cursor, "SELECT relreplident = 'f' FROM pg_class WHERE oid = %s::regclass", leaf)[0][0]

@@ -17,7 +17,7 @@ from . import APPLICATION, keys
 from .clusters import Cluster
 
 SEARCH_SECONDS = 3
-CLOSED_SECONDS = 10  # at most, from the promotion on
+CLOSED_SECONDS = 10  # the longest time that the gate stays closed after the promotion
 POLL_SECONDS = 0.05
 
 logger = logging.getLogger(__name__)
@@ -43,7 +43,7 @@ def correct_sequences(settings: contract.Sharding) -> None:
 
 
 def is_promoted(server: Any) -> bool:
-    """Patroni notices the end of a promotion up to a second late."""
+    """Whether the promotion has ended. It asks PostgreSQL, because Patroni notices that up to a second late."""
     if server.role == "promoted":
         with contextlib.suppress(psycopg2.Error), sql.superuser() as cursor:
             return not sql.rows(cursor, "SELECT pg_is_in_recovery()")[0][0]
@@ -56,7 +56,7 @@ class Gate:
         self.is_closed = False
 
     def _settings(self) -> contract.Sharding | None:
-        """None if no other cluster can have keys from this one."""
+        """Returns the sharding settings, or None if no other cluster can have keys from this one."""
         try:
             settings = self._settings_of(self._ha).sharding
         except Exception:  # unreadable settings must not prevent a failover
@@ -65,7 +65,7 @@ class Gate:
         return settings if settings and settings.tables.sharded and len(settings.hosts) > 1 else None
 
     def close(self) -> None:
-        """It stays closed if the member loses the election, and opens after its next promotion."""
+        """Closes the gate. It stays closed if the member loses the election, and opens after its next promotion."""
         if not self.is_closed and self._settings() and not self._ha.is_standby_cluster() and not is_promoted(self._ha.state_handler):
             self.is_closed = True
             threading.Thread(target=self._open_after_promotion, name="keys", daemon=True).start()
@@ -74,7 +74,7 @@ class Gate:
         pool = concurrent.futures.ThreadPoolExecutor(1)
         try:
             while not is_promoted(self._ha.state_handler):
-                if self._ha.is_standby_cluster():  # its leader serves reads, and failover.py sees to its keys
+                if self._ha.is_standby_cluster():  # a standby leader serves reads, and failover.py repairs its keys
                     return
                 time.sleep(POLL_SECONDS)
             if settings := self._settings():
@@ -88,7 +88,7 @@ class Gate:
 
 
 def install(ha_class: Any, store_class: Any, settings_of: Callable[[Any], contract.MemberSettings]) -> None:
-    """ha_class, store_class: Patroni's Ha and Kubernetes. Each renewal of the lock also writes the Service's address."""
+    """Patches Patroni's Ha and Kubernetes classes. Each renewal of the lock also writes the Service's address."""
     gate: Gate | None = None
 
     def create(ha: Any) -> None:

@@ -13,7 +13,7 @@ from . import APPLICATION, number_of, records, sequences, tables, upkeep
 from .clusters import Cluster, Clusters
 from .shared import shapes
 
-# These count values of the sequence.
+# These three limits are numbers of sequence values.
 HEADROOM = 10_000  # for keys that were issued and are not inserted yet
 UNCHECKED_SKIP = 100_000  # more than a standby that may be promoted can lack
 MOST_LOST = 100_000_000  # a key further ahead was chosen by the application
@@ -30,19 +30,19 @@ class Key:
     sequence: sequences.Sequence
 
     def limited(self, values: int, divisor: int) -> int:
-        """At most a fraction of the remaining values, so that no correction exhausts a small sequence."""
+        """Limits `values` to a fraction of the remaining ones, so that no correction exhausts a small sequence."""
         return min(values, (self.sequence.end - self.sequence.last) // self.sequence.step // divisor)
 
 
 def of_app(app: Any, wanted: contract.Tables) -> list[Key]:
-    """With the keys of shared tables: a shard's rows may refer to one that `app` has lost, which must not go to a new row."""
+    """Returns the keys from sequences, also those of shared tables, whose lost keys a shard's rows may still refer to."""
     found = [*tables.with_key(app, wanted.sharded), *shapes.with_one_key(app, wanted)]
     return [Key(table, sequence) for table in found if table.key_type in tables.INTEGERS
             for sequence in sequences.of_tables(app, [table]).values() if sequence.column == table.key]
 
 
 def newest_in_shard(shard: Any, key: Key) -> int | None:
-    """The newest key from the sequence's last value on."""
+    """Returns the shard's newest key that is at or after the sequence's last value, or None."""
     table, sequence = tables.find(shard, key.table.name, key.table.key), key.sequence
     if table is None or table.key_type not in tables.INTEGERS:  # a migration has not reached this shard
         return None
@@ -72,7 +72,7 @@ def skip(app: Any, key: Key, values: int, why: str) -> None:
 
 
 def advance_past(app: Any, found: list[tuple[Key, int]]) -> None:
-    """Reads each sequence again, so that keys which it issued during the search cause no gap."""
+    """Advances the sequences past the keys found. Each is read again, so that keys issued during the search cause no gap."""
     for key, newest in sorted(found, key=lambda one: -one[1] * one[0].sequence.step):
         last, was_called = sql.rows(app, f"SELECT last_value, is_called FROM {key.sequence.name}")[0]
         behind = -((last - newest) // key.sequence.step) + (not was_called)
@@ -90,7 +90,7 @@ class Check:
 
     def __init__(self) -> None:
         self._checked: dict[int, tuple[Cluster, Cluster, contract.Tables]] = {}
-        self._failed: dict[int, tuple[float, contract.Finding]] = {}  # with the time of the next attempt
+        self._failed: dict[int, tuple[float, contract.Finding]] = {}  # the failures, each with the time of the next attempt
 
     @property
     def findings(self) -> tuple[contract.Finding, ...]:

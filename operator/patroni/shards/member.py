@@ -26,14 +26,14 @@ def set_login(wanted: bool) -> None:
 
 
 def withdraw_pools() -> None:
-    """The routing outlasts `sharding`, and the poolers prefer its pools to their `poolSize`."""
+    """Removes the pool sizes from the routing, which outlasts `sharding`. The poolers would prefer them to their `poolSize`."""
     with sql.superuser() as cursor:
         if sql.rows(cursor, records.EXISTS)[0][0]:
             cursor.execute("UPDATE public.scalableapp_sharding SET routing = routing - 'pools' - 'appPool' WHERE routing ? 'pools'")
 
 
 def drop_slots_of_former_primary() -> None:
-    """Patroni is told to leave logical slots alone, and the mover only reaches primaries."""
+    """Drops a move's slots on a standby. Patroni is set to leave logical slots alone, and the mover only reaches primaries."""
     with sql.superuser() as cursor, contextlib.suppress(errors.ObjectInUse, errors.UndefinedObject):
         cursor.execute("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE pg_is_in_recovery() AND "
                        "(slot_name = %s OR slot_name ~ '^pg_[0-9]+_sync_[0-9]+_[0-9]+$')", (MOVE,))

@@ -11,7 +11,7 @@ Finder = Callable[[], dict[str, bool]]  # the poolers' addresses, each with whet
 
 
 def ask_all(hosts: list[str], path: str, body: dict[str, Any]) -> dict[str, Any]:
-    """Without those that did not answer."""
+    """Sends a request to every pooler and returns the responses by host, without the poolers that did not answer."""
     def ask(host: str) -> Any:
         try:
             return http_api.call(host, path, body, timeout=4)
@@ -39,7 +39,7 @@ def refresh(find: Finder, routing: str, names: int) -> list[str]:
 
 @contextlib.contextmanager
 def paused(hosts: list[str], name: str, clusters: list[int]) -> Iterator[None]:
-    """The pause only spares clients an error. It is the fence that keeps their writes."""
+    """Pauses a shard's clients during the block. The pause only spares them an error; the fence is what protects their writes."""
     try:
         answers = ask_all(hosts, "/moves/pause", {"name": name})
         if len(answers) < len(hosts):

@@ -15,7 +15,7 @@ from ..mover import Problem, catalog, some, source
 from . import APPLICATION, records, shard_name, split, tables
 from .clusters import Clusters
 
-MOST_ROWS = 10000  # of each shard
+MOST_ROWS = 10000  # the limit for each shard
 QUERY_SECONDS = 60
 SWITCH_SECONDS = 10
 ATTEMPTS = 3
@@ -23,7 +23,7 @@ FILTERED = "scalableapp_filtered"  # the alias of a scan that skips the rows of 
 
 
 def fetch(cursor: Any, query: str) -> list[Any]:
-    """A cursor takes a single query, so the text cannot end the read-only transaction."""
+    """Runs the query through a cursor, which takes a single statement, so the text cannot end the read-only transaction."""
     cursor.execute("CLOSE ALL; DO " + cursor.mogrify("%s", ("DECLARE answer refcursor := 'answer'; BEGIN OPEN answer FOR EXECUTE " +
                                                             cursor.mogrify("%s", (query,)).decode() + "; END",)).decode())
     return sql.rows(cursor, f"FETCH {MOST_ROWS + 1} FROM answer")
@@ -63,7 +63,7 @@ def limited_to(cursor: Any, query: str, shards: list[int], count: int, wanted: c
 
 
 def query_one(host: str, database: str, query: str, part: tuple[list[int], int, contract.Tables] | None) -> dict[str, Any]:
-    """With the application's rights. part: the last arguments of limited_to()."""
+    """Runs the query in one database with the application's rights. `part` has the last arguments of limited_to()."""
     try:
         connection = psycopg2.connect(host=host, dbname=database, user=logins.POOLER, password=logins.poolers_password(),
                                       connect_timeout=5, application_name="scalableapp-sql", client_encoding="UTF8")
@@ -84,7 +84,7 @@ def query_one(host: str, database: str, query: str, part: tuple[list[int], int, 
 
 
 def settled_map(clusters: Clusters, hosts: Mapping[str, contract.Hosts], count: int) -> list[records.Record]:
-    """The record of each shard. During its switch a shard is closed, and its last writes may already be elsewhere."""
+    """Returns each shard's record once none is closed. During its switch, a shard's last writes may already be elsewhere."""
     deadline = time.monotonic() + SWITCH_SECONDS
     while True:
         clusters.refresh(hosts)
@@ -98,7 +98,7 @@ def settled_map(clusters: Clusters, hosts: Mapping[str, contract.Hosts], count: 
 
 
 def query_once(clusters: Clusters, hosts: Mapping[str, contract.Hosts], shards: list[records.Record], query: str) -> list[dict[str, Any]]:
-    """Names that still lead to `app` count once."""
+    """Runs the query in each database. All shards that are still in `app` share one run."""
     in_app = [number for number, record in enumerate(shards) if record.is_in_app]
     wanted = split.requested(clusters[0]) if 0 < len(in_app) < len(shards) else None
     databases = {record.database: hosts[str(record.cluster)].write for record in shards}
@@ -112,7 +112,7 @@ def query_once(clusters: Clusters, hosts: Mapping[str, contract.Hosts], shards: 
 
 
 def query_all(clusters: Clusters, routing: dict[str, Any], query: str) -> dict[str, Any]:
-    """Asks again after an error if a shard has moved meanwhile."""
+    """Runs the query in all shards, and again after an error if a shard has moved meanwhile."""
     hosts = {number: contract.parse(contract.Hosts, one) for number, one in routing["hosts"].items()}
     shards = settled_map(clusters, hosts, routing["logicalShards"])
     for _ in range(ATTEMPTS):

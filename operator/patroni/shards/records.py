@@ -15,7 +15,7 @@ NEW, UNSPLIT, COPYING, ACTIVE, FENCED = "new", "unsplit", "copying", "active", "
 COMPARED, KEPT, RELEASED = "compared", "kept", "released"
 # Cluster 0 also records where every other database is, so that the map has no holes while a cluster is down.
 ELSEWHERE, ELSEWHERE_EPOCH = "elsewhere", -1
-REPAIRED = "repaired"  # in the routing: the last forced term after which the mover has repaired map and keys
+REPAIRED = "repaired"  # the routing's key for the last forced term whose map and keys the mover has repaired
 
 CREATE = """
     CREATE TABLE public.scalableapp_shards (name text, epoch int, state text NOT NULL, peer int, note text NOT NULL DEFAULT '',
@@ -23,11 +23,11 @@ CREATE = """
     CREATE TABLE public.scalableapp_sharding (routing jsonb NOT NULL, tables jsonb, split jsonb, touched timestamptz);
     INSERT INTO public.scalableapp_sharding VALUES ('{}');
     GRANT SELECT ON public.scalableapp_shards, public.scalableapp_sharding TO app"""
-# On cluster 0: how many rows of each table of `app` a shard was found to have taken.
+# A table on cluster 0 that records how many rows of each table of `app` each shard has taken.
 CREATE_MOVED_ROWS = """
     SET client_min_messages = warning;
     CREATE TABLE IF NOT EXISTS public.scalableapp_moved_rows (shard int PRIMARY KEY, counts jsonb NOT NULL)"""
-# PostgreSQL 14 lets every user create tables here.
+# The owner is checked, because PostgreSQL 14 lets every user create tables in this schema.
 EXISTS = ("SELECT count(*) = 2 FROM pg_class c JOIN pg_roles r ON r.oid = relowner WHERE rolsuper AND "
           "c.oid IN (to_regclass('public.scalableapp_shards'), to_regclass('public.scalableapp_sharding'))")
 READ = ("SELECT routing, (SELECT coalesce(json_agg(json_build_array(name, epoch, state, peer, note) ORDER BY name, epoch), '[]') "
@@ -40,7 +40,7 @@ class Record:
     name: str
     epoch: int
     state: str
-    peer: int | None = None  # the other end of its move
+    peer: int | None = None  # the cluster at the other end of this copy's move
     note: str = ""
 
     @property
@@ -49,7 +49,7 @@ class Record:
 
     @property
     def types_epoch(self) -> int:
-        """The last epoch in which the OIDs of its own types changed. It is the note of a copy that serves."""
+        """The last epoch in which the OIDs of the database's own types changed. A serving copy stores it in `note`."""
         return int(self.note) if self.state in (ACTIVE, FENCED) and self.note.isdigit() else 0
 
     @property
@@ -64,12 +64,12 @@ def parse(cluster: int, rows: list[list[Any]]) -> list[Record]:
 
 
 def hosts_in(routing: dict[str, Any], domain: str) -> dict[str, dict[str, str]]:
-    """domain: such as ".shop.svc", in place of their own."""
+    """Returns the routing's hosts with their domain replaced by `domain`, such as ".shop.svc"."""
     return {number: {use: host.partition(".")[0] + domain for use, host in one.items()} for number, one in routing["hosts"].items()}
 
 
 def locate(records: Iterable[Record]) -> dict[str, Record]:
-    """The copy that clients belong to, by name. If only cluster 0 knows of it, its state is ELSEWHERE."""
+    """Returns the copy that clients should use for each name. If only cluster 0 knows of it, its state is ELSEWHERE."""
     found: dict[str, Record] = {}
     for record in sorted(records, key=lambda one: one.epoch):
         if record.state == ELSEWHERE and record.peer is not None:

@@ -8,7 +8,7 @@ from .clusters import Cluster
 
 
 def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int) -> list[str]:
-    """origin: a cursor in `app`, where nothing changes but the mover's permission to read the tables of extensions."""
+    """Rehearses a split. `origin` is a cursor in `app`, where only the mover's permission to read the tables of extensions changes."""
     original = first.database(APPLICATION)
     try:
         with trial.database(original, access.locale_of(first.cursor, APPLICATION)) as scratch:
@@ -26,7 +26,7 @@ def objections(first: Cluster, origin: Any, wanted: contract.Tables, count: int)
 
 
 def publish(cursor: Any, wanted: contract.Tables, count: int) -> list[str]:
-    """As in `app`. Returns the tables that have rows to copy."""
+    """Publishes the tables as a real split does in `app`. Returns the tables that have rows to copy."""
     filters = {}
     for table in tables.with_key(cursor, wanted.sharded):
         identity.widen(cursor, table)

@@ -15,7 +15,7 @@ logger = logging.getLogger(__name__)
 
 
 def has_archived(cluster: Cluster, position: str) -> bool:
-    """Until then a restore of the target would lack the shard."""
+    """Whether the cluster has archived its WAL up to `position`. Until then a restore of the target would lack the shard."""
     if position == DISCARDED:
         return True
     last, needed = sql.rows(cluster.cursor, "SELECT last_archived_wal, pg_walfile_name(%s) FROM pg_stat_archiver", position)[0]
@@ -29,7 +29,7 @@ def abandon(clusters: Clusters, copy: Record) -> None:
 
 
 def supersede(clusters: Clusters, record: Record, newer: Record) -> None:
-    """The move was committed. The snapshot for the comparison is gone, so a person decides about the old copy."""
+    """Keeps the old copy of a committed move for a user to decide about, because the snapshot for the comparison is gone."""
     origin = clusters[record.cluster]
     if record.state != records.FENCED:  # the clusters were restored to moments on either side of the switch
         record = copies.close(origin, record, newer.cluster)
@@ -49,7 +49,7 @@ def release(clusters: Clusters, record: Record) -> None:
 
 
 def was_never_committed(clusters: Clusters, record: Record, others: list[Record]) -> bool:
-    """Only the target can say that. After a restore, even a copy that was retired may be the newest."""
+    """Whether the move was never committed, which only the target can say. After a restore, even a retired copy may be the newest."""
     if record.state not in (records.FENCED, records.COMPARED, records.KEPT):
         return False
     if record.peer not in clusters.reachable:
@@ -71,7 +71,7 @@ def repair_record(clusters: Clusters, record: Record, settings: contract.Shardin
     newer = max((one for one in others if one.epoch > record.epoch and one.state in HAS_DATA), key=lambda one: one.epoch, default=None)
     if record.state == records.COPYING:
         if clusters.unreachable and any(one.state == records.KEPT and one.epoch == record.epoch - 1 for one in others):
-            return False  # it is the evidence for reopening that copy, once all clusters answer
+            return False  # this record is the evidence for reopening the kept copy, once all clusters answer
         abandon(clusters, record)
     elif newer is None:
         if not was_never_committed(clusters, record, others):
@@ -101,7 +101,7 @@ def finish_split(clusters: Clusters) -> bool:
 
 
 def repair_records(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """True if it changed something, after which the records have to be read again. Closed shards go first."""
+    """Repairs the records, closed shards first. Returns True if it changed something, after which they have to be read again."""
     problems = []
     for record in sorted(clusters.records, key=lambda one: (one.state == records.COPYING, one.state != records.FENCED)):
         try:

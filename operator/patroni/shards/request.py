@@ -22,7 +22,7 @@ def read_settings() -> tuple[dict[str, Any], dict[str, Any]]:
 
 
 def check_shards(clusters: Clusters, count: int, tables: contract.Tables) -> dict[str, Any]:
-    """The first shard that answers stands for all, because the mover reports schemas that differ."""
+    """Checks the schema after the split. The first serving shard stands for all, because the mover reports schemas that differ."""
     serving = [record for name, record in records.locate(clusters.records).items()
                if number_of(name) is not None and record.state == records.ACTIVE]
     if not serving:
@@ -51,7 +51,7 @@ def check_schema(clusters: Clusters, count: int, tables: contract.Tables, then_s
 
 
 def discard(clusters: Clusters) -> dict[str, Any]:
-    """The mover drops them, and only where a newer copy exists."""
+    """Marks the kept copies for the mover to drop, but only where a newer copy exists."""
     located = records.locate(clusters.records)
     kept = [record for record in clusters.records
             if record.state == records.KEPT and record.name in located and located[record.name].epoch > record.epoch]

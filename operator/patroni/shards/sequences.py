@@ -14,17 +14,17 @@ from ..mover import catalog, some
 from . import APPLICATION
 from .tables import OF_OPERATOR, Table
 
-RANGE = 1 << 44  # those of 256 shards stay below 2^53, which JavaScript can count to
-HEADROOM = 1000  # values that a shard may issue between the look at all of them and its own change
+RANGE = 1 << 44  # the size of a shard's range; 256 ranges stay below 2^53, JavaScript's limit for exact integers
+HEADROOM = 1000  # values that a shard may issue after all shards were read and before its own sequence changes
 
 
 @dataclasses.dataclass(frozen=True)
 class Sequence:
     name: str  # quoted
-    table: str  # empty: it is loose
+    table: str  # empty for a loose sequence, which belongs to no column
     column: str
     is_key: bool
-    is_bigint: bool  # and so are its columns
+    is_bigint: bool  # the sequence and all its columns are bigint
     step: int
     end: int
     last: int
@@ -37,12 +37,12 @@ class Sequence:
         return self.is_bigint and not self.is_key and not self.is_interleaved(count) and self.step > 0 and self.end > RANGE * (count + 1)
 
     def has_given_common_values(self, count: int) -> bool:
-        """For a shard's copy: it was used before it got its remainder or its range."""
+        """Whether a shard's copy of the sequence was used before it got its remainder or its range."""
         return self.was_called and (self.step == 1 if self.is_interleaved(count) else self.has_ranges(count) and self.last < RANGE)
 
 
 def of_tables(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
-    """Those that a column owns or has in its default."""
+    """Returns the sequences that a column of the tables owns or has in its default."""
     by_oid = {table.oid: table for table in tables}
     found: dict[str, Sequence] = {}
     for name, oid, column, is_bigint, step, end in sql.rows(cursor, f"""
@@ -70,7 +70,7 @@ def narrow_ids(cursor: Any, tables: list[Table]) -> list[str]:
 
 
 def loose(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
-    """Those without a column. Beside a narrow ID none counts as bigint, because a range would make that table's inserts fail."""
+    """Returns the sequences without a column. Beside a narrow ID none counts as bigint, as a range would make its inserts fail."""
     found = sql.rows(cursor, f"""
         SELECT seqrelid::regclass::text, seqincrement, CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END
         FROM pg_sequence, {catalog.RELATIONS} AND c.oid = seqrelid AND relname !~ %s AND pg_has_role(relowner, 'USAGE')
@@ -85,7 +85,7 @@ def loose(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
 
 
 def in_shard(cursor: Any, tables: list[Table]) -> dict[str, Sequence]:
-    """All that may give IDs to rows of the sharded `tables`."""
+    """Returns all sequences that may give IDs to rows of the sharded `tables`."""
     return of_tables(cursor, tables) | loose(cursor, tables)
 
 
@@ -96,7 +96,7 @@ def lacks_range(name: str) -> str:
 
 
 def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
-    """An objection for each sequence whose values cannot be made distinct. cursor: in `app` or in a shard."""
+    """Yields an objection for each sequence whose values cannot be made distinct. `cursor` is in `app` or in a shard."""
     is_app = cursor.connection.info.dbname == APPLICATION
     for one in in_shard(cursor, tables).values():
         has_ranges = one.has_ranges(count)
@@ -116,7 +116,7 @@ def repeating(cursor: Any, tables: list[Table], count: int) -> Iterator[str]:
 
 
 def outside_interleaving(sequence: Sequence, shard: int, count: int) -> str:
-    """The statement that a key's sequence or one with ranges needs in a shard. Empty: none."""
+    """Returns the statement that a key's sequence or one with ranges needs in a shard, or an empty string."""
     if sequence.is_key and not (sequence.last == sequence.end and sequence.was_called):
         return f"ALTER SEQUENCE {sequence.name} NO CYCLE RESTART WITH {sequence.end}; SELECT nextval({literal(sequence.name)})"
     if sequence.has_ranges(count) and sequence.last < RANGE:
@@ -130,14 +130,14 @@ def literal(text: str) -> str:
 
 
 def after_split(sequence: Sequence, shard: int, count: int) -> str:
-    """For the copy of a sequence of `app`, which goes on with its own remainder."""
+    """Returns the statement that separates a shard's copy of a sequence from the original in `app`, which keeps its own remainder."""
     if sequence.is_interleaved(count):
         return f"SELECT setval({literal(sequence.name)}, {sequence.last + shard + 1})"
     return outside_interleaving(sequence, shard, count)
 
 
 def corrections(in_app: Sequence | None, in_shards: dict[int, Sequence], count: int) -> dict[int, str]:
-    """By shard, the statements that make the values of a new or reset sequence distinct again."""
+    """Returns each shard's statements that make the values of a new or reset sequence distinct again."""
     steps = count + 1
     interleaved = {shard: one for shard, one in in_shards.items() if one.is_interleaved(count)}
     bases = collections.Counter((one.last - shard - 1) % steps for shard, one in interleaved.items() if one.step == steps)

@@ -11,7 +11,7 @@ from .records import Record
 
 
 def name_shards(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """A database that has no tables to split gets empty shards. Otherwise every name leads to `app` at first."""
+    """Creates the shards' first records. Without tables to split the shards begin empty; otherwise every name leads to `app`."""
     first, count = clusters[0], settings.logical_shards
     present = [record for record in clusters.records if number_of(record.name) is not None]
     recorded = len({record.name for record in present})
@@ -50,7 +50,7 @@ def create_empty_shard(clusters: Clusters, settings: contract.Sharding) -> bool:
 
 
 def enrol_databases(clusters: Clusters, settings: contract.Sharding) -> bool:
-    """One of `database.databases` is created on cluster 0, and moves from there."""
+    """Records each new one of `database.databases`. Such a database is created on cluster 0, and moves from there."""
     known = {record.name for record in clusters.records}
     found = sql.rows(clusters[0].cursor, "SELECT datname FROM pg_database WHERE datname = ANY(%s::name[])",
                      [name for name in settings.target if number_of(name) is None and name not in known])
@@ -82,7 +82,7 @@ def ensure_pooler_login(cluster: Cluster, owner: str) -> None:
 
 
 def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_term: int | None) -> str:
-    """Every cluster has it, so that a pooler can start while cluster 0 is down. Returns its ID."""
+    """Stores the routing on every cluster, so that a pooler can start while cluster 0 is down. Returns its ID."""
     owners = sorted({record.name for record in clusters.records if number_of(record.name) is None})
     routing = {"logicalShards": settings.logical_shards, "hosts": contract.encode(settings.hosts), "connections": settings.connections,
                "verifiers": dict(sql.rows(clusters[0].cursor, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL "
@@ -97,7 +97,7 @@ def publish_routing(clusters: Clusters, settings: contract.Sharding, repaired_te
             ensure_pooler_login(cluster, owner)
         if clusters.routing[number] != routing:
             cluster.update("routing = %s", json.dumps(routing))
-    # For `shards check` and `shards split`, which run in a process of their own.
+    # The tables are stored for `shards check` and `shards split`, which run in a process of their own.
     if clusters[0].value("SELECT tables FROM public.scalableapp_sharding") != (tables := contract.encode(settings.tables)):
         clusters[0].update("tables = %s", json.dumps(tables))
     return str(routing["id"])

@@ -28,7 +28,7 @@ def departed(first: Cluster) -> set[int]:
 
 
 def adopt_schema(first: Cluster, cursor: Any) -> None:
-    """Earlier releases created the fence as a superuser."""
+    """Gives the fence's schema to the application's role. Earlier releases created it as a superuser."""
     if sql.rows(cursor, "SELECT FROM pg_namespace WHERE nspname = %s AND NOT pg_has_role(nspowner, 'USAGE')", SCHEMA):
         with first.connect_as_superuser(APPLICATION) as superuser:
             catalog.check_event_functions(superuser)
@@ -66,7 +66,7 @@ class Split:
         return tables.bytes_per_shard(self._cursor, self.sharded, self._count) + tables.total_bytes(self._cursor, self.copied())
 
     def follow_spec(self, wanted: contract.Tables) -> None:
-        """A migration may add a table in the middle of the split. Any other change would leave rows behind."""
+        """Adopts a table that a migration has added during the split. Any other change is refused, as it would leave rows behind."""
         if found := check.objections(self._cursor, wanted, self._count, reads_rows=False):
             raise Unfit(found[0])
         if wanted == self._wanted:
@@ -98,7 +98,7 @@ class Split:
         protection.protect(target, protection.shared(target, self._wanted))
 
     def separate_sequences(self, target: Any, shard: int) -> None:
-        """After they were copied."""
+        """Makes the shard's sequences issue distinct values. Call it after they were copied."""
         found = sequences.in_shard(target, tables.with_key(target, self._wanted.sharded)).values()
         if commands := [command for sequence in found if (command := sequences.after_split(sequence, shard, self._count))]:
             target.execute("; ".join(commands))
@@ -120,7 +120,7 @@ class Split:
                     for row, events in (("new", "INSERT OR UPDATE"), ("old", "UPDATE OR DELETE"))))
 
     def await_writers(self) -> None:
-        """The transactions that have written before the fence. Nothing tells those of other shards from this one's."""
+        """Waits for the transactions that wrote before the fence. Those of other shards count too, as they cannot be told apart."""
         def writers() -> dict[str, str]:
             return dict(sql.rows(self._cursor, "SELECT virtualtransaction, relation::regclass::text FROM pg_locks WHERE granted AND "
                                                "database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND relation = "
@@ -134,13 +134,13 @@ class Split:
             time.sleep(0.01)
 
     def note_moved(self, shard: int, counts: dict[str, int]) -> None:
-        """By OID, which outlives a rename."""
+        """Records how many rows the shard has taken from each table. The key is the OID, which outlives a rename."""
         by_oid = {oid: counts.get(leaf, 0) for table in self.sharded for oid, leaf in table.leaves.items()}
         self._first.cursor.execute("INSERT INTO public.scalableapp_moved_rows VALUES (%s, %s) ON CONFLICT (shard) DO UPDATE SET "
                                    "counts = excluded.counts", (shard, json.dumps(by_oid)))
 
     def _check_all_moved(self) -> None:
-        """A row can get past the fence, as in a partition that is attached later. A shard without counts was discarded by a person."""
+        """Fails if rows got past the fence, as in a partition attached later. A shard without counts was discarded by a user."""
         moved = dict(sql.rows(self._first.cursor, "SELECT shard, counts FROM public.scalableapp_moved_rows"))
         for table in self.sharded:
             for oid, leaf in table.leaves.items():

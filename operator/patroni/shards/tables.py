@@ -10,7 +10,7 @@ from psycopg2 import errors
 from .. import contract, sql
 from ..mover import Problem, catalog
 
-# Without them a framework would run all its migrations again in each shard.
+# Bookkeeping tables of frameworks. Without their rows, a framework would run all its migrations again in each shard.
 BOOKKEEPING = ["django_migrations", "django_content_type", "auth_permission", "schema_migrations", "ar_internal_metadata",
                "alembic_version", "flyway_schema_history", "pgmigrations", "_prisma_migrations", "goose_db_version"]
 OF_OPERATOR = "^scalableapp_"
@@ -26,7 +26,7 @@ class Table:
     leaves: dict[int, str]  # the tables that have its rows, quoted: itself, or its partitions
     key: str = ""
     quoted_key: str = ""
-    key_type: str = ""  # empty: it has no such column
+    key_type: str = ""  # empty if the table has no such column
 
     def shard_of(self, count: int, row: str = "") -> str:
         """SQL for the shard of a row. operator/cli/database/shards_view.h has the same in C++. A publication's filter may have no cast
@@ -54,7 +54,7 @@ def find(cursor: Any, name: str, key: str = "") -> Table | None:
 
 
 def sharded(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table]:
-    """Without those that do not exist."""
+    """Returns the sharded tables that exist."""
     return [table for one in wanted if (table := find(cursor, one.name, one.key))]
 
 
@@ -76,14 +76,14 @@ def with_key(cursor: Any, wanted: Iterable[contract.ShardedTable]) -> list[Table
 
 
 def others(cursor: Any, known: list[Table]) -> dict[int, str]:
-    """Quoted, with their partitions. Without those of a chaos run."""
+    """Returns the quoted names of all other tables and their partitions, without the tables of a chaos run."""
     return dict(sql.rows(cursor, f"SELECT c.oid, c.oid::regclass::text FROM {catalog.RELATIONS} AND relkind IN ('r', 'p') AND "
                                  "relname !~ %s AND coalesce(pg_partition_root(c.oid), c.oid) <> ALL(%s::oid[]) ORDER BY 2",
                          OF_OPERATOR, [table.oid for table in known]))
 
 
 def materialized_views(cursor: Any, oids: Iterable[int]) -> set[int]:
-    """Those that read one of the tables, also through other views."""
+    """Returns the materialized views that read one of the tables, directly or through other views."""
     return {oid for oid, in sql.rows(cursor, """
         WITH RECURSIVE readers (oid) AS (
             SELECT unnest(%s::oid[]) UNION SELECT ev_class FROM readers JOIN pg_depend ON refobjid = readers.oid AND
@@ -92,14 +92,14 @@ def materialized_views(cursor: Any, oids: Iterable[int]) -> set[int]:
 
 
 def has_rows(cursor: Any, table: str) -> bool:
-    """If the mover may not read the table, its size decides."""
+    """Whether the table has rows. If the mover may not read the table, its size decides."""
     is_hidden, size = sql.rows(cursor, "SELECT NOT has_table_privilege(oid, 'SELECT'), pg_relation_size(oid) "
                                        "FROM pg_class WHERE oid = %s::regclass", table)[0]
     return bool(size if is_hidden else sql.rows(cursor, f"SELECT FROM {table} LIMIT 1"))
 
 
 def alter(cursor: Any, table: str, command: str, attempts: int = 3) -> None:
-    """Writers queue behind a statement that waits for its lock. Autovacuum gives way after a second."""
+    """Runs DDL with a short lock timeout, because writers queue behind a waiting statement. Autovacuum gives way after a second."""
     try:
         for attempt in range(attempts):
             time.sleep(attempt)

@@ -39,7 +39,7 @@ class Supervisor:
 
 @dataclasses.dataclass
 class End:
-    """One of the two databases. Only `cursor` touches what the application has made (mover/access.py)."""
+    """One of the two databases of a move. Only `cursor` may touch the application's objects (mover/access.py)."""
     database: access.Database
     cursor: Any
     superuser: Any
@@ -50,7 +50,7 @@ class End:
 
 
 def await_standbys(cluster: Cluster, seconds: float) -> bool:
-    """Reads through DATABASE_SHARD_RO_URL need the standbys to have replayed what the primary has."""
+    """Waits until the standbys have replayed what the primary has, which reads through DATABASE_SHARD_RO_URL need."""
     position, deadline = cluster.value("SELECT pg_current_wal_flush_lsn()"), time.monotonic() + seconds
     while sql.rows(cluster.cursor, "SELECT FROM pg_stat_replication WHERE state = 'streaming' AND replay_lsn < %s AND NOT EXISTS "
                                    "(SELECT FROM pg_replication_slots WHERE active_pid = pid AND slot_type = 'logical')", position):
@@ -73,7 +73,6 @@ class Transfer:
         self.pause_seconds = 0.0
 
     def run(self, tables: contract.Tables) -> None:
-        """tables: those of the spec."""
         record = self._record
         with contextlib.ExitStack() as sessions:
             old = End.of(self._origin.database(record.database), sessions)
@@ -126,7 +125,7 @@ class Transfer:
                 twins.require_crossed(cluster)
 
     def _await_fence_in_other_region(self) -> None:
-        """A standby reports at once what it has flushed, and replays that before any promotion."""
+        """Waits until the other region has flushed the fence. A standby reports that at once, and replays it before any promotion."""
         if self._supervisor.has_two_regions():
             twins.require_crossed(self._origin, "flush_lsn")
 
@@ -150,12 +149,12 @@ class Transfer:
         source.publish(old.cursor, MOVE, filters)
         access.ensure_replicator(self._origin.cursor, old.database.owner)
         source.create_slot(old.superuser, MOVE)
-        # Its commits wait for no standby: a failover ends the attempt, and the activation waits for all that is before it.
+        # The subscriber's commits wait for no standby: a failover ends the attempt, and the activation waits for all earlier WAL.
         replication.subscribe(new.superuser, MOVE, old.database.as_replicator.conninfo(), new.database.owner,
                               "streaming = off, synchronous_commit = off")
 
     def _origin_lacks_standby(self) -> bool:
-        """Patroni then lets any client of the replication acknowledge commits, and PostgreSQL takes a subscriber for one."""
+        """Whether the origin lacks its standby. Any replication client may then acknowledge commits, including a subscriber."""
         return bool(self._origin.value("SHOW synchronous_standby_names") == "*")
 
     def _await_standby_of_origin(self, new: End, step: str) -> None:
@@ -185,7 +184,7 @@ class Transfer:
         new.cursor.execute("SET client_min_messages = error; ANALYZE")
 
     def _catches_up(self, position: str, deadline: float) -> bool:
-        """The subscriber reports a position as written only between transactions, when it has applied all before it."""
+        """Waits until the subscriber has applied `position`. It reports a position as written only after applying all before it."""
         while not sql.rows(self._origin.cursor, "SELECT FROM pg_stat_replication JOIN pg_replication_slots ON active_pid = pid "
                                                 "WHERE slot_name = %s AND write_lsn >= %s", MOVE, position):
             if time.monotonic() > deadline:
@@ -198,7 +197,7 @@ class Transfer:
             raise Problem("the copy is still catching up with the writes")
 
     def _prepare_switch(self, old: End, new: End) -> None:
-        """All that may take long, while the clients are still served."""
+        """Does everything that may take long while the clients are still served."""
         seen = contents.versions(old.cursor)
         self._catch_up()
         self._unreplicated.update(old.cursor, new.cursor, seen)

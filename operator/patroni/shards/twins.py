@@ -16,7 +16,7 @@ SECONDS = 3
 
 
 def has_crossed(cluster: Cluster, column: str = "replay_lsn") -> bool:
-    """Whether the twin gets all that the cluster has now, in time. False at once if it is not connected."""
+    """Waits until the twin has the cluster's present WAL. Returns False after the timeout, or at once if it is not connected."""
     position, deadline = cluster.value("SELECT pg_current_wal_flush_lsn()"), time.monotonic() + SECONDS
     query = f"SELECT {column} >= %s FROM pg_stat_replication WHERE application_name = %s"
     while (found := sql.rows(cluster.cursor, query, position, SLOT)) and time.monotonic() < deadline:

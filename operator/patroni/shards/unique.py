@@ -28,7 +28,7 @@ IN_ONE_SHARD = rf"""
 
 
 def within_shard(cursor: Any, table: Table, sharded: Collection[Table]) -> list[str]:
-    """Returns the names of their indexes, without the schema."""
+    """Returns the index names, without the schema, of the table's rules that hold only within each shard."""
     rules = [(name, set(columns)) for name, columns in sql.rows(cursor, RULES, [table.oid, *table.leaves], tables.OF_OPERATOR)
              if table.key not in columns]
     if not rules:

@@ -15,7 +15,7 @@ EVERY_SECONDS = 60
 RETRY_SECONDS = 5
 MOST_SHARE_OF_TIME = 0.05  # with hundreds of shards, a pass takes seconds
 INCOMPLETE, BROKEN = "ShardNotChecked", "ShardRuleBroken"
-# By names and types. Partitions are left out, because each shard creates them at its own time.
+# Outlines the schema by names and types. Partitions are left out, because each shard creates them at its own time.
 OUTLINE = f"""
     WITH r AS (SELECT c.oid, c.oid::regclass::text AS name, relkind FROM {catalog.RELATIONS} AND NOT relispartition AND relname !~ %(own)s)
     SELECT concat(name, '.', attname, ' ', format_type(atttypid, atttypmod), CASE WHEN attnotnull THEN ' NOT NULL' END)
@@ -32,10 +32,10 @@ def alter_sequences(cursor: Any, commands: list[str]) -> None:
 
 
 class Pass:
-    """One look at `app` and at every shard that has left it."""
+    """One inspection of `app` and of every shard that has left it."""
 
     def __init__(self, clusters: Clusters, settings: contract.Sharding, spared: set[str] | None) -> None:
-        """spared: that of the last complete pass. None: there was none."""
+        """`spared` is the attribute of that name from the last complete pass, or None if there was none."""
         self._clusters, self._wanted, self._count = clusters, settings.tables, settings.logical_shards
         self._may_change = not settings.hold  # a migration may be halfway through its steps
         self._located = {number: record for name, record in records.locate(clusters.records).items()
@@ -49,7 +49,7 @@ class Pass:
         # Loose sequences that were in use without a range when the mover began. Their values may go to a column that is too small for one.
         self.spared: set[str] = set()
         self.repeated: list[str] = []  # the objections to IDs that several shards gave before this pass
-        self.findings: dict[str, str] = {}  # the first of each reason
+        self.findings: dict[str, str] = {}  # the first finding for each reason
 
     def run(self) -> None:
         if not self._located:
@@ -149,7 +149,7 @@ class Upkeep:
         self._next = 0.0
 
     def follow(self, clusters: Clusters, settings: contract.Sharding) -> None:
-        """At once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
+        """Runs a pass at once when the spec's tables change or a migration has ended, and otherwise now and then for other DDL."""
         wanted = "" if settings.hold else repr([settings.tables, settings.migration_is_due,
                                                 any(record.is_in_app for record in clusters.records)])
         is_new, self._done_for = wanted not in ("", self._done_for), wanted

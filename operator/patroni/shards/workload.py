@@ -17,7 +17,7 @@ from ..guard.member import BASELINE
 from ..mover import catalog, some
 from . import APPLICATION, sequences, tables
 
-FORGOTTEN = "forgotten-statements.json"  # below paths.WORK
+FORGOTTEN = "forgotten-statements.json"  # a file below paths.WORK
 MOST_LISTED = 20
 LONGEST_TEXT = 200
 REMEDY = ("change these in a release; to list them again only when they run again: `kubectl scalableapp shards check NAME "
@@ -34,7 +34,7 @@ class Report:
 
 
 class Judge:
-    """Knows where each table of `app` will be. cursor: the owner's, in `app`."""
+    """Decides whether a statement would fail after the split. `cursor` is the owner's, in `app`."""
 
     def __init__(self, cursor: Any, wanted: contract.Tables) -> None:
         self._cursor, self._path = cursor, commit_check.search_path(cursor)
@@ -55,7 +55,7 @@ class Judge:
                                                          "NOT attisdropped ORDER BY attnum", oid)]
 
     def _find(self, schema: str, name: str) -> int:
-        """Returns 0 if there is no such table or view."""
+        """Returns the OID of a table or view, or 0 if there is none."""
         schemas = [schema] if schema else texts.listed_names(self._path)
         return next((self._oids[one, name] for one in schemas if (one, name) in self._oids), 0)
 
@@ -73,7 +73,7 @@ class Judge:
             self._cursor.execute("ROLLBACK; DEALLOCATE ALL")
 
     def why_it_fails(self, text: str) -> str:
-        """Returns the cause with its remedy, or an empty text."""
+        """Returns why the statement would fail, with the remedy, or an empty string if it would not."""
         if not texts.uses_data(text) or texts.is_administration(text):
             return ""
         mentions = texts.names(text).tables
@@ -138,7 +138,7 @@ def not_forgotten(calls: Mapping[str, int], period: list[float], forget: bool) -
 
 
 def check(cursor: Any, wanted: contract.Tables, forget: bool) -> Report:
-    """Runs on the primary of cluster 0. cursor: the owner's, in `app`."""
+    """Checks the recorded statements, on the primary of cluster 0. `cursor` is the owner's, in `app`."""
     with sql.superuser() as own:
         recorder = statements.Recorder(os.path.join(os.path.dirname(sql.rows(own, "SHOW data_directory")[0][0]), BASELINE))
     period = recorder.period()

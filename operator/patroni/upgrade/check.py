@@ -11,7 +11,7 @@ from .. import contract, data_directory, http_api, logins, network
 from ..backup import request
 from . import convert, job, old_programs
 
-USABLE_SHARE = 0.65  # of a volume: WAL may take a quarter, and some space has to stay free
+USABLE_SHARE = 0.65  # the share of a volume that data may take: WAL may need a quarter, and some space has to stay free
 
 
 def rehearse(settings: contract.UpgradeSettings, data: str) -> None:
@@ -35,7 +35,7 @@ def rehearse(settings: contract.UpgradeSettings, data: str) -> None:
 def check(settings: contract.UpgradeSettings, member: dict[str, Any]) -> None:
     job.require_image(settings.to, "`database.image`")
     if int(settings.to) < int(settings.from_):
-        return  # the way back has to work when nothing else does
+        return  # a rollback is not checked, because it has to work when nothing else does
     if settings.follows:
         return  # the primary region has converted the same data
     rehearse(settings, member["postgresql"]["data_dir"])

@@ -17,7 +17,7 @@ from ..backup import recovery, restore
 from ..mover import catalog, some
 from . import job, old_programs
 
-# The new server needs them to load the schema.
+# The settings that the new server needs to load the schema.
 CARRIED_SETTINGS = ("shared_preload_libraries", "max_locks_per_transaction", "max_prepared_transactions", "wal_level",
                     "max_replication_slots")
 LONGEST_DETAIL = 450
@@ -38,7 +38,7 @@ def running(data: str, program: str, settings: dict[str, str]) -> Iterator[None]
 
 
 def refuse_code_of_application(cursor: Any) -> None:
-    """pg_upgrade creates the tables as a superuser, and PostgreSQL then evaluates the constant parts of some expressions."""
+    """Refuses untrusted functions in table definitions. pg_upgrade creates the tables as a superuser, which may evaluate them."""
     for database, in sql.rows(cursor, "SELECT datname FROM pg_database WHERE datallowconn"):
         with recovery.superuser(database) as inside:
             if found := catalog.untrusted_functions(inside, catalog.CODE_OF_TABLES):
@@ -47,7 +47,7 @@ def refuse_code_of_application(cursor: Any) -> None:
 
 
 def describe(data: str, programs: str) -> tuple[dict[str, str], dict[str, Any]]:
-    """The settings and template0. The start also recovers data that was not shut down cleanly, which pg_upgrade refuses."""
+    """Returns the old server's settings and template0. Starting it also recovers from an unclean shutdown, which pg_upgrade refuses."""
     with running(data, os.path.join(programs, "postgres"), {}), recovery.superuser() as cursor:
         refuse_code_of_application(cursor)
         return (dict(sql.rows(cursor, "SELECT name, setting FROM pg_settings")),
@@ -70,7 +70,7 @@ def initdb(data: str, settings: dict[str, str], template: dict[str, Any]) -> Non
 
 
 def why_it_failed(output: str, data: str) -> str:
-    """pg_upgrade explains a failed check in its output, and lists the objects in a file. Other failures are only in its logs."""
+    """Explains a failure. pg_upgrade prints a failed check and lists its objects in a file. Other failures are only in its logs."""
     def content(pattern: str) -> str:
         names = glob.glob(os.path.join(data, "pg_upgrade_output.d", "**", pattern), recursive=True)
         return "\n".join(pathlib.Path(name).read_text(encoding="utf-8", errors="replace") for name in sorted(names))
@@ -102,7 +102,7 @@ def pg_upgrade(old: str, new: str, programs: str, carried: dict[str, str], mode:
 
 
 def sorts_differently(about: dict[str, Any]) -> set[str]:
-    """Another release of the operating system may also have patched its libraries."""
+    """Returns the libraries that may sort differently. Another release of the operating system may have patched any of them."""
     if about["system"] and about["system"] == old_programs.system():
         return set()
     both = (about["libraries"][collation.LIBC], collation.of_image()[collation.LIBC])
@@ -110,7 +110,7 @@ def sorts_differently(about: dict[str, Any]) -> set[str]:
 
 
 def copying_mode(folder: str) -> str:
-    """--clone takes seconds at any size, and leaves the old data usable as --copy does. XFS and Btrfs have it, and ext4 does not."""
+    """Returns --clone if the file system has it (XFS and Btrfs, not ext4), else --copy. A clone takes seconds at any size."""
     with tempfile.TemporaryFile(dir=folder) as source, tempfile.TemporaryFile(dir=folder) as target:
         os.write(source.fileno(), bytes(8192))
         try:
@@ -121,7 +121,7 @@ def copying_mode(folder: str) -> str:
 
 
 def convert(old: str, new: str, about: dict[str, Any], mode: str) -> None:
-    """about: old_programs.activate(). mode: --copy and --clone leave `old` usable, --link does not."""
+    """Converts the data. `about` comes from old_programs.activate(). The modes --copy and --clone leave `old` usable, unlike --link."""
     if shutil.which("pg_upgrade") is None:
         raise job.Refusal("`database.image` has no pg_upgrade")
     settings, template = describe(old, about["programs"])

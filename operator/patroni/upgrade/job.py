@@ -15,7 +15,7 @@ MEMBER_SETTINGS = os.environ.get("SCALABLEAPP_MEMBER_SETTINGS", "/etc/patroni/pa
 
 
 class Refusal(Exception):
-    """Its text is for the status. Nothing has been changed."""
+    """An error whose message goes into the status. Nothing has been changed."""
 
 
 def require_image(major: str, field: str) -> None:
@@ -35,9 +35,9 @@ def run(*words: str, **options: Any) -> str:
 
 @termination.reported()
 def main(program: Callable[[contract.UpgradeSettings, dict[str, Any]], None]) -> None:
-    """`program` gets the operator's settings for the Job, and Patroni's of a member."""
+    """Runs `program` with the operator's settings for the Job and a member's Patroni configuration."""
     logging.basicConfig(level=logging.INFO, format="%(asctime)s %(levelname)s: %(message)s")
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(128 + signal.SIGTERM))  # process 1 would ignore it
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(128 + signal.SIGTERM))  # process 1 would otherwise ignore SIGTERM
     with open(MEMBER_SETTINGS, encoding="utf-8") as file:
         member = json.load(file)
     try:

@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from .. import contract, data_directory, first_member, sql
 
-# On Patroni's NAME-config: the system identifiers of the clusters that an upgrade or a way back has replaced.
+# An annotation on Patroni's NAME-config with the system identifiers of the clusters that an upgrade or a rollback has replaced.
 REPLACED = "scalableapp.dev/replaced-systems"
 ANALYZE = ".analyze"  # suffix of the data directory's path: a file that exists until the statistics do
 
@@ -32,7 +32,8 @@ def tags(data: str) -> contract.Tags:
 
 
 def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -> None:
-    """A standby clones the new primary. Without the API server Patroni could not start either, and refuses foreign data."""
+    """Sets aside data that an upgrade has replaced, so that the standby clones the new primary. An unreachable API server is harmless:
+    Patroni could not start either, and refuses foreign data."""
     with contextlib.suppress(OSError):
         identifier = data_directory.system_identifier(data)
         notes = read_notes() if identifier else {}
@@ -42,7 +43,7 @@ def set_aside_if_replaced(data: str, read_notes: Callable[[], dict[str, str]]) -
 
 
 def discard_if_confirmed(data: str, confirmed: int | None) -> None:
-    """The rename comes first, so that half a directory never counts as a way back."""
+    """Deletes the other version's data once the upgrade is confirmed. It renames first, so half a directory is never a way back."""
     known, trash = tags(data), data + ".confirmed"
     if confirmed == known.major and confirmed and known.kept_major is not None:
         logger.info("deleting the data of PostgreSQL %s, because `upgradeTo` was removed", known.kept_major)
@@ -53,7 +54,7 @@ def discard_if_confirmed(data: str, confirmed: int | None) -> None:
 
 
 def analyze_if_due(data: str) -> None:
-    """Rough statistics first, because queries are slow until there are any."""
+    """Rebuilds the statistics after an upgrade. Rough ones come first, because queries are slow until there are any."""
     if not os.path.exists(data + ANALYZE):
         return
     with sql.superuser() as cursor:

@@ -19,7 +19,7 @@ SYSTEM_LIBRARIES = ("/lib", "/lib64", "/usr/lib", "/usr/lib64", "/usr/local/lib"
 
 
 def system() -> str:
-    """The release of this image's operating system, which decides how text sorts. Empty: not known."""
+    """Returns the release of this image's operating system, which decides how text sorts, or an empty string if it is unknown."""
     with contextlib.suppress(FileNotFoundError), open("/etc/os-release", encoding="utf-8") as file:
         text = file.read()
         return " ".join(re.findall(r"^(?:ID|VERSION_ID)=.*", text, re.MULTILINE)) if "VERSION_ID=" in text else ""
@@ -46,7 +46,7 @@ def copy(settings: contract.UpgradeSettings, _: dict[str, Any]) -> None:
 
 
 def activate() -> dict[str, Any]:
-    """In the new image. Its own libraries come first, because the C library has to fit its loader."""
+    """Makes the old programs usable in the new image. That image's libraries come first, as the C library has to fit its loader."""
     for name in os.listdir(LIBRARIES):
         if any(glob.glob(os.path.join(folder, glob.escape(name))) for folder in SYSTEM_LIBRARIES):
             os.remove(os.path.join(LIBRARIES, name))

@@ -36,7 +36,7 @@ def require_last_primary(settings: contract.UpgradeSettings, member: dict[str, A
 
 @contextlib.contextmanager
 def time_limit(seconds: int) -> Iterator[None]:
-    """The alarm repeats, because stopping a server that hangs would hang too. What is left ends with the container."""
+    """Raises a Refusal after `seconds`. The alarm repeats, as stopping a hung server would hang too. The rest ends with the container."""
     def give_up(*_: Any) -> None:
         raise job.Refusal(f"the conversion of the data did not finish within {seconds // 60} minutes: see the Job's log")
 
@@ -49,7 +49,7 @@ def time_limit(seconds: int) -> Iterator[None]:
 
 
 def make_newer(data: str, target: str) -> None:
-    """The database is down meanwhile, so a pod that keeps being killed, as for its memory, gives up."""
+    """Converts the data. The database is down meanwhile, so the attempts are limited if the pod keeps being killed, as for its memory."""
     new, attempts = data + ".new", data + ".attempts"
     try:
         with open(attempts, "a", encoding="ascii") as file:
@@ -86,7 +86,7 @@ def switch_directories(settings: contract.UpgradeSettings, member: dict[str, Any
 
 
 def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
-    """In a region that follows. Without data of the wanted version, its members copy that of the primary region."""
+    """Sets the data aside in a region that follows, so that its members copy the wanted version from the primary region."""
     before, after = kept.path_of(data, settings.from_), kept.path_of(data, settings.to)
     if not os.path.exists(before) and state.mode_in(json.loads(first_member.read_notes(member)["config"])) is state.Mode.WRITES:
         raise job.Refusal("this region has become the primary region")
@@ -101,14 +101,14 @@ def set_aside_for_copy(settings: contract.UpgradeSettings, member: dict[str, Any
 
 
 def introduce(settings: contract.UpgradeSettings, member: dict[str, Any], data: str) -> None:
-    """To Patroni this is another cluster, with positions and timelines of its own. Only the first member may lead it."""
+    """Registers the data with Patroni as a new cluster, with positions and timelines of its own. Only the first member may lead it."""
     def annotate(suffix: str, annotations: dict[str, str | None]) -> None:
         api_server.call(endpoints(member, suffix), "PATCH", {"metadata": {"annotations": annotations}})
 
     notes, identifier = api_server.call(endpoints(member, "-config"))["metadata"]["annotations"], data_directory.system_identifier(data)
     former = data_directory.system_identifier(kept.path_of(data, settings.from_))
     replaced = sorted({*notes.get(kept.REPLACED, "").split(), former or notes.get(first_member.NOTE, "")} - {identifier, ""})
-    # No write could be acknowledged until a standby has cloned everything. The operator turns it on again after that.
+    # Strict mode would block all writes until a standby has cloned everything. The operator turns it on again after that.
     config = {**json.loads(notes["config"]), "synchronous_mode_strict": False, state.REPLACED: replaced}
     annotate("", dict.fromkeys(("leader", "optime", "slots", "retain_slots", "failsafe")))
     if not settings.follows:  # a region that has never led has no such object

@@ -44,7 +44,7 @@ class Copier:
         self.wake = threading.Event()
 
     def connect(self) -> restic.Restic:
-        """Reads the Secrets again, which may have changed."""
+        """Opens the repository. It reads the Secrets again, because they may have changed."""
         if not stores.kind_of(self.repository):
             if why := restic.unreachable(self.repository.host):
                 raise Problem("RepositoryUnavailable", why)
@@ -121,7 +121,7 @@ class Copier:
                 self.running = False
 
     def work(self) -> None:
-        shutil.rmtree(os.path.join(self.path, volume.STAGING), ignore_errors=True)  # of a restore that was given up
+        shutil.rmtree(os.path.join(self.path, volume.STAGING), ignore_errors=True)  # left by an abandoned restore
         self.largest_folder = volume.largest_folder(self.path)
         in_a_row = 0
         while True:
@@ -153,7 +153,7 @@ class Copier:
         return 200, {"requested": self.requested, "failures": self.failures}
 
     def list_now(self, body: dict[str, Any]) -> tuple[int, Any]:
-        """`restores` is the copy that a restore to `time` would use."""
+        """Lists the copies. `restores` in the response is the copy that a restore to `time` would use."""
         try:
             target = copies.seconds_of(str(body["time"])) if body.get("time") else None
             found = self.list_copies(self.connect()) or []

@@ -13,7 +13,7 @@ from .restic import NO_REPOSITORY, Restic
 class Copy:
     id: str
     volume: str  # the ID of the volume that it was taken from
-    started: int  # rounded down, so that it has every file of that second's beginning
+    started: int  # rounded down, so that the copy has every file that existed at this time
     finished: int = 0
     files: int = 0
     bytes: int = 0
@@ -32,7 +32,7 @@ def copy_of(snapshot: dict[str, Any]) -> Copy:
 
 
 def read(restic: Restic) -> list[Copy] | None:
-    """Oldest first. None: there is no repository. It writes nothing."""
+    """Returns the copies, oldest first, or None if there is no repository. It writes nothing."""
     try:
         snapshots = json.loads(restic.run("snapshots", "--json", "--no-lock"))
     except Problem as problem:
@@ -43,8 +43,8 @@ def read(restic: Restic) -> list[Copy] | None:
 
 
 def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
-    """The first copy after the target, or else the newest, of the volume that the bucket had then. The next copy of another volume
-    would be that of an empty bucket."""
+    """Returns the first copy after the target, or else the newest, of the volume that the bucket had at that time. The next copy of another
+    volume would show an empty bucket."""
     if not copies or target is None:
         return copies[-1] if copies else None
     volume = next((one for one in reversed(copies) if one.started <= target), copies[0]).volume
@@ -53,7 +53,7 @@ def for_moment(copies: list[Copy], target: float | None) -> Copy | None:
 
 
 def before(copies: list[Copy], chosen: Copy, target: float) -> list[Copy]:
-    """The copies that may have files of the target moment which `chosen` lacks, newest first. The last one ended before that moment."""
+    """Returns the copies, newest first, that may have files which `chosen` lacks. The last of them ended before the target."""
     out = [chosen]
     for one in reversed(copies[:copies.index(chosen)]):
         if one.volume == chosen.volume and out[-1].finished >= int(target):
@@ -62,7 +62,7 @@ def before(copies: list[Copy], chosen: Copy, target: float) -> list[Copy]:
 
 
 def expired(own: list[Copy], oldest_needed: float) -> list[Copy]:
-    """A file may have been deleted just before the next copy, so the age of that one counts."""
+    """Returns the expired copies. A file may be deleted just before the next copy, so the age of that next copy decides."""
     return [one for one, following in zip(own, own[1:]) if following.started <= oldest_needed]
 
 

@@ -15,9 +15,9 @@ from .. import pgbackrest, stores
 from ..pgbackrest import Problem
 
 BUNDLE = os.path.dirname(paths.BIN)
-FOLDER = "files"  # of the repository, beside pgBackRest's folders
+FOLDER = "files"  # restic's folder in the repository, beside pgBackRest's folders
 SERVER_PORT = 8000
-AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # of the server's certificate
+AUTHORITY = os.path.join(paths.MOUNTS, "authority", "ca.crt")  # the CA of the REST server's certificate
 USER = "files"
 FILES_SKIPPED, NO_REPOSITORY, LOCKED, WRONG_PASSWORD = 3, 10, 11, 12
 SECRET_VARIABLES = ("RESTIC_PASSWORD", "RESTIC_REST_PASSWORD", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN",
@@ -27,7 +27,7 @@ READ_OF_ERRORS = 65536  # bytes; restic prints a line for each file that fails
 
 
 def command_of(program: str) -> list[str]:
-    """The image has no loader in the usual place."""
+    """Returns the command that runs a program through the bundle's loader, because the image has no loader in the usual place."""
     tools = os.path.join(BUNDLE, "lib", "tools")
     return [os.path.join(tools, "ld.so"), "--inhibit-cache", "--library-path", tools,
             os.path.join(os.path.dirname(BUNDLE), "bucket", "bin", program)]
@@ -38,22 +38,22 @@ def one_line(text: str, secrets: list[str]) -> str:
     # The last line of a failed restore only counts the errors.
     line = next((one for one in lines if one.startswith("Fatal: ") and "There were" not in one), lines[0]).replace("Fatal: ", "")
     line = re.sub(r"(create|unable to open) repository at \S+( failed)?: ", "", line)
-    line = " ".join([line, *re.findall(r"^(?:RESPONSE|ERROR CODE:) (.*)", text, re.MULTILINE)[:2]])  # Azure's further lines
-    line = re.sub(r"\?\w+=[^\s\"]+", "", line)  # a SAS token, which may be encoded in another way
+    line = " ".join([line, *re.findall(r"^(?:RESPONSE|ERROR CODE:) (.*)", text, re.MULTILINE)[:2]])  # Azure puts details on further lines
+    line = re.sub(r"\?\w+=[^\s\"]+", "", line)  # removes a SAS token, whatever its encoding
     for secret in secrets:
         line = line.replace(secret, "***")
     return re.sub(r"[^ -~]", "?", line)[:pgbackrest.LONGEST_MESSAGE]
 
 
 def skipped_only_deleted_files(errors: IO[bytes]) -> bool:
-    """A snapshot is complete without the files that the application deleted while it was taken."""
+    """Whether all errors are about files that the application deleted during the snapshot, which is then still complete."""
     errors.seek(0)
     harmless = re.compile(rb"(no such file or directory|not a directory|^Warning: at least one source file could not be read|^)$")
     return all(harmless.search(line.strip()) for line in errors)
 
 
 def inherited_environment(repository: str) -> dict[str, str]:
-    """Only a store outside the cluster may need the pod's proxy."""
+    """Returns this process's environment for restic. The proxy variables are dropped for a store inside the cluster."""
     host = re.search(r"://([\w.-]+)", repository)
     is_direct = host is not None and network.is_in_cluster(host[1])
     return {name: value for name, value in os.environ.items() if not (is_direct and name.lower() in ("http_proxy", "https_proxy"))}
@@ -65,7 +65,7 @@ class Restic:
     options: tuple[str, ...] = ()
 
     def run(self, *arguments: str, timeout: float | None = 120, cwd: str | None = None) -> str:
-        # Its memory grows with the number of threads, and with the garbage that Go keeps.
+        # restic's memory use grows with the number of threads and with the garbage that Go keeps.
         environment = {**inherited_environment(self.environment.get("RESTIC_REPOSITORY", "")), "GOMAXPROCS": "2", "GOGC": "25",
                        "RESTIC_CACHE_DIR": os.path.join(tempfile.gettempdir(), "restic"), **self.environment}
         command = [*command_of("restic"), "--quiet", *TEST_OPTIONS, *self.options, *arguments]
@@ -101,7 +101,7 @@ def renamed(options: pgbackrest.Options, names: dict[str, str]) -> dict[str, str
 
 
 def in_s3(options: pgbackrest.Options, path: str) -> Restic:
-    """Without keys, restic finds the pod's identity by the same variables as pgBackRest."""
+    """Configures restic for S3. Without keys, restic finds the pod's identity by the same variables as pgBackRest."""
     keys = renamed(options, {"AWS_ACCESS_KEY_ID": "repo1-s3-key", "AWS_SECRET_ACCESS_KEY": "repo1-s3-key-secret",
                              "AWS_SESSION_TOKEN": "repo1-s3-token"})
     region = options["repo1-s3-region"]
@@ -118,7 +118,7 @@ def in_gcs(options: pgbackrest.Options, path: str) -> Restic:
             paths.write_private("restic-key.json", json.dumps({"type": "service_account", **json.load(file)}))
         environment["GOOGLE_APPLICATION_CREDENTIALS"] = os.path.join(paths.WORK, "restic-key.json")
     if "repo1-gcs-endpoint" in options:
-        environment["STORAGE_EMULATOR_HOST"] = with_scheme(options["repo1-gcs-endpoint"])  # the client's only setting for it
+        environment["STORAGE_EMULATOR_HOST"] = with_scheme(options["repo1-gcs-endpoint"])  # the only way to set the GCS client's endpoint
     return Restic(environment)
 
 
@@ -135,14 +135,14 @@ def in_azure(options: pgbackrest.Options, path: str) -> Restic:
 
 
 def in_bucket(options: pgbackrest.Options, path: str) -> Restic:
-    """options: pgBackRest's for the same bucket. path: the folder of the database's backups."""
+    """Configures restic from pgBackRest's `options` for the same bucket. `path` is the folder of the database's backups."""
     store = {"s3": in_s3, "gcs": in_gcs, "azure": in_azure}[options["repo1-type"]](options, f"{path}/{FOLDER}")
     return Restic({**store.environment, **renamed(options, {"RESTIC_PASSWORD": "repo1-cipher-pass",
                                                             "SSL_CERT_FILE": "repo1-storage-ca-file"})}, store.options)
 
 
 def unreachable(host: str) -> str:
-    """Why the server of a backup pod does not answer; empty if it does. restic would retry for a quarter of an hour."""
+    """Returns why the backup pod's server does not answer, or an empty string if it does. restic would retry for 15 minutes."""
     try:
         with socket.create_connection((host, SERVER_PORT), timeout=5) as connection:
             ssl.create_default_context(cafile=AUTHORITY).wrap_socket(connection, server_hostname=host).close()

@@ -18,7 +18,7 @@ from . import copies, restic, volume
 
 
 def connect(source: contract.RestoreSource) -> restic.Restic | None:
-    """None: the source never copied files. A source that merely does not answer must not pass for that."""
+    """Opens the source's repository. Returns None if the source never copied files, but not if it is merely unreachable."""
     if kind := stores.kind_of(source):
         options = stores.bucket_options(source, PREFIX)
         configuration = pgbackrest.Configuration("files")
@@ -27,7 +27,7 @@ def connect(source: contract.RestoreSource) -> restic.Restic | None:
     if paths.secret("authority", "ca.crt") is None:
         raise Problem("SecretMissing", f'the Secret "{source.ca_secret_name}" does not exist: `from.application` must name a '
                                        "ScalableApp in this namespace that has its backups on a PVC")
-    if "AGENT_PASSWORD" not in os.environ:  # its Secret is created before the first copy, and never deleted
+    if "AGENT_PASSWORD" not in os.environ:  # the variable's Secret is created before the first copy, and never deleted
         return None
     if paths.secret(PREFIX + "encryption", "passphrase") is None:
         raise Problem("SecretMissing", f'the Secret "{source.encryption_secret_name}" has no `passphrase`: set '
@@ -39,7 +39,7 @@ def connect(source: contract.RestoreSource) -> restic.Restic | None:
 
 
 def reserve_existing(objects: str, staging: str) -> None:
-    """restic skips a file for which it finds this empty one, so the volume needs no room for a second version."""
+    """Stages an empty placeholder for each existing file. restic skips those, so the volume needs no room for a second version."""
     os.makedirs(staging, exist_ok=True)
     with os.scandir(objects) as entries:
         for entry in entries:
@@ -59,7 +59,7 @@ def move_missing(staging: str, objects: str) -> None:
 
 
 def add_settings(staging: str, objects: str) -> None:
-    """The bucket's CORS rules and tags are attributes of its folder. Its owner and policy come from the spec."""
+    """Restores the bucket's CORS rules and tags, which are attributes of its folder. Its owner and policy come from the spec."""
     for name in set(os.listxattr(staging)) - {*os.listxattr(objects), OWNER_ATTRIBUTE, POLICY_ATTRIBUTE}:
         if name.startswith("user."):
             os.setxattr(objects, name, os.getxattr(staging, name))
@@ -80,7 +80,7 @@ def set_aside_newer(staging: str, target: float, aside: str) -> None:
 
 
 def add_files(tool: restic.Restic, sources: list[copies.Copy], target: float | None, path: str) -> None:
-    """`sources` are newest first. Only complete files reach the bucket: a partial one would count as existing in the next attempt."""
+    """Adds missing files from `sources`, newest first. Only complete files reach the bucket, as a retry would keep a partial one."""
     objects, work = os.path.join(path, volume.OBJECTS), os.path.join(path, volume.STAGING)
     staging = os.path.join(work, volume.OBJECTS)
     shutil.rmtree(work, ignore_errors=True)

@@ -33,7 +33,7 @@ def main(folder: str, *names: str) -> None:
     while not stop.is_set():
         try:
             if paths.write_private(os.path.basename(certificates.OWN), signer.current(time.time())) and server:
-                server.terminate()  # it reads the certificate only when it starts, and restic repeats a request
+                server.terminate()  # the server reads its certificate only at startup, and restic retries a failed request
                 server.wait()
             if server is None or server.poll() is not None:
                 server = start(folder)

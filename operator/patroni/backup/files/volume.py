@@ -1,4 +1,4 @@
-"""What backups and restores keep on the bucket's volume."""
+"""The files that backups and restores keep on the bucket's volume."""
 import contextlib
 import os
 
@@ -33,7 +33,7 @@ def restore_is_unfinished(volume: str) -> bool:
 
 
 def largest_folder(volume: str) -> int:
-    """The most entries in one folder, which decide how much memory restic needs."""
+    """Returns the largest number of entries in one folder, which determines how much memory restic needs."""
     most, folders = 0, [os.path.join(volume, OBJECTS)]
     while folders:
         # The application may delete a folder meanwhile, and restic reports any other error.
@@ -46,7 +46,7 @@ def largest_folder(volume: str) -> int:
 
 
 def id_of(volume: str) -> str:
-    """It tells the copies of this volume from those of a lost one, which an empty bucket must not push out."""
+    """Returns the volume's ID, creating it if needed. The ID keeps an empty bucket's copies from displacing those of a lost volume."""
     found = read(volume, ID)
     if found is None:
         found = os.urandom(8).hex()

@@ -10,18 +10,18 @@ RETRY_SECONDS = 3
 
 @dataclasses.dataclass
 class Backlog:
-    """Of one table in one shard. Times are in seconds since 1970, like those of commits."""
+    """The pending work for one table in one shard. Times are in seconds since 1970, like those of commits."""
     shard: str
     table: str
     keys: Keys = dataclasses.field(default_factory=dict)  # the rows to write
     left: Keys = dataclasses.field(default_factory=dict)  # the rows that could not be written yet
-    comparisons: int = 0  # 2: another one follows the one that runs
+    comparisons: int = 0  # the pending comparisons; 2 means that another follows the running one
     compared_to: Key | None = None
     changed_since: float | None = None
-    in_doubt_since: float | None = None  # changes may have been missed, which a comparison has to find
+    in_doubt_since: float | None = None  # since when changes may have been missed, which a comparison has to find
     next_attempt: float = 0
     next_for_left: float = 0
-    problem: str = ""  # of the last attempt
+    problem: str = ""  # the error of the last attempt
     kept_for: str = ""  # a table that refers to rows in `left`
     differs: bool = False  # the copy has rows of its own, and is not replicated
     replaced: list[int] = dataclasses.field(default_factory=list)  # the IDs of a migration's rows that `app` has given to others
@@ -35,7 +35,7 @@ class Backlog:
         return min(filter(None, (self.changed_since, self.in_doubt_since)), default=None)
 
     def compare(self, in_doubt_since: float | None) -> None:
-        """A comparison that runs is finished first. Otherwise a stream of bulk changes would keep it from the last rows."""
+        """Requests a comparison. A running one is finished first, or a stream of bulk changes would keep it from the last rows."""
         self.comparisons = 1 if self.compared_to is None else 2
         self.in_doubt_since = self.in_doubt_since or in_doubt_since
 
@@ -63,12 +63,12 @@ class Backlog:
         self.keys, self.changed_since = {}, None
 
     def end_step(self, reached: Key | None) -> None:
-        """reached: None at the end of the table."""
+        """Records how far the comparison has got. `reached` is None at the end of the table."""
         self.compared_to = reached
         self.comparisons -= reached is None
 
     def give_up(self, differs: bool) -> None:
-        """For a table that is not replicated."""
+        """Drops all pending work, for a table that is not replicated."""
         self.keys, self.left, self.kept_for, self.differs, self.replaced = {}, {}, "", differs, []
         self.comparisons, self.compared_to, self.changed_since, self.in_doubt_since = 0, None, None, None
 

@@ -20,9 +20,9 @@ from .origin import Origin, Rows
 from .stream import Stream, Transaction
 
 PAUSE_SECONDS = 0.05  # between two rounds
-COMPARE_SECONDS = 0.5  # of one round
+COMPARE_SECONDS = 0.5  # the time that one round may spend on comparisons
 COMPARE_EVERY_SECONDS = 60
-MOST_SHARE_OF_TIME = 0.02  # for the comparisons that nothing has caused
+MOST_SHARE_OF_TIME = 0.02  # the limit for routine comparisons, which no change has caused
 STREAM_SECONDS = 1
 MOST_WAITING_KEYS = 40 * MOST_KEYS
 BUSY = (errors.LockNotAvailable, errors.DeadlockDetected)
@@ -35,13 +35,13 @@ class Common:
     origin: Origin
     stream: Stream
     new_copies: set[tuple[str, str]]  # each shard and table that did not exist when it was shared, and so has no rows of its own
-    is_held: Callable[[], bool]  # a migration is due or runs
+    is_held: Callable[[], bool]  # whether a migration is due or running
 
 
 def text_of(error: Problem | psycopg2.Error) -> str:
     if isinstance(error, BUSY):
         return "a long transaction holds a lock on it: end that transaction, or wait"
-    if isinstance(error, psycopg2.DataError):  # its message would quote the value
+    if isinstance(error, psycopg2.DataError):  # the error's message would quote the value
         return f"a value does not fit the copy's column ({type(error).__name__}): run the migration in every database"
     if isinstance(error, psycopg2.IntegrityError):
         return source.text_of(error) + ": give the table the same columns and constraints in every database"
@@ -52,7 +52,7 @@ class Courier:
     def __init__(self, number: int, host: str, common: Common, behind_since: float) -> None:
         self.number, self._host, self._common = number, host, common
         self._inbox: collections.deque[Transaction] = collections.deque()
-        self._received = self._taken = 0  # keys; each has one thread that writes it
+        self._received = self._taken = 0  # counts of keys; each has only one thread that writes it
         self._wake, self._is_stopped = threading.Event(), False
         self._sessions = contextlib.ExitStack()
         self._cluster: Cluster | None = None
@@ -76,11 +76,11 @@ class Courier:
 
     @property
     def _is_migrating(self) -> bool:
-        """Also until the comparison after the migration is planned."""
+        """Whether a migration is due or running, or has ended and its comparison is not planned yet."""
         return self._was_held or self._common.is_held()
 
     def deliver(self, transaction: Transaction) -> None:
-        """Called by the slot's thread. A courier that cannot read `app` for long stops, and its successor compares."""
+        """Queues a transaction from the slot's thread. If too many keys wait, the courier stops, and its successor compares."""
         self._received += size_of(transaction)
         if self._received - self._taken > MOST_WAITING_KEYS:
             self.stop()
@@ -139,7 +139,7 @@ class Courier:
                         backlog.failed(text_of(error), 1)
 
     def _find_shards(self) -> None:
-        """A new session may be with a server that has lost writes, and a shard that has moved here may have missed some."""
+        """Finds this cluster's shards. A new session or a newly moved shard causes a comparison, as writes may have been lost."""
         try:
             if self._cluster is None:
                 self._cluster = Cluster(self.number, self._host, self._sessions.enter_context(access.server(self._host).connect()))
@@ -160,7 +160,7 @@ class Courier:
         self._out_of_reach_since = None
 
     def _plan_comparisons(self) -> None:
-        """No slot reports what a migration or a direct session has done in a shard, nor what ALTER TABLE has done to rows."""
+        """Schedules comparisons, because no slot reports a migration or a direct session in a shard, or what ALTER TABLE does to rows."""
         is_held, now = self._common.is_held(), time.monotonic()
         has_migrated, self._was_held = self._was_held and not is_held, is_held
         if any(backlog.comparisons and not backlog.problem for backlog in self.backlogs()):
@@ -204,7 +204,7 @@ class Courier:
 
     def _visit(self, cursor: Any, due: list[Backlog], in_app: dict[str, shapes.Shape], rows: dict[tuple[str, str], Rows],
                enough: float) -> None:
-        """enough: the total of seconds spent on comparisons at which this round stops comparing."""
+        """Updates one shard. Comparing stops once the total time spent on comparisons reaches `enough` seconds."""
         cursor.execute(shapes.SESSION + "; SET session_replication_role = replica")
         in_shard = {backlog.table: shape for backlog in due if (shape := self._shape_of(cursor, backlog, in_app))}
         due = [backlog for backlog in due if backlog.table in in_shard]
@@ -224,16 +224,16 @@ class Courier:
                     backlog.succeeded()
 
     def _write(self, cursor: Any, backlog: Backlog, in_shard: shapes.Shape, rows: Rows) -> writer.Writer:
-        """ON DELETE actions wait during a migration, because a shard may have foreign keys that `app` lacked when it deleted the row.
-        They also wait for a row that a migration has inserted here, which may not be the deleted one."""
+        """Writes a backlog's rows. ON DELETE actions wait during a migration, because a shard may have foreign keys that `app` lacked when
+        it deleted the row. They also wait for a row that a migration has inserted here, which may not be the deleted one."""
         is_migrating, noted = self._is_migrating, inserted.among(cursor, in_shard, backlog.keys)
         keys = {key: is_deleted and not is_migrating and key not in noted for key, is_deleted in backlog.keys.items()}
         one = writer.Writer(cursor, in_shard, keys, rows)
-        if is_migrating and noted:  # its later steps may look for these rows
+        if is_migrating and noted:  # the migration's later steps may look for these rows
             one.left |= noted
             backlog.in_doubt_since = backlog.in_doubt_since or time.time()
         one.write()
-        if noted - one.left:  # a comparison begins with their review
+        if noted - one.left:  # a comparison begins by reviewing these rows
             backlog.compare(None)
         return one
 
@@ -301,7 +301,7 @@ def size_of(transaction: Transaction) -> int:
 
 @contextlib.contextmanager
 def isolated(backlog: Backlog) -> Iterator[None]:
-    """A table that cannot be written holds up no other. A lock or a lost connection ends the visit, and its transaction."""
+    """Keeps one table's error from holding up the others. A lock or a lost connection still ends the visit and its transaction."""
     try:
         yield
     except (psycopg2.OperationalError, psycopg2.InterfaceError):

@@ -114,7 +114,7 @@ def identify(reader: Any, in_app: Shape, noted: dict[int, dict[str, Any]]) -> tu
                         ROW({quoted(columns, 'r.')})::text COLLATE "C" = ROW({quoted(columns, 't.')})::text COLLATE "C")"""))
 
     def agrees(one: int, column: str) -> bool:
-        """A column that the migration has added after the row has no noted value."""
+        """Whether a column has its noted value. A column that the migration added after the row has none, and so agrees."""
         return column not in noted[one] or json.dumps(noted[one][column]) == json.dumps(rows[one].get(column))
 
     timeless = [name for name, kind in in_app.types.items() if name not in in_app.key and not kind.startswith(("time", "date"))]

@@ -30,7 +30,7 @@ INSTALL = f"""
 
 
 def watch(superuser: Any, is_wanted: bool) -> None:
-    """Installs or removes it. The role `replica` keeps the application's event triggers from running as the superuser."""
+    """Installs or removes the trigger. The role `replica` keeps the application's event triggers from running as the superuser."""
     found = sql.rows(superuser, "SELECT prosrc FROM pg_event_trigger JOIN pg_proc p ON p.oid = evtfoid WHERE evtname = %s", SCHEMA + "_end")
     if found != ([(BODY,)] if is_wanted else []):
         superuser.execute("SET LOCAL session_replication_role = replica; SET LOCAL client_min_messages = warning; " +

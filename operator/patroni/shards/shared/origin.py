@@ -21,7 +21,7 @@ ACKNOWLEDGED = """
 
 @dataclasses.dataclass(frozen=True)
 class Rows:
-    """The rows that `app` has of some keys."""
+    """The rows that `app` has for some keys."""
     shape: Shape
     text: str  # a JSON array, which has the texts of `shape.types` for each row
 
@@ -30,12 +30,12 @@ class Rows:
 class Snapshot:
     cursor: Any
     shapes: dict[str, Shape]
-    position: int  # in the WAL, after the commits that the snapshot sees
+    position: int  # a WAL position after the commits that the snapshot sees
     next_xid: int
     running: frozenset[int]
 
     def sees(self, xid: int) -> bool:
-        """The slot has a commit before the synchronous standby does, and a snapshot sees it only afterwards. xid: of 32 bits."""
+        """Whether the snapshot sees a 32-bit `xid`. The slot gets a commit before the synchronous standby, and a snapshot after it."""
         return (xid - self.next_xid) % (1 << 32) >= 1 << 31 and xid not in self.running
 
     def read(self, name: str, keys: Iterable[Key]) -> Rows:
@@ -98,7 +98,7 @@ class Origin:
 
     @contextlib.contextmanager
     def snapshot(self) -> Iterator[Snapshot]:
-        """The locks come first, because a table that is rewritten or truncated looks empty to an older snapshot."""
+        """Yields a snapshot. It locks the tables first, because a rewritten or truncated table looks empty to an older snapshot."""
         with self.session() as cursor:
             found = describe(cursor, self._names)
             try:
@@ -112,7 +112,7 @@ class Origin:
 
 
 def end_of_chunk(cursor: Any, shape: Shape, low: Key | None) -> Key | None:
-    """Returns the last key of the rows after `low` that one step of a comparison takes. None: it takes all."""
+    """Returns the last key of the rows after `low` that one step of a comparison takes, or None if it takes all."""
     found = shape.key and sql.rows(cursor, f"""
         SELECT key FROM (SELECT {shapes.as_texts(shape.key)} AS key, sum(length(ROW(t.*)::text) + {CHUNK_BYTES // MOST_KEYS}) OVER (
                              ORDER BY {shapes.quoted(shape.key, 't.')} ROWS UNBOUNDED PRECEDING) AS bytes

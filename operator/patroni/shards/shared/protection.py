@@ -18,7 +18,7 @@ END $$"""
 
 
 def protect(cursor: Any, found: Iterable[tables.Table]) -> None:
-    """The trigger fires for each statement, because an UPDATE of no row is a lost write too."""
+    """Makes the copies read-only. The trigger fires for each statement, because an UPDATE of no row is a lost write too."""
     for table in found:
         guards.define(cursor, "refuse_shared()", REFUSE)
         tables.alter(cursor, table.name, inserted.start_noting(cursor, table) + ";" + ";".join(

@@ -39,7 +39,7 @@ class Replicator:
         self._problem = ""
 
     def follow(self, settings: contract.Sharding | None, mover: contract.ShardsTag) -> None:
-        """settings: None unless this member is the primary of cluster 0."""
+        """Runs or stops the replication. `settings` is None unless this member is the primary of cluster 0."""
         names = listed(settings.tables) if settings else ()
         self._is_wanted = bool(names) and (self._is_wanted or has_begun(mover))
         try:
@@ -85,11 +85,11 @@ class Replicator:
         for place in self._couriers.keys() - running.keys():
             self._couriers[place].stop()
         self._couriers, self._stopped_since = {**running, **new}, None
-        for one in new.values():  # only now, so that it gets every change that its first comparison does not see
+        for one in new.values():  # started last, so that each gets every change that its first comparison does not see
             one.start()
 
     def _is_current(self, common: courier.Common, names: tuple[str, ...]) -> bool:
-        """A table that joins the publication needs a new slot, whose creation waits for the writes that were not published."""
+        """Whether the slot can stay. A table that joins the publication needs a new slot, whose creation awaits the unpublished writes."""
         if not (common.stream.is_open and common.origin.is_open and common.names == names):
             return False
         with common.origin.session() as cursor:

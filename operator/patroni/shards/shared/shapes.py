@@ -45,11 +45,11 @@ def json_literal(value: Iterable[Any]) -> str:
 class Shape:
     table: tables.Table
     rows: str  # the table in a FROM clause: with its partitions, and without the tables that inherit from it
-    is_protected: bool  # it is a read-only copy, which the mover may overwrite
+    is_protected: bool  # the table is a read-only copy, which the mover may overwrite
     key: tuple[str, ...]
-    types: dict[str, str]  # by column, without generated ones. They have no length, because a cast would cut a longer value off
+    types: dict[str, str]  # by column, without generated ones; types have no length, as a cast would cut a longer value off
     generated_always: frozenset[str]
-    counters: dict[str, tuple[str, int | None]]  # by column: its sequence, and the last value of that
+    counters: dict[str, tuple[str, int | None]]  # each column's sequence and its last value
 
     def relation(self, columns: Sequence[str], source: str) -> str:
         """Returns a subquery with these columns. source: SQL for a JSON array that has an array of texts for each row."""

@@ -42,7 +42,7 @@ class Message(io.BytesIO):
         return b"".join(iter(lambda: self.read(1), b"\0")).decode()
 
     def row(self) -> list[bytes | None]:
-        """None stands for a null, and for a large value that has not changed."""
+        """Reads a row's values. None stands for a null, and for a large value that has not changed."""
         return [self.read(self.number(4)) if self.read(1) == b"t" else None for _ in range(self.number(2))]
 
     def column(self) -> str:
@@ -67,7 +67,7 @@ class Decoder:
         elif kind == b"C" and (self._open.keys or self._open.to_compare):
             self._deliver(self._open)
         elif kind == b"R":
-            oid, *_ = message.number(4), message.text(), message.text(), message.read(1)  # its schema, name and replica identity
+            oid, *_ = message.number(4), message.text(), message.text(), message.read(1)  # skips the schema, name and replica identity
             self._columns[oid] = [message.column() for _ in range(message.number(2))]
         elif kind in (b"I", b"U", b"D"):
             self._note_row(message, is_deleted=kind == b"D")
@@ -78,7 +78,7 @@ class Decoder:
             self._open.to_compare |= {shape.table.name for shape in self._shapes.values()}
 
     def _note_row(self, message: Message, is_deleted: bool) -> None:
-        """An update has the old row too, if its key has changed."""
+        """Records the keys of a changed row. An update that changes the key also contains the old row."""
         oid = message.number(4)
         if (shape := self._shapes.get(oid)) is None:
             return
@@ -98,9 +98,9 @@ class Decoder:
 
 class Stream:
     def __init__(self, app: access.Database, decoder: Decoder) -> None:
-        """Returns when the slot exists, which waits for the transactions that are open. app: on this member."""
+        """Creates the slot, which waits for the open transactions. `app` must be on this member."""
         self._decoder = decoder
-        self._position = 0  # all transactions before it are delivered
+        self._position = 0  # all transactions before this position have been delivered
         self._advanced, self._sending = threading.Condition(), threading.Lock()
         self._connection = psycopg2.connect(app.as_replicator.conninfo(), client_encoding="UTF8",
                                             connection_factory=extras.LogicalReplicationConnection)
@@ -163,7 +163,7 @@ class Stream:
             self._advanced.wait_for(lambda: self._position >= position, seconds)
 
     def close(self) -> None:
-        """The server drops the slot."""
+        """Closes the connection, after which the server drops the temporary slot."""
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)
         self._reader.join()

@@ -19,7 +19,7 @@ from . import NAME, Key, Keys
 from .origin import Rows
 from .shapes import Shape, as_texts, quoted
 
-MOST_SINGLE_ATTEMPTS = 10  # after the actions of several deleted rows were refused. The next visit draws other rows
+MOST_SINGLE_ATTEMPTS = 10  # rows tried one by one after a batch's ON DELETE actions were refused; the next visit picks others
 COLUMNS = ("ARRAY(SELECT attname::text FROM unnest({1}) WITH ORDINALITY AS k (attnum, place) "
            "JOIN pg_attribute a ON attrelid = {0} AND a.attnum = k.attnum ORDER BY place)")
 REFERENCES = f"""
@@ -39,11 +39,11 @@ class Reference:
     on_delete: str
     columns: list[str]
     referred: list[str]
-    cleared: list[str]  # by ON DELETE SET NULL or SET DEFAULT
+    cleared: list[str]  # the columns that ON DELETE SET NULL or SET DEFAULT changes
 
     @property
     def action(self) -> str:
-        """The statement for ON DELETE, up to its condition. Empty: none."""
+        """The statement for ON DELETE, without its condition. It is empty if there is no action."""
         value = {"n": "NULL", "d": "DEFAULT"}.get(self.on_delete)
         if value:
             return f"UPDATE {self.table} SET " + ", ".join(f"{quoted([name])} = {value}" for name in self.cleared)
@@ -73,7 +73,7 @@ def paired(in_app: Shape, in_shard: Shape) -> tuple[Shape, list[str]]:
 
 
 def advance_counters(cursor: Any, in_app: Shape, in_shard: Shape) -> None:
-    """A migration that inserts a row in each database must not take the ID of an existing one."""
+    """Advances the shard's sequences to those of `app`, so that a migration's insert cannot take the ID of an existing row."""
     for column, (name, last) in in_shard.counters.items():
         if (wanted := in_app.counters.get(column, ("", None))[1]) is not None and (last is None or last < wanted):
             cursor.execute("SELECT setval(%s, %s)", (name, wanted))
@@ -84,7 +84,7 @@ def equal(columns: Sequence[str]) -> str:
 
 
 class Writer:
-    """Works in the caller's transaction. In its statements, `t` is the shard's row and `s` that of `app`."""
+    """Writes rows in the caller's transaction. In its statements, `t` is the shard's row and `s` that of `app`."""
 
     def __init__(self, cursor: Any, in_shard: Shape, keys: Keys, rows: Rows) -> None:
         self._cursor, self._keys = cursor, keys
@@ -131,7 +131,7 @@ class Writer:
         references = [one for one in references if sql.rows(self._cursor, f"SELECT {self._vanishing(one)} FOR UPDATE OF t")]
         acting = [one for one in references if one.action]
         self._keep_referred([one for one in references if not one.action])
-        # Only for a DELETE. A row that a comparison misses in `app` may have been lost in a failover, and takes no others with it.
+        # Actions run only for a DELETE. A row that a comparison misses in `app` may have been lost in a failover, and must not cascade.
         deleted = [key for key, is_deleted in self._keys.items() if is_deleted and key not in self.left]
         if acting and self._shape.key and deleted and not self._act(acting, deleted) and len(deleted) > 1:
             for key in random.sample(deleted, min(len(deleted), MOST_SINGLE_ATTEMPTS)):
@@ -139,7 +139,7 @@ class Writer:
         self._keep_referred(acting)
 
     def _act(self, references: list[Reference], deleted: list[Key]) -> bool:
-        """Returns False, and changes nothing, if a constraint or a trigger refuses one of the actions."""
+        """Runs the ON DELETE actions. Returns False, and changes nothing, if a constraint or a trigger refuses one of them."""
         shape = self._shape
         scope = (f"{shape.has_key_in(self._parameter('deleted', deleted))} AND {self._is_gone(shape.key)} AND "
                  f"NOT {shape.has_key_in(self._parameter('left', list(self.left)))}")
