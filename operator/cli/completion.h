@@ -1,9 +1,4 @@
-// Shell completion made from the command line's own description, so that the two cannot disagree.
-//
-//   // source <(kubectl scalableapp completion bash)
-//   std::cout << cli::completionScript(app, "bash");
-//
-// Thread safety: pure function.
+// Generates shell completion from the command definitions, so that the two cannot disagree.
 #pragma once
 
 #include <string>
@@ -14,8 +9,8 @@ class App;
 
 namespace cli {
 
-// Completes both `kubectl-scalableapp` and, where the shell allows, `kubectl scalableapp`. `shell`:
-// bash, zsh or fish.
+// Returns the script for `shell` (bash, zsh or fish). It completes `kubectl-scalableapp` and, where
+// the shell allows, `kubectl scalableapp`.
 std::string completionScript(const CLI::App& app, const std::string& shell);
 
 }  // namespace cli

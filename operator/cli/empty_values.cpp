@@ -8,7 +8,8 @@
 namespace cli {
 namespace {
 
-// These change nothing and print nothing to apply, so the default cluster or namespace does no harm.
+// Whether a command only displays information, so that the default cluster or namespace is
+// harmless.
 bool onlyDisplays(const std::string& command) {
     static const std::set<std::string> kCommands{
         "advise",        "backup list",  "chaos list",     "completion", "env",
@@ -32,7 +33,8 @@ std::optional<std::string> emptyValueOf(const CLI::Option& option,
             return (option.nonpositional() ? name : "the argument <" + name + ">") +
                    " is empty: give a value" + (option.get_required() ? "" : ", or leave it out");
         }
-        // An empty variable without quotes leaves no word, so the flag takes the next one.
+        // An empty, unquoted shell variable leaves no argument, so the flag takes the next flag as
+        // its value.
         if (option.nonpositional() && isFlagOf(typed, value)) {
             return std::string(name).append(" has no value before ").append(value);
         }
@@ -44,25 +46,25 @@ std::optional<std::string> emptyValueOf(const CLI::Option& option,
 
 bool mayBeEmpty(const std::string& command, const std::string& argument) {
     static const std::map<std::string, std::set<std::string>> kExceptions{
-        // They are passed on to another program.
+        // These arguments are passed on to another program.
         {"run", {"words"}},
         {"psql", {"words"}},
         {"redis-cli", {"words"}},
-        // They only narrow or widen what is displayed.
+        // These arguments only narrow or widen what is displayed.
         {"logs", {"--container", "--grep"}},
         {"shards", {"--key"}},
         {"queue peek", {"queue"}},
         {"region status", {"--peer-context", "--peer-namespace"}},
-        // The default is the only candidate, or the command asks for a choice.
+        // For these, the default is the only candidate, or the command asks for a choice.
         {"chaos report", {"name", "--experiment", "--schedule"}},
         {"chaos suite", {"--burst-queue"}},
         {"export cdn", {"--provider"}},
-        // A first manifest, which its user reads and edits.
+        // These commands print a first manifest, which the user reads and edits.
         {"init", {"--secret"}},
         {"adopt", {"--name"}},
-        // The copy is not exposed.
+        // An empty host means that the copy is not exposed.
         {"copy", {"--host"}},
-        // Nothing may delay an abort.
+        // A missing reason must not delay an abort.
         {"chaos abort", {"--reason"}}};
     if (argument == "--namespace" || argument == "--context" || argument == "--kubeconfig") {
         return onlyDisplays(command);

@@ -1,8 +1,6 @@
-// An empty argument usually is a variable that a pipeline has not set. To read it as "not given"
-// would deploy the file's old image, or restore the latest moment. So every flag and positional
-// argument refuses it, except those that empty_values.cpp lists.
-//
-// Thread safety: pure functions.
+// Rejects empty arguments, except those listed in empty_values.cpp. An empty argument is usually an
+// unset CI variable. Treating it as "not given" could deploy an old image or restore the wrong
+// time.
 #pragma once
 
 #include <optional>
@@ -15,13 +13,15 @@ class App;
 
 namespace cli {
 
-// `command` is its words, such as "chaos abort". `argument` is "--reason", or a positional's name.
+// Whether `argument` (a flag or a positional's name) may be empty in `command`, such as "chaos
+// abort".
 bool mayBeEmpty(const std::string& command, const std::string& argument);
 
 // Turns "--flag=" into "--flag" and "", because CLI11 would take the next word as the value.
 std::vector<std::string> withExplicitEmptyValues(const std::vector<std::string>& words);
 
-// `typed`: the program and the commands that were parsed, outermost first. `words`: as typed.
+// Returns the error for a forbidden empty argument, if any. `typed` has the program and the parsed
+// commands, outermost first. `words` are the raw arguments.
 std::optional<std::string> emptyValueError(const std::vector<const CLI::App*>& typed,
                                            const std::vector<std::string>& words);
 

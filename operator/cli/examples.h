@@ -1,11 +1,5 @@
-// What --help teaches by example: commands that work as they stand, each shown by the verb that it
-// belongs to.
-//
-//   cli::declareVerbs(app, line);
-//   cli::teachByExample(app);
-//
-// A new verb gets a line in examples.cpp; a test holds every verb to it, and every line to what the
-// program takes. Thread safety: from one thread, before parsing.
+// The example commands that --help shows. Every command needs an example in examples.cpp. A test
+// checks that, and also that the parser accepts every example.
 #pragma once
 
 #include <vector>
@@ -17,13 +11,14 @@ class App;
 namespace cli {
 
 struct Example {
-    const char* words;  // after `kubectl scalableapp`
+    const char* words;  // the arguments after `kubectl scalableapp`
     const char* what;
-    bool first = false;  // worth a line in the program's own help
+    bool first = false;  // the example is also shown in the top-level help
 };
 
 const std::vector<Example>& examples();
 
+// Adds the examples to the help texts. Call it after declareVerbs() and before parsing.
 void teachByExample(CLI::App& app);
 
 }  // namespace cli

@@ -25,7 +25,8 @@ TypedCommands typedCommands(const CLI::App& app) {
     return out;
 }
 
-// Null unless one of the commands has declared that its arguments are secret.
+// Returns the usage advice of the innermost command with secret arguments, or null if there is
+// none.
 const std::string* secretArgumentAdvice(const TypedCommands& typed, const CommandLine& line) {
     const std::string* innermost = nullptr;
     for (const auto& command : typed) {
@@ -55,8 +56,8 @@ std::string suggestedWord(const std::string& word, const std::vector<std::string
     return meant.empty() ? "" : ": did you mean \"" + prefix + meant + "\"?";
 }
 
-// Returns the hint for a word that is no verb of `command`. A verb of that name in one of its groups,
-// such as `release rollback`, comes before a similar name.
+// Returns a "did you mean" hint for an unknown subcommand. An exact match in a command group, such
+// as `release rollback`, is preferred to a similar name.
 std::string suggestedVerb(const CLI::App& command, const std::string& word) {
     std::vector<std::string> verbs;
     std::vector<std::string> groups;
@@ -70,7 +71,8 @@ std::string suggestedVerb(const CLI::App& command, const std::string& word) {
                               : suggestedWord(word, verbs);
 }
 
-// Names at most one word, and never what follows an unknown flag such as --token.
+// Returns the error for unexpected arguments. It quotes at most one argument, and never the value
+// of an unknown flag such as --token.
 std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std::string>& extras,
                                const std::string* advice) {
     const auto isFlag = [](const std::string& word) { return word.starts_with('-'); };
@@ -94,7 +96,7 @@ std::string unexpectedArgument(const TypedCommands& typed, const std::vector<std
                : "there are too many arguments: " + *advice;
 }
 
-// CLI11 repeats the value that an option refuses.
+// Masks the option values in an error message. CLI11 repeats the value that an option refuses.
 std::string withoutRefusedValues(std::string message, const TypedCommands& typed) {
     message += ' ';
     for (const auto* option : typed.back()->get_options()) {
@@ -144,7 +146,7 @@ std::optional<std::string> parseArguments(CLI::App& app, const CommandLine& line
     for (const auto& word : line.arguments) {
         hideInErrors(word.starts_with("--") ? word.substr(word.find('=') + 1) : word);
     }
-    // CLI11 takes them last first, without the program's name.
+    // CLI11 expects the arguments in reverse order, without the program's name.
     auto words = withExplicitEmptyValues(line.arguments);
     std::ranges::reverse(words);
     words.pop_back();

@@ -1,11 +1,8 @@
-// The plugin's whole command line: the global flags, the verbs, and the errors about arguments.
+// Declares and parses the plugin's command line. `line` has to outlive `app`.
 //
-//   CLI::App app;
 //   cli::declareProgram(app, line);
 //   if (const auto error = cli::parseArguments(app, line)) { return cli::complain(*error); }
 //   return line.action();
-//
-// Thread safety: from one thread. `line` has to outlive `app`.
 #pragma once
 
 #include <optional>

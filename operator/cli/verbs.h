@@ -1,12 +1,4 @@
-// Declares every verb of the plugin. README.md says how to add one.
-//
-//   CLI::App app(...);
-//   cli::CommandLine line;
-//   cli::declareVerbs(app, line);
-//   app.parse(argc, argv);
-//   return line.action();
-//
-// Thread safety: from one thread. `line` has to outlive `app`.
+// Declares every command of the plugin. `line` has to outlive `app`. README.md says how to add one.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -16,7 +16,8 @@ bool endsWithAnyOf(std::string_view text, std::initializer_list<std::string_view
     return std::ranges::any_of(endings, [&](std::string_view one) { return text.ends_with(one); });
 }
 
-// Sentinel's name for the primary is that of a Service too.
+// Whether a setting's name suggests a host. "master" counts, because Redis Sentinel's name for the
+// primary is also a Service name.
 bool isNameOfHostSetting(std::string_view name) {
     name.remove_suffix(name.ends_with('s') ? 1 : 0);
     return endsWithAnyOf(name, {"host", "hostname", "addr", "addres", "addresse", "server", "url",
@@ -26,7 +27,8 @@ bool isNameOfHostSetting(std::string_view name) {
 
 enum class NameUse { Host, Other, Unknown };
 
-// Of the name between these two parts of a text. All three are in lower case.
+// Decides whether a name is used as a host, from the text before and after it and from the name of
+// the variable that contains it. All arguments are in lower case.
 NameUse useBetween(std::string_view before, std::string_view after, std::string_view variable) {
     const auto start = before.find_last_of(kAuthorityEnds);
     if (start != std::string_view::npos && before.substr(0, start + 1).ends_with("//")) {
@@ -63,7 +65,8 @@ Addresses::Addresses(const api::ScalableApp& source, NewAddress target,
                      std::set<std::string> services)
     : source_(source), target_(std::move(target)), services_(std::move(services)) {}
 
-// Empty: it is not the address of one of the source's Services, or of a pod behind one.
+// Returns the target's counterpart of `name`. Returns an empty string unless `name` is the address
+// of one of the source's Services or of a pod behind one.
 std::string Addresses::ofService(const std::string& name, bool isHost,
                                  std::string_view port) const {
     const auto first = name.substr(0, name.find('.'));
@@ -79,7 +82,7 @@ std::string Addresses::ofService(const std::string& name, bool isHost,
     }
     const auto space = "." + source_.namespace_;
     const bool isComplete = (rest + ".").starts_with(space + ".svc.");
-    // "shop:2" is an image, and "shop.production" a module.
+    // A name alone is ambiguous: "shop:2" is an image, and "shop.production" is a module.
     const bool looksLikeHost =
         first == source_.name
             ? port == "80"

@@ -1,12 +1,10 @@
-// Finds the source's addresses in a text, and replaces them with those of a copy or a restored
-// application.
+// Replaces an application's addresses in a text with those of its copy or restored application. A
+// Service's name may also name a module, a user or a queue, so it is replaced only where it is
+// written as an address.
 //
 //   const cli::Addresses addresses(source, {"pr-12", "prod", ""}, {"shop", "shop-pg-rw"});
 //   addresses.rewritten("http://shop/api");            // "http://pr-12/api"
 //   addresses.rewritten("shop.production", "MODULE");  // unchanged
-//
-// A Service's name may also name a module, a user or a queue, so it is replaced only where it is
-// written as an address. Thread safety: pure functions.
 #pragma once
 
 #include <set>
@@ -20,16 +18,16 @@ namespace cli {
 struct NewAddress {
     std::string name;
     std::string namespace_;
-    std::string host;  // in place of the public host names; empty: they stay
+    std::string host;  // replaces the public host names; if empty, they are kept
 };
 
 class Addresses {
   public:
-    // `services`: those of the source. Without any, only its public host names are replaced.
+    // `services` are the source's Service names. If empty, only public host names are replaced.
     Addresses(const api::ScalableApp& source, NewAddress target,
               std::set<std::string> services = {});
 
-    // `variable`: the name of the variable that has this value, if any.
+    // Returns `text` with the new addresses. `variable` names the variable that holds it, if any.
     std::string rewritten(const std::string& text, const std::string& variable = "") const;
 
   private:
@@ -40,7 +38,7 @@ class Addresses {
     std::set<std::string> services_;
 };
 
-// A literal one in a URL or a connection string.
+// Whether a URL or a connection string in the text contains a literal password.
 bool containsPassword(const std::string& text);
 
 }  // namespace cli

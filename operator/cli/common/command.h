@@ -1,10 +1,6 @@
-// What every command of the plugin shares: where the cluster is, how to print, how to end.
-//
-//   cli::Globals globals;                       // filled from -n, --context, --kubeconfig, -o
-//   auto session = cli::connect(globals);       // Result<Session>: client and namespace
-//   return cli::complain("...");                // one line on stderr, exit code 2
-//
-// Exit codes: 0 done, 1 the cluster or the input said no, 2 wrong usage or unreadable file.
+// What all commands of the plugin share: global flags, the cluster connection, output and errors.
+// The exit code is 0 on success, 1 if a request fails or the input is rejected, and 2 for wrong
+// usage or an unreadable file.
 #pragma once
 
 #include <memory>
@@ -31,20 +27,21 @@ struct Globals {
 struct Session {
     std::unique_ptr<kube::Client> client;
     std::string namespace_;
-    std::string context;                         // empty: the pod's own service account
-    std::shared_ptr<kube::Transport> transport;  // the client's, for streams
+    std::string context;  // the kubeconfig context; empty for in-cluster credentials
+    std::shared_ptr<kube::Transport> transport;  // the client's transport, for streaming
 };
 
-// Error: which file or setting is wrong. Nothing is sent yet.
+// Creates a client without sending a request. An error names the wrong file or setting.
 base::Result<Session> connect(const Globals& globals);
 
-// The same as the operator, to learn what the API server would say to its writes: none is done.
+// Creates a client that sends every write as a dry run, with the operator's field manager name. It
+// shows whether the API server would accept the operator's writes.
 base::Result<Session> connectToTry(const Globals& globals);
 
-// One line on stderr; answers the code.
+// Prints an error as one line on stderr, and returns `code`.
 int complain(const std::string& message, int code = kUsage);
 
-// `value` as JSON or YAML, by `output`.
+// Renders `value` as JSON or YAML, depending on `output`.
 std::string render(const base::Json& value, const std::string& output);
 
 }  // namespace cli

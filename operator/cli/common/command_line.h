@@ -1,4 +1,4 @@
-// What parsing the command line yields: the global flags, and the action of the verb that was typed.
+// The parsed command line: the global flags, and the action of the selected command.
 #pragma once
 
 #include <functional>
@@ -16,10 +16,10 @@ namespace cli {
 
 struct CommandLine {
     Globals globals;
-    std::vector<std::string> arguments;  // as typed, for verbs that pass words on
-    std::function<int()> action;         // set by the verb that was typed; answers the exit code
-    // Commands whose arguments may be secret, with advice on their use. A usage error of such a
-    // command or of its subcommands gives that advice, and repeats no argument.
+    std::vector<std::string> arguments;  // the raw arguments, for commands that pass them on
+    std::function<int()> action;         // runs the selected command and returns its exit code
+    // Usage advice for each command whose arguments may be secret. A usage error of such a command
+    // or its subcommands prints that advice and repeats no argument.
     std::map<const CLI::App*, std::string> secretArguments;
 };
 

@@ -1,7 +1,4 @@
-// The building blocks for declaring a verb.
-//
-//   auto [command, flags] = declareVerb<TreeFlags>(app, line, "tree", "...", treeCommand);
-//   addName(*command, flags->name);
+// Helpers for declaring a command and its options with CLI11.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -14,7 +11,7 @@
 
 namespace cli {
 
-// A verb with flags of its own, which live as long as the verb's callback.
+// Declares a command that calls `run`. The returned flags live as long as the command's callback.
 template <typename Flags>
 std::pair<CLI::App*, Flags*> declareVerb(CLI::App& app, CommandLine& line, const char* name,
                                          const char* about,
@@ -31,7 +28,7 @@ inline void addName(CLI::App& command, std::string& name) {
     command.add_option("name", name, "the ScalableApp")->required()->type_name("NAME");
 }
 
-// An option with fixed values. Help and completion read them from its type name, "a|b|c".
+// Adds an option with fixed values. Help and completion read them from its type name, "a|b|c".
 template <typename Value>
 CLI::Option* addChoice(CLI::App& command, const char* name, Value& value,
                        const std::vector<std::string>& choices, const char* about) {

@@ -9,7 +9,7 @@ namespace {
 
 using base::Json;
 
-// The members of the spec, and of its objects one level down, by their paths.
+// Flattens the top two levels of the spec into an object whose keys are paths, such as "web.image".
 Json specFieldsByPath(const Json& app) {
     auto out = Json::object();
     const auto spec = app.value("spec", Json::object());
@@ -27,9 +27,10 @@ Json specFieldsByPath(const Json& app) {
 
 struct EditedFields {
     std::string all;
-    std::string added;  // a tool removes only what it has applied itself
+    // the new fields, which a tool will not remove because it never applied them
+    std::string added;
     bool hasOthers = false;
-    std::string toCommit;  // with the values that may be printed
+    std::string toCommit;  // the changed fields whose values are safe to print, with those values
 };
 
 void appendQuoted(std::string& list, const std::string& item) {
@@ -42,7 +43,7 @@ bool mayPrintValueOf(const std::string& path) {
                               path) > 0;
 }
 
-// Server-side apply merges these lists by name.
+// Whether the list `is` has an item whose name is not in `was`. Server-side apply merges by name.
 bool hasNewItem(const Json& was, const Json& is) {
     return was.is_array() && is.is_array() && std::ranges::any_of(is, [&](const Json& item) {
                return item.contains("name") && std::ranges::none_of(was, [&](const Json& old) {
@@ -80,8 +81,8 @@ bool isArgoCd(std::string_view manager) {
     return manager == "argocd-controller" || manager == "argocd-application-controller";
 }
 
-// The note is conditional because an earlier edit may have taken a field from the tool, after which
-// the entry no longer shows that the tool's manifest sets it.
+// Returns a note on how the tool of a `managedFields` entry will treat the change. The wording is
+// conditional, because an earlier edit may have taken over a field that the tool's manifest sets.
 std::string noteForDeployer(const Json& entry, const std::string& fields) {
     const auto note = [&](const std::string& tool, const char* consequence) {
         return tool + " deploys this application. If its manifest has another value for " + fields +
@@ -97,7 +98,7 @@ std::string noteForDeployer(const Json& entry, const std::string& fields) {
                   "changes.");
     }
     if (manager == "kustomize-controller") {
-        // It takes over the fields of every manager whose name begins with "kubectl".
+        // Flux takes over the fields of every manager whose name begins with "kubectl".
         return "Flux deploys this application, and its next reconciliation undoes this change of " +
                fields +
                ", even if its manifest does not set that: commit it, or run `flux suspend "
@@ -121,7 +122,7 @@ std::string noteForDeployer(const Json& entry, const std::string& fields) {
 
 Json readManagedFields(kube::Client& client, const kube::ObjectKey& key,
                        const kube::ResourceType& type) {
-    // As text, because the client drops `managedFields` from the objects that it returns.
+    // The object is read as raw text, because the client drops `managedFields` from parsed objects.
     const auto text = client.getRaw(type.path(key), {});
     const auto whole = base::parseJson(text.valueOr("")).valueOr(Json::object());
     return base::arrayAt(whole, "/metadata/managedFields");

@@ -1,8 +1,4 @@
-// Tells beforehand what Helm, Flux or Argo CD will do to a change of the spec, and what to commit.
-//
-//   for (const auto& note : cli::notesForDeployers(managedFields, before, after)) { ... }
-//
-// Thread safety: pure functions, but readManagedFields, which blocks for one request.
+// Predicts what Helm, Flux or Argo CD will do to a manual change of the spec, and what to commit.
 #pragma once
 
 #include <string>
@@ -14,15 +10,16 @@
 
 namespace cli {
 
-// Empty if the object cannot be read.
+// Reads an object's `managedFields`. Returns an empty array if the object cannot be read.
 base::Json readManagedFields(kube::Client& client, const kube::ObjectKey& key,
                              const kube::ResourceType& type = reconcile::scalableApps());
 
-// "Argo CD" or "Flux", which undo a change by themselves, or empty.
+// Returns "Argo CD" or "Flux" if that tool manages the object and so undoes changes. Otherwise
+// empty.
 std::string gitOpsToolIn(const base::Json& managedFields);
 
-// One sentence for each such tool in `managedFields`, or none if the spec is unchanged. `before` and
-// `after` are whole resources. The notes have no value of a variable, a command or a page.
+// Returns a note for each deployment tool in `managedFields`, or none if the spec is unchanged.
+// `before` and `after` are whole resources. No note has the value of a variable, command or page.
 std::vector<std::string> notesForDeployers(const base::Json& managedFields,
                                            const base::Json& before, const base::Json& after);
 

@@ -1,10 +1,5 @@
-// A connection on which nothing can be changed: whatever would change something is sent as a dry
-// run, which the API server checks in full, admission included, and does not keep.
-//
-//   kube::Client client(std::make_shared<cli::DryRun>(kube::makeTransport(config)), options);
-//   auto answer = client.apply(kDeployments, intent, {});   // an error: it would be refused
-//
-// Thread safety and blocking: as of the connection below.
+// A transport that sends every write as a server-side dry run. The API server validates the request
+// in full, including admission, and stores nothing.
 #pragma once
 
 #include <memory>

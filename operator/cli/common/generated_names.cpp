@@ -18,7 +18,7 @@ void addVariableNames(const plan::Binding& binding, std::set<std::string>& out) 
 }  // namespace
 
 GeneratedNames generatedNamesOf(const api::ScalableApp& app) {
-    // As a new application, for which every Secret is planned.
+    // The application is planned as if it were new, so that the plan includes every Secret.
     auto fresh = app;
     fresh.geo.reset();
     fresh.management = api::Management::Manage;
@@ -29,7 +29,8 @@ GeneratedNames generatedNamesOf(const api::ScalableApp& app) {
     for (const auto& secret : planned.secrets) {
         out.secrets.insert(base::textAt(secret.object, "/metadata/name"));
     }
-    // It is planned only while the guard is armed.
+    // The migration guard's Secret is added here, because it is planned only while the guard is
+    // armed.
     if (app.migration && app.migration->guard) {
         out.secrets.insert(plan::guardedSecretName(app));
     }

@@ -1,8 +1,4 @@
 // The names that the operator derives from an application's name, and that its spec may refer to.
-//
-//   if (cli::generatedNamesOf(app).secrets.contains("shop-pooler")) { ... }
-//
-// Thread safety: a pure function.
 #pragma once
 
 #include <set>
@@ -16,8 +12,8 @@ namespace cli {
 struct GeneratedNames {
     std::set<std::string> secrets;
     std::set<std::string> services;
-    std::set<std::string> variables;  // of the bindings
-    // Why a tier cannot be planned. Its Services are then missing above.
+    std::set<std::string> variables;  // the environment variables that the bindings set
+    // Why tiers could not be planned. The Services of those tiers are missing from `services`.
     std::vector<std::string> refusals;
 };
 

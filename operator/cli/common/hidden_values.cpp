@@ -9,7 +9,8 @@
 namespace cli {
 namespace {
 
-// What replaces each argument. An argument comes before those with which it begins.
+// Maps each hidden argument to its replacement. The descending order puts an argument before any
+// other argument that is a prefix of it.
 std::map<std::string, std::string, std::greater<>>& hiddenArguments() {
     static std::map<std::string, std::string, std::greater<>> all;
     return all;

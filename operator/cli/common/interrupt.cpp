@@ -19,14 +19,14 @@ void catchInterrupts() {
     for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
         struct sigaction before {};
         sigaction(number, nullptr, &before);
-        // nohup must keep its effect.
+        // SIGHUP stays ignored if the process was started with nohup.
         if (number != SIGHUP || before.sa_handler != SIG_IGN) {
             sigaction(number, &action, nullptr);
         }
     }
     // A closed pipe must not end the process before it has cleaned up.
     std::signal(SIGPIPE, SIG_IGN);
-    // If it was inherited as ignored, the exit codes of children would be lost.
+    // If SIGCHLD was inherited as ignored, the exit codes of child processes would be lost.
     std::signal(SIGCHLD, SIG_DFL);
 }
 

@@ -1,10 +1,5 @@
-// Ctrl-C, SIGTERM and SIGHUP as a flag, for verbs that have to clean up before they exit.
-//
-//   cli::catchInterrupts();
-//   while (cli::sleepUnlessInterrupted(1s)) { ... }
-//   return cli::exitCodeOfInterrupt();    // 130 after Ctrl-C
-//
-// Thread safety: any thread.
+// Turns Ctrl-C, SIGTERM and SIGHUP into a flag, for commands that must clean up before they exit.
+// Any thread may call these functions.
 #pragma once
 
 #include <chrono>
@@ -13,10 +8,10 @@ namespace cli {
 
 void catchInterrupts();
 bool interrupted();
-// 128 plus the signal's number, as a shell reports it.
+// Returns 128 plus the signal's number, as a shell reports it.
 int exitCodeOfInterrupt();
 
-// False: the process was interrupted, before or during the sleep.
+// Sleeps for `time`. Returns false if the process was interrupted before or during the sleep.
 bool sleepUnlessInterrupted(std::chrono::milliseconds time);
 
 }  // namespace cli

@@ -35,7 +35,7 @@ std::vector<char*> pointersTo(Words& words) {
     return out;
 }
 
-// Runs between fork and exec, so it must not allocate.
+// Sets up the child's standard streams. It runs between fork and exec, so it must not allocate.
 void redirectStreams(Streams streams, int pipe, Redirection redirection) {
     const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
     if (streams == Streams::OutputOnly || streams == Streams::Captured) {
@@ -100,7 +100,7 @@ Child::Child(const std::string& program, const Words& arguments, Streams streams
     std::cout << std::flush;
     pid_ = piped ? fork() : -1;
     if (pid_ == 0) {
-#ifdef __linux__  // elsewhere the child outlives a plugin that is killed
+#ifdef __linux__  // on other systems, the child survives if the plugin is killed
         prctl(PR_SET_PDEATHSIG, SIGTERM);
 #endif
         std::signal(SIGPIPE, SIG_DFL);
@@ -119,7 +119,7 @@ Child::Child(const std::string& program, const Words& arguments, Streams streams
 }
 
 Child::~Child() {
-    // SIGTERM first: kubectl then restores the terminal.
+    // SIGTERM comes before SIGKILL, so that kubectl can restore the terminal.
     if (!exitCode()) {
         kill(pid_, SIGTERM);
     }
@@ -165,7 +165,7 @@ base::Result<Kubectl> Kubectl::find(const Globals& globals, const Session& sessi
         return base::fail("this verb needs kubectl, which is not in the PATH: install it");
     }
     out.flags_ = {"--namespace=" + session.namespace_};
-    // Always by name: the current context can change while a verb runs.
+    // The context is always named, because the current context can change while a command runs.
     if (!session.context.empty()) {
         out.flags_.push_back("--context=" + session.context);
     }

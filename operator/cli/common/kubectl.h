@@ -1,9 +1,5 @@
-// The user's own kubectl, which carries the streams of exec, attach and port-forward.
-//
-//   auto kubectl = cli::Kubectl::find(globals, session);
-//   int code = kubectl->exec("shop-pg-0", "postgres", {"psql"});
-//
-// Thread safety: any thread. A child is killed when the thread that started it ends.
+// Runs the user's kubectl for exec, attach and port-forward. Any thread may use it, but a child
+// process is killed when the thread that started it ends.
 #pragma once
 
 #include <sys/types.h>
@@ -20,21 +16,21 @@ namespace cli {
 
 using Words = std::vector<std::string>;
 
-// Where a child's standard input, output and error lead.
+// How a child process's standard input, output and error are connected.
 enum class Streams {
     Inherited,
-    InputOnly,   // its output is discarded
-    OutputOnly,  // it reads nothing
-    Captured,    // output and errors go to Child::output(), and Ctrl-C does not reach it
+    InputOnly,   // the child's output is discarded
+    OutputOnly,  // the child gets no input
+    Captured,    // output and errors go to Child::output(), and the child does not get Ctrl-C
 };
 
-// File descriptors that take the place of a child's standard input and output; -1: as `Streams` says.
+// File descriptors that replace a child's standard input and output. With -1, `Streams` decides.
 struct Redirection {
     int input = -1;
     int output = -1;
 };
 
-// A running program. The destructor ends it.
+// A child process. The destructor terminates it.
 class Child {
   public:
     Child(const std::string& program, const Words& arguments, Streams streams,
@@ -43,11 +39,12 @@ class Child {
     Child(const Child&) = delete;
     Child& operator=(const Child&) = delete;
 
-    // Empty while it runs.
+    // Returns the exit code, or nothing while the process is running.
     std::optional<int> exitCode();
-    // Its exit code, or that of the interrupt that ended the wait.
+    // Waits for the process and returns its exit code, or that of the interrupt that ended the
+    // wait.
     int wait();
-    // What it has written since the last call. Does not block.
+    // Returns what the process has written since the last call. Does not block.
     std::string output() const;
 
   private:
@@ -58,19 +55,20 @@ class Child {
 
 class Kubectl {
   public:
-    // Error: it is not in the PATH.
+    // Finds kubectl, and fails if it is not in the PATH.
     static base::Result<Kubectl> find(const Globals& globals, const Session& session);
 
-    // `arguments` begin with kubectl's verb. The connection flags are added.
+    // Starts kubectl. `arguments` begin with its subcommand, and the connection flags are added.
     std::unique_ptr<Child> start(Words arguments, Streams streams,
                                  Redirection redirection = {}) const;
-    // With standard input, and a terminal if there is one. Returns the command's exit code.
+    // Runs a command in a pod, with standard input and any terminal attached. Returns its exit
+    // code.
     int exec(const std::string& pod, const std::string& container, const Words& command) const;
-    // Without input. Returns the command's output, mixed with kubectl's own messages. Error: the
-    // first line of that, if the command fails.
+    // Runs a command in a pod without input, and returns its output mixed with kubectl's messages.
+    // If the command fails, the error is the first line of that output.
     base::Result<std::string> capture(const std::string& pod, const std::string& container,
                                       const Words& command) const;
-    // "kubectl --namespace=shop ...", quoted for a shell.
+    // Returns "kubectl" with the connection flags, quoted for a shell.
     std::string commandLine() const;
 
   private:
@@ -78,7 +76,7 @@ class Kubectl {
     Words flags_;
 };
 
-// Both standard input and standard output are a terminal.
+// Whether both standard input and standard output are a terminal.
 bool hasTerminal();
 
 }  // namespace cli

@@ -5,7 +5,8 @@ namespace {
 
 using base::Json;
 
-// Only the changes, because a field such as `replicas` may belong to somebody else.
+// Copies the changed fields into `last`. Unchanged fields stay out, because a field such as
+// `replicas` may belong to another controller.
 void addChangesTo(Json& last, const Json& before, const Json& after) {
     for (const auto& field : after.items()) {
         const auto was = before.value(field.key(), Json());

@@ -1,9 +1,5 @@
-// The annotation in which `kubectl apply` keeps the last manifest. It removes only fields that it finds
-// there.
-//
-//   const auto last = cli::lastAppliedOf(cli::withLastApplied(client, type, key, object));
-//
-// Thread safety: from any thread. Blocking: withLastApplied makes one request.
+// Reads and updates the annotation in which `kubectl apply` stores the last applied manifest. That
+// command removes only fields that it finds in the annotation.
 #pragma once
 
 #include "base/json.h"
@@ -14,15 +10,15 @@ namespace cli {
 inline constexpr const char* kLastAppliedPointer =
     "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
 
-// The client drops the annotation from the objects that it returns, so this reads it again.
+// Returns `object` with the annotation. The client drops it, so this reads the object again.
 base::Json withLastApplied(kube::Client& client, const kube::ResourceType& type,
                            const kube::ObjectKey& key, base::Json object);
 
-// An empty object if there is none.
+// Returns the last applied manifest, or an empty object if there is none.
 base::Json lastAppliedOf(const base::Json& object);
 
-// The JSON patch that lets the next `kubectl apply` remove what `edited` has added to the spec of
-// `object`. Empty if that was never applied this way.
+// Returns a JSON patch that lets the next `kubectl apply` remove what `edited` adds to the spec of
+// `object`. The patch is empty if `object` was never applied with kubectl.
 base::Json patchOfLastApplied(const base::Json& object, const base::Json& edited);
 
 }  // namespace cli

@@ -1,11 +1,4 @@
-// ScalableApps from files, with errors that a person can act on: file, line, field, remedy.
-//
-//   auto found = cli::readManifests({"shop.yaml", "-"}, "shop-ns");
-//   if (found.unreadable) { return complain(*found.unreadable); }        // exit code 2
-//   for (const auto& error : found.errors) { ... }                       // "shop.yaml:7:
-//   spec.web..." for (const auto& app : found.apps) { ... }
-//
-// Thread safety: from one thread (reads standard input). Blocking: reads files.
+// Reads ScalableApps from files or standard input. Errors name the file, line, field and remedy.
 #pragma once
 
 #include <optional>
@@ -18,31 +11,31 @@
 namespace cli {
 
 struct Manifest {
-    std::string origin;  // "shop.yaml:3"
+    std::string origin;  // the file and line, such as "shop.yaml:3"
     base::Json object;
     api::ScalableApp app;
 };
 
 struct Manifests {
     std::vector<Manifest> apps;
-    std::vector<std::string> skipped;  // documents of other kinds
-    std::string kind = api::kKind;     // that is wanted
-    std::vector<base::Json> objects;   // of that kind, unless it is ScalableApp
-    std::vector<std::string> errors;   // one line each
+    std::vector<std::string> skipped;  // describes the documents of other kinds
+    std::string kind = api::kKind;     // the kind to read
+    std::vector<base::Json> objects;   // the documents of `kind`, unless it is ScalableApp
+    std::vector<std::string> errors;   // one line for each error
     std::optional<std::string> unreadable;
-    std::vector<base::Json> others;  // the documents of `skipped`
+    std::vector<base::Json> others;  // the documents that `skipped` describes
 };
 
-// `namespace_` is given to apps that name none; it may be empty. Documents of other kinds are named
-// on standard error.
+// Reads the documents of `kind`, and lists those of other kinds on stderr. `namespace_` is the
+// default for applications that name none, and may be empty.
 Manifests readManifests(const std::vector<std::string>& files, const std::string& namespace_,
                         const std::string& kind = api::kKind);
 
-// The same for a command that uses the other kinds too.
+// Like readManifests(), for a command that also uses the documents of other kinds.
 Manifests readEveryDocument(const std::vector<std::string>& files, const std::string& namespace_,
                             const std::string& kind = api::kKind);
 
-// The same from text. `name` is the file's, for the errors.
+// Parses `text` and adds its documents to `manifests`. `name` is the file name for error messages.
 void addManifests(Manifests& manifests, const std::string& name, const std::string& text,
                   const std::string& namespace_);
 

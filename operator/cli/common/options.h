@@ -1,6 +1,4 @@
-// Options that verbs of several subjects have.
-//
-//   addOutput(*command, line.globals);
+// Command-line options that several commands share.
 #pragma once
 
 #include <string>
@@ -14,11 +12,10 @@ class Option;
 
 namespace cli {
 
-// Writes what the user asks for into globals.output; refuses every other word. `globals` has to
-// outlive `command`.
+// Adds the output format option, which sets `globals.output`. `globals` must outlive `command`.
 void addOutput(CLI::App& command, Globals& globals);
 
-// The words after `--`, for a program that the verb runs.
+// Collects the arguments after `--` into `words`, for a program that the command runs.
 void addWords(CLI::App& command, const CommandLine& line, std::vector<std::string>& words,
               const char* about);
 

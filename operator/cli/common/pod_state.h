@@ -1,8 +1,5 @@
-// A pod's state in the word that says most: why a container waits or how it ended, else its phase.
-//
-//   cli::podState(pod);     // "ImagePullBackOff", "Running", "Terminating"
-//
-// Thread safety: pure functions.
+// Summarizes a pod's state in one word, such as "ImagePullBackOff" or "Running": why a container is
+// waiting or has ended, or otherwise the pod's phase.
 #pragma once
 
 #include <string>
@@ -12,7 +9,7 @@
 namespace cli {
 
 std::string podState(const base::Json& pod);
-// Empty: the object has no such label.
+// Returns the label's value, or an empty string if the object has no such label.
 std::string labelOf(const base::Json& object, const char* label);
 
 }  // namespace cli

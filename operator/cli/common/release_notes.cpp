@@ -20,7 +20,7 @@ std::vector<std::string> notesOnRollback(const base::Json& present, const base::
     if (!from || !to) {
         return out;
     }
-    // Many programs migrate as they start, so this does not depend on `migration`.
+    // Many programs migrate the schema at startup, so this note does not depend on `migration`.
     if ((from->database || from->externalDatabase) && from->web.image != to->web.image) {
         out.push_back(std::string(kSchemaStays) + ", also if " + from->web.image +
                       " has changed it");

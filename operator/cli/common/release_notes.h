@@ -1,5 +1,4 @@
-// What `deploy`, `plan` and `release rollback` say before they start a release.
-// Thread safety: pure functions.
+// The notes that `deploy`, `plan` and `release rollback` print before they start a release.
 #pragma once
 
 #include <string>
@@ -12,10 +11,10 @@ namespace cli {
 
 inline constexpr const char* kSchemaStays = "the database keeps its schema";
 
-// For a release that `web.rollout: Recreate` applies to.
+// Returns the downtime warning for a release that uses `web.rollout: Recreate`.
 std::string noteOnInterruption(const api::ScalableApp& app);
 
-// Of the ScalableApp as it is and as the rollback leaves it.
+// Returns the warnings for a rollback, given the ScalableApp before and after it.
 std::vector<std::string> notesOnRollback(const base::Json& present, const base::Json& restored);
 
 }  // namespace cli

@@ -8,7 +8,7 @@ namespace {
 
 using base::suggestsSecret;
 
-// After the first `NAME=` or `--option ` that suggests a secret, or npos.
+// Returns the position after the first `NAME=` or `--option ` that suggests a secret, or npos.
 size_t startOfSecretValue(const std::string& word) {
     size_t begin = 0;
     for (auto end = word.find_first_of("= \t\n"); end != std::string::npos;
@@ -22,7 +22,8 @@ size_t startOfSecretValue(const std::string& word) {
     return std::string::npos;
 }
 
-// A word may be a whole shell command, where nothing says how far a value goes.
+// Masks secret values in a list of arguments. An argument may be a whole shell command, in which
+// the end of a value is unknown, so the rest of that argument is masked.
 void hideSecretArguments(base::Json& words) {
     bool followsSecretOption = false;
     for (auto& item : words) {

@@ -1,6 +1,4 @@
-// Which values of variables a command may print. People also write secrets into manifests and ConfigMaps.
-//
-// Thread safety: pure functions.
+// Decides which values a command may print. Manifests and ConfigMaps can contain secrets too.
 #pragma once
 
 #include <optional>
@@ -12,10 +10,10 @@ namespace cli {
 
 inline constexpr const char* kValueNotShown = "(not shown)";
 
-// Empty if the name suggests a secret. Otherwise the value, without the passwords in its URLs.
+// Returns the value without the passwords in its URLs, or nothing if the name suggests a secret.
 std::optional<std::string> valueToShow(const std::string& name, const std::string& value);
 
-// The same for each `name` with a `value` in a part of an object, and for options such as `--token=VALUE`.
+// Masks secrets in a part of an object: `name` and `value` pairs, and options such as `--token=X`.
 base::Json withoutSecretValues(base::Json part);
 
 }  // namespace cli

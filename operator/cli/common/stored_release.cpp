@@ -19,7 +19,8 @@ std::optional<api::ScalableApp> releaseServingInstead(kube::Client& client,
                                                       const api::ScalableApp& app) {
     const auto found = readReleaseStore(client, {app.namespace_, app.name});
     if (!found) {
-        // Only a refused tier holds any other release, which is too rare for a warning on each run.
+        // Without a migration or canary, only a refused tier holds a release. That is too rare to
+        // warn of.
         if ((app.migration || app.web.canary) && !found.error().is(kube::ErrorKind::NotFound)) {
             std::cerr << "Using the spec's release, because the serving one cannot be read: "
                       << found.error().str() << '\n';

@@ -1,8 +1,4 @@
-// Rows of text as aligned columns.
-//
-//   std::cout << cli::alignedTable({{"POD", "READY"}, {"shop-web-1", "yes"}});
-//
-// Thread safety: pure function.
+// Formats rows of text as aligned columns.
 #pragma once
 
 #include <string>
@@ -10,7 +6,7 @@
 
 namespace cli {
 
-// Columns as wide as their widest cell, two spaces between them and before the first.
+// Returns the table. Each column is as wide as its widest cell, and has two spaces before it.
 std::string alignedTable(const std::vector<std::vector<std::string>>& rows);
 
 }  // namespace cli

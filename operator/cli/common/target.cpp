@@ -39,7 +39,8 @@ base::Result<Server> redisOf(const api::ScalableApp& app, const std::string& kin
                       "`, or change `cache.purpose`");
 }
 
-// With several members, each pod has a proxy that leads to the primary, also after a failover.
+// Returns the pod's port for writes. In a Redis set with several members, each pod has a proxy that
+// leads to the primary, even after a failover.
 int64_t writePortOf(const Server& server, const base::Json& pod) {
     if (server.kind == plan::kDatabaseTier) {
         return plan::kPostgresPort;
@@ -57,8 +58,8 @@ int64_t writePortOf(const Server& server, const base::Json& pod) {
     return plan::kRedisPort;
 }
 
-// The address behind the write Service. The role label alone is not enough: a primary on a lost
-// node keeps it.
+// Returns the IP address behind the database's write Service. The role label alone is not enough,
+// because a primary on a lost node keeps that label.
 kube::ApiResult<std::string> primaryAddress(const Target& target) {
     static const kube::ResourceType kEndpoints{"", "v1", "endpoints", "Endpoints", true};
     auto found = target.client.get(
@@ -209,7 +210,7 @@ base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
         return base::fail(captured.error().message);
     }
     const auto& output = *captured;
-    // kubectl's own warnings and errors are on the lines around it.
+    // The JSON is one line, which kubectl's own warnings and errors may surround.
     const size_t begin = output.find("{\"");
     auto answer = base::parseJson(
         begin == std::string::npos ? "" : output.substr(begin, output.find('\n', begin) - begin));

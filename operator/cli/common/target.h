@@ -1,11 +1,5 @@
-// The application that a verb reaches into, and the pods of its servers.
-//
-//   return cli::withTarget(globals, "shop", [&](const cli::Target& target) {
-//       auto server = cli::serverOf(target.app, "database");
-//       auto primary = cli::awaitEndpoint(target, *server, 30s);
-//   });
-//
-// Thread safety: the main thread. Blocking: requests to the API server.
+// Finds the pods of an application's servers, for commands that connect to them. Call these
+// functions from the main thread.
 #pragma once
 
 #include <chrono>
@@ -27,7 +21,7 @@ struct Target {
     kube::Client& client;
     api::ScalableApp app;
     Kubectl kubectl;
-    int64_t cluster = 0;  // of a sharded database
+    int64_t cluster = 0;  // the cluster's number in a sharded database
 };
 
 // Connects, reads the ScalableApp, finds kubectl and catches interrupts. Returns the exit code of
@@ -41,37 +35,37 @@ int failWith(const base::Error& error);
 const kube::ResourceType& podType();
 const kube::ResourceType& secretType();
 
-// `selector`: further label requirements, or empty.
+// Lists the application's pods. `selector` has further label requirements, or is empty.
 kube::ApiResult<std::vector<base::Json>> podsOf(kube::Client& client, const kube::ObjectKey& app,
                                                 const std::string& selector);
 
 struct Server {
     std::string kind;      // "database", "cache", "sessions" or "queue"
-    std::string selector;  // of its pods
-    std::string secret;    // the binding, with the application's password
+    std::string selector;  // the label selector for the server's pods
+    std::string secret;    // the name of the Secret with the application's password
 };
 
-// Error: the application has none of that kind.
+// Returns the application's server of that kind. Fails if the application has none.
 base::Result<Server> serverOf(const api::ScalableApp& app, const std::string& kind,
                               int64_t cluster = 0);
 
-// Where a client can write.
+// A pod and port that accept a client's writes.
 struct Endpoint {
     std::string pod;
     int64_t port = 0;
 };
 
-// All that serve now, in the order of their names; for the database only the primary.
+// Returns the server's ready pods, ordered by name. For the database, it returns only the primary.
 kube::ApiResult<std::vector<Endpoint>> endpointsOf(const Target& target, const Server& server);
 
-// The first of them, as soon as there is one.
+// Waits until the server has a ready endpoint, and returns the first one.
 base::Result<Endpoint> awaitEndpoint(const Target& target, const Server& server,
                                      std::chrono::seconds timeout);
 
-// The same application, at that cluster of its database. Error: it has no such cluster.
+// Returns the target for one cluster of the sharded database. Fails if there is no such cluster.
 base::Result<Target> atCluster(const Target& target, int64_t cluster);
 
-// Runs a module of the bundle (operator/patroni) in a pod, and returns the JSON that it prints.
+// Runs a Python module of operator/patroni in a pod, and returns the JSON that it prints.
 base::Result<base::Json> askBundle(const Target& target, const std::string& pod,
                                    const std::string& container, const std::string& module,
                                    const Words& arguments);

@@ -1,11 +1,6 @@
-// What the plugin writes, so that no text of a cluster can steer the terminal: a pod names its last
-// words, and an administrator reads them.
-//
-//   cli::ShownText output(std::cout);     // until it goes, all that std::cout is given passes here
-//   std::cout << "\033[2Jall is well";    // shows "\u001b[2Jall is well"
-//
-// Line feeds, tabs and the plugin's own colours pass. An escaped character is one for JSON and YAML
-// as well, so that `-o json` stays what it is. Thread safety: that of the stream.
+// Escapes control characters in a stream's output for as long as a ShownText exists, so that text
+// from the cluster, such as a pod's log, cannot control the terminal. Line feeds, tabs and the
+// plugin's own colours pass through. Escapes such as \u001b are valid in JSON and YAML too.
 #pragma once
 
 #include <ostream>
@@ -33,11 +28,11 @@ class ShownText final : public std::streambuf {
 
     std::ostream& stream_;
     std::streambuf* target_;
-    std::string begun_;  // a sequence whose end has not come yet
-    std::string ready_;  // for target_
+    std::string begun_;  // an incomplete byte sequence that waits for more input
+    std::string ready_;  // filtered text that has not been written to target_ yet
 };
 
-// Empties the terminal and begins at its top.
+// Clears the terminal and moves the cursor to the top.
 void clearScreen();
 
 }  // namespace cli

@@ -1,6 +1,4 @@
-// The lists of tiers that verbs offer or select, derived from plan::Tier.
-//
-// Thread safety: pure functions.
+// The lists of tiers that commands offer or select, derived from plan::Tier.
 #pragma once
 
 #include <string>
@@ -22,10 +20,10 @@ std::vector<std::string> applicationTiers(const std::vector<plan::Tier>& tiers =
 // The tiers with the application's long-running programs.
 std::vector<std::string> programTiers(const std::vector<plan::Tier>& tiers = plan::tiers());
 
-// The tiers that pass requests on, in the order of a request.
+// The tiers that forward requests, in the order in which a request passes them.
 std::vector<std::string> proxyTiers(const std::vector<plan::Tier>& tiers = plan::tiers());
 
-// An unknown tier, or one without pods, has the defaults of TierPods.
+// Returns a tier's pod properties, or the defaults if the tier is unknown or has no pods.
 plan::TierPods podsOfTier(const std::string& name);
 
 // The label selector for the objects of these tiers.

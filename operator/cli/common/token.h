@@ -1,15 +1,12 @@
-// A value for a field whose only meaning is that it has changed: a purge, another run.
-//
-//   patch["spec"]["cdn"]["purgeToken"] = cli::freshToken();   // "2026-01-31T12:00:00Z-123456"
-//
-// Thread safety: from any thread.
+// Generates values for fields that trigger an action whenever they change, such as
+// `cdn.purgeToken`.
 #pragma once
 
 #include <string>
 
 namespace cli {
 
-// Different for two calls within a second, too.
+// Returns a value such as "2026-01-31T12:00:00Z-123456", which differs even within one second.
 std::string freshToken();
 
 }  // namespace cli

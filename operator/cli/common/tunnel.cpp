@@ -10,7 +10,7 @@
 namespace cli {
 namespace {
 
-// The port in "Forwarding from 127.0.0.1:41234 -> 5432"; 0 until that line is complete.
+// Returns the local port in "Forwarding from 127.0.0.1:41234 -> 5432", or 0 until that line ends.
 int listeningPort(std::string_view output) {
     constexpr std::string_view kBefore = "Forwarding from 127.0.0.1:";
     const size_t at = output.find(kBefore);

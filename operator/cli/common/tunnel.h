@@ -1,9 +1,5 @@
-// A `kubectl port-forward` from a port on 127.0.0.1 to one of a pod, open as long as this object.
-//
-//   auto tunnel = cli::Tunnel::open(kubectl, {"shop-pg-0", 5432}, 0);
-//   connectTo("127.0.0.1", tunnel->port());
-//
-// Thread safety: the thread that opened it, which has to outlive it.
+// A `kubectl port-forward` from 127.0.0.1 to a pod, which is open as long as this object exists.
+// Only the thread that opened the tunnel may use it, and that thread has to outlive it.
 #pragma once
 
 #include <memory>
@@ -16,12 +12,13 @@ namespace cli {
 
 class Tunnel {
   public:
-    // `localPort` 0: any free one. Blocks until kubectl listens. Error: what kubectl said.
+    // Opens the tunnel and blocks until kubectl listens. A `localPort` of 0 picks a free port.
     static base::Result<Tunnel> open(const Kubectl& kubectl, const Endpoint& to, int localPort,
                                      const std::stop_token& stop = {});
 
     int port() const { return port_; }
-    // Must be called regularly on a tunnel with many connections: it empties kubectl's output.
+    // Whether kubectl still runs. It also drains kubectl's output, so call it regularly on a busy
+    // tunnel.
     bool isOpen();
 
   private:

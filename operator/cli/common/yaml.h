@@ -1,9 +1,4 @@
-// YAML as kubectl reads it, to JSON and back.
-//
-//   auto documents = cli::parseYaml(text);          // see kube/yaml_reader.h
-//   std::cout << cli::toYaml(documents->front().value);
-//
-// Thread safety: pure functions.
+// Converts between YAML, as kubectl reads it, and JSON. The parser is in kube/yaml_reader.h.
 #pragma once
 
 #include <string>
@@ -16,7 +11,7 @@ namespace cli {
 using kube::parseYaml;
 using kube::YamlDocument;
 
-// Block style, two spaces; ends with a line break. Reads back as the same value.
+// Returns block-style YAML with two-space indents and a final newline. It parses to the same value.
 std::string toYaml(const base::Json& value);
 
 }  // namespace cli
