@@ -1,10 +1,6 @@
-// `kubectl scalableapp chaos run|list|watch|report|accept|abort`.
-//
-//   chaosRun(globals, {.file = "examples/chaos/pod-kill.yaml"});   // starts it, tells, judges
-//   chaosReport(globals, {.name = "pod-kill-1", .format = "html"});
-//
-// Exit codes: 0 done (run, watch: and every verdict is Resilient), 1 one is not, or the cluster
-// said no, 2 wrong usage or unreadable file.
+// `kubectl scalableapp chaos run|list|watch|report|accept|abort`. The exit code is 0 on success, 2
+// for wrong usage or an unreadable file, and 1 if a request fails or if `run` or `watch` sees a
+// verdict other than Resilient.
 #pragma once
 
 #include <string>
@@ -16,12 +12,12 @@ namespace cli {
 struct ChaosFlags {
     std::string file;
     std::string name;
-    std::string experiment;       // of report: all its runs
-    std::string scheduleName;     // of report: its history
-    std::string format = "text";  // of report: text | json | yaml | html | junit
+    std::string experiment;       // `report` covers all runs of this experiment
+    std::string scheduleName;     // `report` covers the history of this schedule
+    std::string format = "text";  // for `report`: text, json, yaml, html or junit
     std::string why = "by hand";
     bool all = false;
-    bool schedule = false;  // of accept: the name is a ChaosSchedule's
+    bool schedule = false;  // for `accept`: `name` refers to a ChaosSchedule
     bool noWait = false;
 };
 

@@ -1,11 +1,6 @@
-// `kubectl scalableapp chaos run`: runs an experiment anew each time that it is called, tells what
-// happens in each of its runs, and judges all of them.
-//
-//   cli::ChaosCluster cluster{*session->client, "ns", [] { sleep a second; }};
-//   return cli::runExperiment(cluster, experiment, globals, false);
-//
-// It sets another spec.runToken: the spec has another generation then, whose runs the chaos
-// controller makes, whether or not anything else is different. Thread safety: none.
+// `kubectl scalableapp chaos run`: starts an experiment, prints the progress of its runs, and
+// reports their verdicts. Each call sets a new `spec.runToken`. That creates a new generation, so
+// the chaos controller starts new runs even if nothing else in the spec has changed.
 #pragma once
 
 #include <functional>
@@ -21,10 +16,10 @@ namespace cli {
 struct ChaosCluster {
     kube::Client& client;
     std::string namespace_;
-    std::function<void()> pause;  // between two looks
+    std::function<void()> pause;  // sleeps between two polls
 };
 
-// Answers the exit code: 0 when every run of it, the control run included, is Resilient.
+// Runs the experiment. Returns exit code 0 if every run, including the control run, is Resilient.
 int runExperiment(const ChaosCluster& cluster, base::Json experiment, const Globals& globals,
                   bool noWait);
 
@@ -32,7 +27,7 @@ int runExperiment(const ChaosCluster& cluster, base::Json experiment, const Glob
 kube::ApiResult<kube::ObjectPtr> startExperiment(const ChaosCluster& cluster,
                                                  base::Json experiment);
 
-// Waits until the stored `experiment` has a run of that name. The error says why it never will.
+// Waits until the stored `experiment` has the named run. Fails if that run will never be created.
 base::Status awaitRun(const ChaosCluster& cluster, const base::Json& experiment,
                       const std::string& name);
 
@@ -40,17 +35,17 @@ base::Status awaitRun(const ChaosCluster& cluster, const base::Json& experiment,
 kube::ApiResult<base::Json> follow(const ChaosCluster& cluster, const std::string& name,
                                    std::ostream* progress);
 
-// Prints what came of one run; answers the exit code.
+// Prints the result of one run, and returns the exit code.
 int judged(const base::Json& run, const Globals& globals);
 
-// One line on stderr for what could not be read or changed; answers the exit code.
+// Prints one line on stderr about a failed API request, and returns the exit code.
 int refuseChaos(const std::string& what, const kube::ApiError& error);
 
-// Whether a run of a generation that is not there is still to come, by what its experiment says.
+// Whether a run that does not exist yet will be created, according to its experiment's status.
 enum class Coming { Soon, NobodySaw, Never };
 struct Outlook {
     Coming coming = Coming::Soon;
-    std::string why;  // none comes, or not yet
+    std::string why;  // why the run is delayed or will never be created
 };
 Outlook outlookOf(const base::Json& experiment, int64_t generation);
 

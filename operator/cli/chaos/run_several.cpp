@@ -32,7 +32,7 @@ std::string distinctValues(const std::vector<base::Json>& experiments, const cha
     return out;
 }
 
-// Adds a row for each run. An error ends the experiment, and says why.
+// Runs the experiment and adds a scorecard row for each run. An error ends the experiment.
 base::Status addRunsOf(const ChaosCluster& cluster, const base::Json& experiment,
                        suite::Scorecard& card) {
     const auto applied = startExperiment(cluster, experiment);
@@ -53,7 +53,7 @@ base::Status addRunsOf(const ChaosCluster& cluster, const base::Json& experiment
         const auto title = ordinals.size() == 1 ? base::textAt(stored, "/metadata/name") : name;
         auto& added =
             card.rows.emplace_back(suite::rowOfRun(scorecardEntry(stored, title), *finished));
-        // The user asked for this very experiment, so a refusal is no pass.
+        // The user chose this experiment explicitly, so a refused run must not count as a pass.
         if (added.outcome == suite::Outcome::Skipped) {
             added.outcome = suite::Outcome::Inconclusive;
         }
@@ -62,7 +62,7 @@ base::Status addRunsOf(const ChaosCluster& cluster, const base::Json& experiment
             break;
         }
         if (ordinal == 0 && added.outcome != suite::Outcome::Resilient) {
-            break;  // no run follows a control run that failed
+            break;  // no further run starts after a failed control run
         }
     }
     return {};
@@ -100,7 +100,8 @@ int runInOrder(const ChaosCluster& cluster, const std::vector<base::Json>& exper
         std::cerr << "[" << i + 1 << "/" << experiments.size() << "] " << entry.name << std::endl;
         const ChaosCluster there{cluster.client, base::textAt(experiment, "/metadata/namespace"),
                                  cluster.pause};
-        // For the recovery from the previous fault. If it does not come, the run itself says so.
+        // Waits for the recovery from the previous fault. If the application does not recover, the
+        // next run reports that.
         if (i > 0) {
             static_cast<void>(suite::awaitReady(there, base::textAt(experiment, "/spec/app"),
                                                 suite::Options().readyTimeoutSeconds, std::cerr));

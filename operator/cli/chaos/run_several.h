@@ -1,8 +1,4 @@
-// `kubectl scalableapp chaos run` with a file of several experiments.
-//
-//   if (checkExperiments(dryRunClient, experiments)) { return runInOrder(cluster, experiments, "text"); }
-//
-// Each experiment names its namespace. Thread safety: none. Blocking: until the last run ends.
+// `kubectl scalableapp chaos run` for a file with several experiments, each naming its namespace.
 #pragma once
 
 #include <string>
@@ -13,11 +9,11 @@
 
 namespace cli {
 
-// Whether the API server would accept all of them, so that no file is run in part for a typo.
+// Validates all experiments with a dry run, so that a typo does not leave a file partly executed.
 base::Status checkExperiments(kube::Client& dryRun, const std::vector<base::Json>& experiments);
 
-// Prints progress on standard error, and then the scorecard. The exit code is 0 if every run was
-// Resilient.
+// Runs the experiments in order, with progress on stderr, and then prints the scorecard. Returns
+// exit code 0 if every run was Resilient.
 int runInOrder(const ChaosCluster& cluster, const std::vector<base::Json>& experiments,
                const std::string& output);
 

@@ -11,7 +11,8 @@
 namespace cli {
 namespace {
 
-// The controller moves `nextScheduleTime` on as soon as that time has come.
+// How long after `nextScheduleTime` a schedule counts as overdue. A working controller advances
+// that time as soon as it is reached.
 constexpr std::chrono::minutes kScheduleOverdue{5};
 
 std::string problemOfSchedule(const base::Json& schedule, base::WallTime now) {
@@ -69,7 +70,8 @@ std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::stri
     std::vector<ScheduleSummary> out;
     const auto list = client.list(chaos::kChaosSchedules, {.namespace_ = namespace_}, {});
     if (!list) {
-        if (!list.error().is(kube::ErrorKind::NotFound)) {  // then the kind is not installed
+        // NotFound means that the CRD is missing
+        if (!list.error().is(kube::ErrorKind::NotFound)) {
             out.push_back(
                 {.name = "", .line = "not checked: " + list.error().str(), .problem = ""});
         }

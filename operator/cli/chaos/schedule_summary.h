@@ -1,8 +1,4 @@
-// A ChaosSchedule in one line, for `status`, `check` and the live page.
-//
-//   for (const auto& one : cli::readSchedules(client, "ns", "shop", now)) { one.line; one.problem; }
-//
-// Thread safety: none. Blocking: one request.
+// Summarizes a ChaosSchedule in one line, for `status`, `check` and the live page.
 #pragma once
 
 #include <string>
@@ -19,20 +15,20 @@ class Client;
 namespace cli {
 
 struct ScheduleSummary {
-    std::string name;     // empty: the schedules could not be read, and `line` says so
-    std::string line;     // "nightly: Resilient at TIME, next at TIME"
-    std::string problem;  // why it needs attention; empty: it does not
-    // Of its last conclusive run. They are no `problem`.
+    std::string name;     // empty if reading the schedules failed; `line` then has the error
+    std::string line;     // for example "nightly: Resilient at TIME, next at TIME"
+    std::string problem;  // why the schedule needs attention; empty if it does not
+    // The findings and caveats of the last conclusive run. They do not count as a `problem`.
     std::vector<chaos::run::Finding> findings = {};
     std::vector<std::string> caveats = {};
 
-    // A line for each of them.
+    // Returns one line for each finding and each caveat.
     std::vector<std::string> notes() const;
 };
 
 ScheduleSummary summaryOfSchedule(const base::Json& schedule, base::WallTime now);
 
-// An empty `namespace_` or `app` means all.
+// Reads and summarizes the schedules. An empty `namespace_` or `app` matches all.
 std::vector<ScheduleSummary> readSchedules(kube::Client& client, const std::string& namespace_,
                                            const std::string& app, base::WallTime now);
 

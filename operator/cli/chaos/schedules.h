@@ -1,4 +1,4 @@
-// `kubectl scalableapp chaos report --schedule`. Thread safety: none.
+// `kubectl scalableapp chaos report --schedule`: prints the history of a ChaosSchedule.
 #pragma once
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace cli {
 
-// `format`: text, json, yaml, html, or junit for the runs of the current experiment. Returns the exit
-// code.
+// Returns the exit code. `format` is text, json, yaml, html or junit. The JUnit report covers only
+// the runs of the schedule's current experiment.
 int reportSchedule(const ChaosCluster& cluster, const std::string& name, const std::string& format);
 
 }  // namespace cli

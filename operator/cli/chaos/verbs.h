@@ -1,6 +1,4 @@
-// The words of `kubectl scalableapp chaos`.
-//
-//   cli::declareChaos(app, line);   // as every other verb: it sets line.action
+// Declares the `chaos` command and its subcommands.
 #pragma once
 
 #include "cli/common/command_line.h"

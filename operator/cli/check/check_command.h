@@ -1,4 +1,4 @@
-// `kubectl scalableapp check [--pre | NAME]`: one line for each thing that has to be as it is needed.
+// `kubectl scalableapp check [--pre | NAME]`: checks requirements, and prints one line for each.
 #pragma once
 
 #include <string>
@@ -8,11 +8,11 @@
 namespace cli {
 
 struct CheckFlags {
-    bool pre = false;  // before an installation: only what it needs
-    std::string name;  // of an application to check for production; empty: the cluster
+    bool pre = false;  // check only the requirements for an installation or upgrade
+    std::string name;  // the application to check for production; if empty, the cluster is checked
 };
 
-// Answers the exit code: 1 when something is bad, warnings aside.
+// Returns the exit code, which is 1 if a check has the verdict Bad. Warnings do not count.
 int checkCommand(const Globals& globals, const CheckFlags& flags);
 
 }  // namespace cli

@@ -1,11 +1,5 @@
-// Whether a cluster has what an installation needs, and whether the installed parts do their work:
-// pure functions from what the API server answered to one line each.
-//
-//   std::vector<cli::Check> checks{cli::serverCheck(version), cli::metricsCheck(apiService)};
-//   std::cout << cli::text(checks);
-//   return cli::allWell(checks) ? kOk : kFailed;
-//
-// Thread safety: plain values, pure functions.
+// Checks whether a cluster meets the installation requirements and whether the installed components
+// work. The functions take responses of the API server and make no requests.
 #pragma once
 
 #include <string>
@@ -19,36 +13,36 @@ enum class Verdict { Good, Warning, Bad };
 
 struct Check {
     Verdict verdict = Verdict::Good;
-    std::string what;    // "Kubernetes 1.36"
-    std::string remedy;  // empty when good
+    std::string what;    // the finding, such as "Kubernetes 1.36"
+    std::string remedy;  // empty if the verdict is Good
 };
 
-// The oldest minor version of Kubernetes 1 with everything that the children use:
-// `trafficDistribution` of Services is on by default from here, `sleep` of container lifecycle
-// hooks since the one before. The chart and README say the same number.
+// The oldest supported minor version of Kubernetes. The generated objects need
+// `trafficDistribution` of Services (on by default since 1.31) and the `sleep` lifecycle hook
+// (since 1.30). The chart and the README state the same version.
 inline constexpr int kOldestMinor = 31;
 
-// `version`: the answer of /version.
+// Checks the Kubernetes version. `version` is the response of /version.
 Check serverCheck(const base::Json& version);
-// Null: the kind or the object does not exist.
+// Checks the metrics API. `apiService` is null if the kind or the object does not exist.
 Check metricsCheck(const base::Json* apiService);
 Check nodesCheck(const std::vector<base::Json>& nodes);
-// `allowed`: whether whoever asks may make definitions and cluster roles.
+// Checks the rights for installing. `allowed` is whether the user may create CRDs and ClusterRoles.
 Check rightsCheck(bool allowed);
-// `name`: "scalableapps.scalableapp.dev". Null: it is not there.
+// Checks the CRD `name`, such as "scalableapps.scalableapp.dev". `definition` is null if missing.
 Check definitionCheck(const std::string& name, const base::Json* definition);
-// `component`: "operator" or "chaos"; `deployments`: those with its labels, in any namespace.
+// Checks that `component` ("operator" or "chaos") runs, given its Deployments in all namespaces.
 Check processCheck(const std::string& component, const std::vector<base::Json>& deployments);
 Check appsCheck(const std::vector<base::Json>& apps);
-// Of one item of `status.warnings`.
+// Returns the verdict for one item of `status.warnings`.
 Verdict verdictOfWarning(const base::Json& warning, const base::Json& status);
-// One for each reason in the applications' `status.warnings`, with the first that has it.
+// Returns a check for each reason in `status.warnings`, naming the first application that has it.
 std::vector<Check> warningChecks(const std::vector<base::Json>& apps);
-// One for pending restarts, and one each for failing backups, archives and rehearsals, if any
-// application has that.
+// Returns a check for each of these problems that any application has: pending restarts, and
+// failing backups, WAL archives or restore rehearsals.
 std::vector<Check> conditionChecks(const std::vector<base::Json>& apps);
 
-bool allWell(const std::vector<Check>& checks);  // warnings do not count
+bool allWell(const std::vector<Check>& checks);  // true unless a check is Bad
 std::string text(const std::vector<Check>& checks);
 base::Json json(const std::vector<Check>& checks);
 

@@ -15,8 +15,8 @@ namespace {
 using base::Json;
 
 struct KnownAddOn {
-    std::string_view kind;  // of the object that gives it away; empty: any
-    std::string_view part;  // of its controller's or webhook's name
+    std::string_view kind;  // the kind of object that reveals the add-on; empty matches any kind
+    std::string_view part;  // a substring of the add-on's controller or webhook name
     const char* what;
     const char* remedy;
 };
@@ -67,7 +67,7 @@ bool hasProxyVariable(const Json& pod) {
     });
 }
 
-// Such as "linux/arm64", of the nodes that take a pod without tolerations.
+// Returns the platforms, such as "linux/arm64", of the nodes without taints.
 std::set<std::string> untaintedPlatforms(const std::vector<Json>& nodes) {
     std::set<std::string> out;
     for (const auto& node : nodes) {

@@ -1,9 +1,4 @@
-// What `check --pre` says about the parts in which clusters differ (docs/platforms.md): pure
-// functions from lists of the API server to one line each.
-//
-//   checks.push_back(cli::storageCheck(storageClasses));
-//
-// Thread safety: pure functions.
+// The checks of `check --pre` for features that differ between platforms (docs/platforms.md).
 #pragma once
 
 #include <string>
@@ -18,19 +13,20 @@ Check storageCheck(const std::vector<base::Json>& storageClasses);
 
 struct ClusterProperties {
     bool isOpenShift = false;
-    std::string firstFamily = {};           // of the Service `kubernetes`
-    std::vector<base::Json> policies = {};  // of the user's and the operator's namespace
+    std::string firstFamily = {};  // the first IP family of the Service `kubernetes`
+    // NetworkPolicies in the user's and operator's namespaces
+    std::vector<base::Json> policies = {};
     std::vector<base::Json> systemPods = {};
     std::vector<base::Json> nodes = {};
 };
 
-// One for each property that needs a step by the user.
+// Returns a warning for each cluster property that requires an action by the user.
 std::vector<Check> propertyChecks(const ClusterProperties& cluster);
 
-// One for each IngressClass or GatewayClass whose controller needs a setting.
+// Returns a warning for each known Ingress or Gateway controller that needs a setting.
 std::vector<Check> controllerChecks(const std::vector<base::Json>& classes);
 
-// One for each service mesh and policy engine, recognized by the names of admission webhooks.
+// Returns a warning for each service mesh and policy engine, recognized by its admission webhook.
 std::vector<Check> webhookChecks(const std::vector<base::Json>& configurations);
 
 }  // namespace cli

@@ -27,8 +27,9 @@ Check poolingCheck(const load::Statements& statements) {
 
 std::vector<Check> poolerChecks(const Globals& globals, const NamedApp& named,
                                 const api::ScalableApp& app) {
-    // In `Transaction` mode, the status already names the erased session state. The status of 0.8 has
-    // no mode, so before the upgrade this check names what the pooler will erase.
+    // In `Transaction` mode, the status already reports lost session state. Release 0.8 writes no
+    // mode to the status, so before an upgrade this check reports the state that the pooler will
+    // erase.
     if (!app.database || base::textAt(app.lastStatus, "/pooler/mode") == api::kTransactionMode) {
         return {};
     }

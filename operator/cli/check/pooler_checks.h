@@ -1,8 +1,5 @@
-// `check APP`: whether an application could use a pooler in `Transaction` mode.
-//
-//   for (const cli::Check& check : cli::poolerChecks(globals, named, app)) { ... }
-//
-// Thread safety: none. Blocking: runs psql in each database member.
+// Checks for `check APP` whether an application could use a pooler in `Transaction` mode. It blocks
+// while it runs psql in each database member.
 #pragma once
 
 #include <vector>

@@ -66,7 +66,8 @@ class Checklist {
                                textAt(point, "/why")});
         }
         for (const auto& warning : base::arrayAt(app_.lastStatus, "/warnings")) {
-            if (textAt(warning, "/reason") != plan::kNoRoomForPods) {  // one of passedCeilings()
+            // passedCeilings() reports this one
+            if (textAt(warning, "/reason") != plan::kNoRoomForPods) {
                 checks_.push_back({verdictOfWarning(warning, app_.lastStatus),
                                    textAt(warning, "/reason"), textAt(warning, "/message")});
             }
@@ -148,7 +149,7 @@ class Checklist {
         item(database.tls && database.tls->required, "the database requires TLS",
              "the database accepts clients without TLS", "set `database.tls.required`");
         if (!database.backup) {
-            return;  // the status has it as a single point of failure
+            return;  // the status already reports missing backups as a single point of failure
         }
         item(database.backup->bucket.has_value(), "backups are outside the cluster",
              "backups are lost with the cluster",

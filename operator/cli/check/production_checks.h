@@ -1,8 +1,4 @@
-// `check APP`: the items of docs/production.md that follow from an application's spec and status.
-//
-//   std::cout << cli::text(cli::productionChecks(app));
-//
-// Thread safety: a pure function.
+// The checklist of `check APP`: the items of docs/production.md that the spec and status show.
 #pragma once
 
 #include <vector>
@@ -12,7 +8,8 @@
 
 namespace cli {
 
-// Only an application that is not Ready, or whose backups fail, gets the verdict Bad.
+// Returns the checks. The verdict Bad is for an application that is not Ready or whose backups
+// fail.
 std::vector<Check> productionChecks(const api::ScalableApp& app);
 
 }  // namespace cli

@@ -37,7 +37,8 @@ std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
                              "-n {} --pending",
                              plan::kPreviousRelease, key.name, key.namespace_)});
         }
-        // The first CRDs stored these defaults in every application, and 0.8 ignores them.
+        // Early CRDs stored these default images in every application. Release 0.8 ignores them,
+        // but later releases would run them.
         for (const auto& [tier, image] :
              {std::pair{"loadBalancer", "haproxy:2"}, {"cdn", "nginx:1"}}) {
             if (base::viewAt(app, std::format("/spec/{}/image", tier)) == image) {

@@ -1,6 +1,5 @@
-// What `check --pre` says about applications before the operator is upgraded to the plugin's release.
-//
-// Thread safety: pure functions.
+// The checks of `check --pre` that find obstacles to upgrading the operator to the plugin's
+// release.
 #pragma once
 
 #include <vector>
@@ -11,7 +10,7 @@
 namespace cli {
 
 // Returns a check for each obstacle of each application, or one good check if there is none.
-// `workloads`: the StatefulSets, Deployments and database pods of all applications.
+// `workloads` are the StatefulSets, Deployments and database pods of all applications.
 std::vector<Check> upgradeChecks(const std::vector<base::Json>& apps,
                                  const std::vector<base::Json>& workloads);
 

@@ -1,4 +1,4 @@
-// Declares `check`.
+// Declares the `check` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -19,11 +19,11 @@ bool limitsCpu(const api::ScalableApp& app) {
             (limits(*app.database) || (app.database->pooler && limits(*app.database->pooler))));
 }
 
-// What the journeys of a load can show.
+// The features of the load's journeys that decide which weaknesses a run can detect.
 struct LoadAbilities {
     bool logsIn = false;
     bool hasClosingCheck = false;
-    bool counts = false;  // with {{succeeded.JOURNEY}}
+    bool counts = false;  // the closing check compares a count with {{succeeded.JOURNEY}}
     int64_t longestTimeoutSeconds = api::ChaosJourney().timeoutSeconds;
 };
 
@@ -85,7 +85,7 @@ class BlindSpotSearch {
         return found == rows_.end() ? nullptr : &*found;
     }
 
-    // What it takes to get a verdict from an experiment. Empty if it has one.
+    // Returns what the user must do to get a verdict from an experiment. Empty if it has a verdict.
     std::string toRun(const std::string& name) const {
         const auto* row = rowOf(name);
         if (row != nullptr && isConclusive(*row)) {
@@ -102,7 +102,7 @@ class BlindSpotSearch {
                ")";
     }
 
-    // The same, for an experiment that shows nothing unless the requests use `target`.
+    // Like toRun(), for an experiment that detects nothing unless the requests use `target`.
     std::string toLookWith(const std::string& name, const std::string& target) const {
         const auto* row = rowOf(name);
         return row != nullptr && row->mayHaveMissed
@@ -110,7 +110,8 @@ class BlindSpotSearch {
                    : toRun(name);
     }
 
-    // `reasons`: the findings that name this weakness. `steps`: empty ones are done already.
+    // Adds a blind spot, unless a run has a finding with one of the `reasons`. `steps` are the
+    // actions needed to test for the weakness; an empty step is already done.
     void add(std::string weakness, std::initializer_list<std::string_view> reasons,
              std::initializer_list<std::string> steps) {
         for (const auto& row : rows_) {
@@ -130,7 +131,8 @@ class BlindSpotSearch {
     }
 
     void addJobs() {
-        // A run's doubt is about its requests, which never wait for a worker. The count is not.
+        // Unlike toLookWith(), this ignores whether the requests met the fault. Requests never wait
+        // for a worker, and the closing check's count is valid either way.
         const auto fault = offers("worker-pod")                       ? toRun("worker-pod")
                            : std::ranges::any_of(rows_, isConclusive) ? ""
                                                                       : "run any experiment";
@@ -151,7 +153,8 @@ class BlindSpotSearch {
 
     void addServers() {
         for (const auto& group : subject_.groups) {
-            // The clusters of a sharded database share one client library.
+            // Only cluster 0 is checked, because all clusters of a database share one client
+            // library.
             if (group.hasPrimary && group.cluster == 0) {
                 const auto server =
                     "the " + (group.name == "sessions" ? "session store" : group.name);
@@ -181,7 +184,7 @@ class BlindSpotSearch {
             {rollout});
         const auto drain = subject_.app.web.drainSeconds;
         const auto* row = rowOf("web-rollout");
-        // Without measurements, the timeout is all that tells of a long request.
+        // Without a measured run, only the journeys' timeout indicates a long request.
         const bool hasLongRequests = abilities_.longestTimeoutSeconds > drain &&
                                      (!rollout.empty() || row->p99Microseconds > drain * 1'000'000);
         add("requests that a graceful stop cuts off", {"RequestsCutOffAtStop"},

@@ -1,8 +1,4 @@
-// The weaknesses that a suite could not look for, so that nobody takes its silence for a pass.
-//
-//   card.blindSpots = suite::blindSpotsOf(subject, load, card.rows);
-//
-// Thread safety: a pure function.
+// Lists the weaknesses that a suite could not test for, so that they are not mistaken for a pass.
 #pragma once
 
 #include <vector>
@@ -12,7 +8,8 @@
 
 namespace cli::suite {
 
-// Leaves out what this application cannot have, and what one of the runs has found.
+// Returns the untested weaknesses, except those that this application cannot have or a run has
+// found.
 std::vector<BlindSpot> blindSpotsOf(const Subject& subject, const Load& load,
                                     const std::vector<Row>& rows);
 

@@ -1,9 +1,6 @@
-// `kubectl scalableapp chaos suite NAME`: a game day without manifests.
-//
-//   return suite::command(globals, {.name = "shop", .only = {"web-pod"}});
-//
-// Exit codes: 0 at least one experiment ran and every run was Resilient, 1 otherwise or for a
-// finding under --fail-on-findings, 2 wrong usage.
+// `kubectl scalableapp chaos suite NAME`: derives chaos experiments from an application and runs
+// them. The exit code is 0 if at least one experiment ran and every run was Resilient, 2 for wrong
+// usage, and otherwise 1. With --fail-on-findings, a finding also results in 1.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What all experiments of a suite have in common. Thread safety: a pure function.
+// The limits and the spec fields that all experiments of a suite share.
 #pragma once
 
 #include <cstdint>
@@ -8,17 +8,18 @@
 
 namespace cli::suite {
 
-// A killed pod may take the requests with it that it was serving.
+// The tolerated percentage of failed requests. A killed pod may lose the requests it was serving.
 inline constexpr int64_t kErrorPercent = 1;
 inline constexpr int64_t kFailoverSeconds = 30;
-// Longer than a failover may take, so that errors have to end while the fault is still in force.
+// The duration of a sustained fault. It exceeds the failover limit, so errors have to end while the
+// fault is still active.
 inline constexpr int64_t kSustainedSeconds = 60;
 inline constexpr int64_t kSchedulingSeconds = 30;
 inline constexpr int64_t kMaxRecoverySeconds = 3600;
-// For the probe to start, and for the steady state before and after the fault.
+// The time for the probe to start, and for the steady state before and after the fault.
 inline constexpr int64_t kRunOverheadSeconds = 180;
 
-// `seconds`: how long the fault and the recovery may take.
+// Returns the base of an experiment's spec. `seconds` is the time for the fault and the recovery.
 inline base::Json commonSpec(const Subject& subject, const Load& load, base::Json target,
                              base::Json fault, int64_t seconds) {
     base::Json requests{{"requestsPerSecond", load.requestsPerSecond}, {"path", load.path}};

@@ -15,7 +15,7 @@ namespace {
 
 using base::Json;
 
-// A primary that still answers is given more time before it is replaced.
+// The outage allowed for a stalled primary. It still responds, so its replacement starts later.
 constexpr int64_t kStalledPrimarySeconds = 40;
 constexpr int64_t kReportSeconds = 30;
 // After a load step, a run waits up to this long for the autoscaler to scale down.
@@ -32,7 +32,8 @@ api::Durability durabilityOfGroup(const Subject& subject, const Group& group) {
     return plan::durabilityOf(plan::clusterOf(subject.app, group.cluster).spec);
 }
 
-// Synchronous commits wait for a standby, and a pair has none while one member is down.
+// Whether losing one member blocks writes. Synchronous commits wait for a standby, and a set of two
+// has no standby while one member is down.
 bool blocksWrites(const Subject& subject, const Group& group) {
     return group.tier == "Database" && group.size == 2 &&
            durabilityOfGroup(subject, group) == api::Durability::Synchronous;
@@ -43,8 +44,8 @@ bool mayLoseWrites(const Subject& subject, const Group& group) {
            durabilityOfGroup(subject, group) == api::Durability::Asynchronous;
 }
 
-// How long a replicated set may be unavailable after it loses a member. `downSeconds`: how long
-// the fault keeps that member from starting again.
+// Returns how long a replicated set may be unavailable after it loses a member. `downSeconds` is
+// how long the fault keeps that member from restarting.
 int64_t outageSeconds(const Subject& subject, const Group& group, int64_t downSeconds) {
     if (blocksWrites(subject, group)) {
         return downSeconds + recoverySeconds(group);
@@ -52,7 +53,7 @@ int64_t outageSeconds(const Subject& subject, const Group& group, int64_t downSe
     return kFailoverSeconds + (group.tier == "Cache" ? subject.app.cache->failoverAfterSeconds : 0);
 }
 
-// Lost writes are counted even where the spec allows them, because the scorecard shows the count.
+// Adds test writes to the spec. Lost writes are counted for the scorecard even if they are allowed.
 void expectWrites(const Subject& subject, int64_t outage, bool lossAllowed, Json& spec) {
     if (!subject.acceptsTestWrites) {
         return;
@@ -73,13 +74,13 @@ Json podKillSpec(const Subject& subject, const Load& load, const Group& group,
                  const std::string& role) {
     auto spec = commonSpec(subject, load, {{"tier", group.tier}},
                            {{"type", "PodKill"}, {"graceSeconds", 1}}, recoverySeconds(group));
-    spec["safety"]["maxTargetsPercent"] = 50;  // one of two
+    spec["safety"]["maxTargetsPercent"] = 50;  // allows killing one of two pods
     spec["expectations"]["redundancyRestoredSeconds"] = recoverySeconds(group);
     if (!group.hasPrimary && group.tier != "Pooler") {
         spec["expectations"]["webErrorPercent"] = kErrorPercent;
         return spec;
     }
-    // How many requests fail without a server is up to the application; how long is not.
+    // The number of failed requests depends on the application, so only their duration is limited.
     const auto outage = outageSeconds(subject, group, 0);
     const bool killsPrimary = role == chaos::topology::kPrimary;
     spec["expectations"]["maxErrorSeconds"] = outage;
@@ -98,7 +99,8 @@ Json podKillSpec(const Subject& subject, const Load& load, const Group& group,
     return spec;
 }
 
-// An experiment names a tier, so it cannot choose between the cache's two sets.
+// Whether the cache and the session store are in one tier. An experiment targets a tier, so it
+// cannot choose between these two sets.
 bool sharesTier(const Subject& subject, const Group& group) {
     return group.tier == "Cache" &&
            subject.app.cache->purpose == api::CachePurpose::CacheAndSession;
@@ -125,7 +127,8 @@ std::optional<Skip> whyNoPodKill(const Subject& subject, const Group& group) {
     return std::nullopt;
 }
 
-// The suite knows only one URL that the worker answers: that of its health check.
+// Aims the experiment and its load at an HTTP worker. The load uses the worker's health check path,
+// which is the only URL of the worker that the suite knows.
 void aimAtWorker(const api::Worker& worker, Experiment& out) {
     out.spec["target"]["worker"] = worker.name;
     const auto http = worker.http.value_or(api::WorkerHttp());
@@ -203,11 +206,11 @@ void addDatabaseFreezes(const Subject& subject, const Load& load, const Group& g
     out.push_back(std::move(commits));
 }
 
-// For the groups in which a part of the product, not only Kubernetes, has to route around a hang.
+// Adds freezes for the groups in which the product, not only Kubernetes, must route around a hang.
 void addFreezes(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
     for (const auto& group : subject.groups) {
         if (whyNoPodKill(subject, group)) {
-            continue;  // the scorecard has that finding already
+            continue;  // the pod-kill experiment already reports the reason for skipping
         }
         if (group.tier == "Pooler" || (group.tier == "Web" && subject.app.hasLoadBalancerTier())) {
             out.push_back(freezeExperiment(subject, load, group, "", "Server"));
@@ -221,7 +224,7 @@ void addFreezes(const Subject& subject, const Load& load, std::vector<Experiment
     }
 }
 
-// A fault of a node or a zone, which can hit any tier.
+// Returns the spec for a fault of a node or a zone, which can hit any tier.
 Json sustainedSpec(const Subject& subject, const Load& load, const char* type, Json target) {
     int64_t recovery = 0;
     int64_t outage = 0;
@@ -236,14 +239,15 @@ Json sustainedSpec(const Subject& subject, const Load& load, const char* type, J
     auto spec = commonSpec(subject, load, std::move(target),
                            {{"type", type}, {"durationSeconds", kSustainedSeconds}},
                            kSustainedSeconds + recovery);
-    // The number of pods there is not known in advance. The controller still refuses a fault that
-    // leaves a tier below its minimum.
+    // The number of affected pods is not known in advance, so these limits are high. The controller
+    // still refuses a fault that leaves a tier below its minimum.
     spec["safety"]["maxTargets"] = 1000;
     spec["safety"]["maxTargetsPercent"] = 67;
     spec["expectations"]["redundancyRestoredSeconds"] = recovery;
     if (outage == 0) {
         spec["expectations"]["webErrorPercent"] = kErrorPercent;
-        // Only without servers: during a failover, every request may fail for a few seconds.
+        // Errors abort the run only if no tier has a primary: a failover can briefly fail every
+        // request.
         spec["safety"]["abortErrorPercent"] = kAbortErrorPercent;
         return spec;
     }
@@ -255,7 +259,7 @@ Json sustainedSpec(const Subject& subject, const Load& load, const char* type, J
     return spec;
 }
 
-// "web, database"; empty if every group is redundant.
+// Lists the groups with only one pod, as in "web, database". Empty if every group is redundant.
 std::string groupsWithSinglePod(const Subject& subject) {
     std::string names;
     for (const auto& group : subject.groups) {
@@ -310,7 +314,8 @@ Experiment zoneExperiment(const Subject& subject, const Load& load) {
     return out;
 }
 
-// A scale-up is reported but not required: the spec does not say how much CPU a request takes.
+// Returns an experiment that multiplies the load. A scale-up is reported but not required, because
+// the spec does not say how much CPU a request takes.
 Experiment loadStepExperiment(const Subject& subject, const Load& load) {
     const auto peak = kLoadStepFactor * load.requestsPerSecond;
     auto spec = commonSpec(subject, load, {{"tier", "Web"}},
@@ -326,7 +331,8 @@ Experiment loadStepExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
-// Requests may fail during a surge. What counts is that errors end with it.
+// Returns an experiment with a short overload. Requests may fail, but errors must end with the
+// surge.
 Experiment surgeExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kSurgeSeconds = 20;
     constexpr int64_t kErrorsAfterSeconds = 5;
@@ -345,7 +351,8 @@ Experiment surgeExperiment(const Subject& subject, const Load& load) {
             .spec = std::move(spec)};
 }
 
-// One pod serves these requests, so it gets one pod's share of the rate.
+// Returns an experiment that disturbs a dependency of a copy of one web pod. Only that pod serves
+// the requests, so the load is one pod's share of the rate.
 Experiment dependencyExperiment(const Subject& subject, Load load, const char* name,
                                 const char* action, const Json& dependency) {
     const auto& web = subject.app.web;
@@ -364,9 +371,10 @@ Experiment dependencyExperiment(const Subject& subject, Load load, const char* n
                 "to test it, give the suite a --path or a --load whose requests use that server"};
 }
 
-// No page has to work without its database: the pod only has to stay ready, and to recover.
+// Returns an experiment that resets the database connections. Requests may fail meanwhile: the pod
+// only has to stay ready and to recover.
 Experiment deadDatabaseExperiment(const Subject& subject, const Load& load) {
-    constexpr int64_t kDeadSeconds = 25;  // several health checks
+    constexpr int64_t kDeadSeconds = 25;  // long enough for several health checks
     auto out = dependencyExperiment(subject, load, "database-dead",
                                     "reset the database connections of a copy of a web pod",
                                     {{"name", "Database"}, {"effect", "Reset"}});
@@ -376,7 +384,8 @@ Experiment deadDatabaseExperiment(const Subject& subject, const Load& load) {
     return out;
 }
 
-// Errors have to end while the fault lasts. The session store has nothing to fall back on.
+// Adds faults of the cache and the database, during which errors have to end. The session store is
+// left out, because an application has no fallback for it.
 void addDependencyFaults(const Subject& subject, const Load& load, std::vector<Experiment>& out) {
     constexpr int64_t kSlowMilliseconds = 100;
     const auto& app = subject.app;
@@ -398,7 +407,7 @@ std::vector<Experiment> derive(const Subject& subject, const Load& load) {
     std::vector<Experiment> out;
     std::string previousTier;
     for (const auto& group : subject.groups) {
-        // One pod for each tier, not for each set. A set of one has no replica to kill.
+        // Kills one pod for each tier, not for each set. A set of one has no replica to kill.
         if ((group.tier != previousTier || group.httpWorker) &&
             !(group.hasPrimary && group.size == 1)) {
             out.push_back(

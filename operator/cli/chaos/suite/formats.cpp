@@ -50,7 +50,7 @@ std::string countsText(const Totals& totals) {
            std::to_string(totals.skipped) + " skipped";
 }
 
-// What keeps the suite from passing, if no row shows it.
+// Returns why the suite as a whole cannot pass: it stopped early, or nothing ran. Otherwise empty.
 std::string suiteProblem(const Scorecard& card) {
     if (!card.stopped.empty()) {
         return "The suite stopped early: " + card.stopped;
@@ -58,7 +58,7 @@ std::string suiteProblem(const Scorecard& card) {
     return totalsOf(card).skipped == std::ssize(card.rows) ? "No experiment ran." : "";
 }
 
-// "web-pod: the figures are incomplete, …", for each run that has a warning.
+// Returns a line "EXPERIMENT: WARNING" for each run that has a warning.
 std::vector<std::string> warningsOf(const Scorecard& card) {
     std::vector<std::string> out;
     for (const auto& row : card.rows) {
@@ -77,14 +77,14 @@ std::string joinedWith(const std::vector<std::string>& parts, const char* separa
     return out;
 }
 
-// "kill one web pod; run shop-suite-web-pod-1; targets: shop-web-x2x7k"
+// Describes a run, as in "kill one web pod; run shop-suite-web-pod-1; targets: shop-web-x2x7k".
 std::string whatWasDone(const Row& row) {
     return row.action + (row.run.empty() ? "" : "; run " + row.run) +
            (row.targets.empty() ? "" : "; targets: " + joinedWith(row.targets, ", ")) +
            (row.release.empty() ? "" : "; release " + row.release);
 }
 
-// The reasons of a row, and its own evidence for each finding.
+// Returns a row's details, followed by a line of evidence for each of its findings.
 std::vector<std::string> detailsOf(const Row& row) {
     auto out = row.details;
     for (const auto& finding : row.findings) {
@@ -309,7 +309,7 @@ std::string junitCase(const std::string& suite, const Row& row) {
            "</system-out>\n    </testcase>\n";
 }
 
-// Properties, because neither a finding nor a blind spot is a failed test.
+// Renders findings, warnings and blind spots as JUnit properties, since they are not failed tests.
 std::string junitProperties(const Scorecard& card) {
     std::string out;
     const auto add = [&](const std::string& name, const std::string& value) {
@@ -330,7 +330,7 @@ std::string junitProperties(const Scorecard& card) {
 }
 
 std::string scorecardJunit(Scorecard card) {
-    // A build server takes a file with only skipped cases for a pass.
+    // Adds an error case, because a CI server treats a file with only skipped cases as a pass.
     if (const auto problem = suiteProblem(card); !problem.empty()) {
         card.rows.push_back({.name = "suite",
                              .action = "run the suite",

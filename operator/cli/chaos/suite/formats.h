@@ -1,8 +1,4 @@
-// A scorecard for people and for programs.
-//
-//   std::cout << suite::scorecardAs(card, "junit");
-//
-// Thread safety: pure functions.
+// Renders the scorecard of a chaos suite.
 #pragma once
 
 #include <string>
@@ -11,7 +7,7 @@
 
 namespace cli::suite {
 
-// `format`: text, json, yaml, html or junit.
+// Returns the scorecard in `format`, which is text, json, yaml, html or junit.
 std::string scorecardAs(const Scorecard& card, const std::string& format);
 
 }  // namespace cli::suite

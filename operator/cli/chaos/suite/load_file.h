@@ -1,4 +1,5 @@
-// The file of `chaos suite --load`: fields of an experiment's `load`, such as `journeys`.
+// Parses the file of `chaos suite --load`. It has fields of an experiment's `load`, such as
+// `journeys`.
 #pragma once
 
 #include <string>

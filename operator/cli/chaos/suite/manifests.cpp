@@ -11,14 +11,15 @@
 namespace cli::suite {
 namespace {
 
-// Its value is the application's name.
+// The label on a suite's objects. Its value is the application's name.
 constexpr const char* kSuiteLabel = "scalableapp.dev/chaos-suite";
 constexpr size_t kMaxNameLength = 40;
 constexpr size_t kFirstHour = 9;
-// Short enough for the application to qualify again an hour after the previous experiment.
+// The cooldown between scheduled runs. It is short enough to allow one experiment an hour.
 constexpr int64_t kCooldownSeconds = 1800;
 
-// The digest keeps applications apart whose long names begin alike.
+// Returns the name of an experiment's object. A shortened name gets a digest, so that applications
+// with the same long prefix do not collide.
 std::string objectNameOf(const std::string& app, const std::string& experiment) {
     const auto suffix = "-suite-" + experiment;
     if (app.size() + suffix.size() <= kMaxNameLength) {

@@ -1,9 +1,4 @@
-// A derived experiment as Kubernetes objects.
-//
-//   auto once = suite::experimentManifest(app, experiment);    // shop-suite-web-pod
-//   auto weekly = suite::scheduleManifest(app, experiment);
-//
-// The experiment must not be skipped. Thread safety: pure functions.
+// Converts a derived experiment to Kubernetes objects. The experiment must not be skipped.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -14,7 +9,7 @@ namespace cli::suite {
 
 base::Json experimentManifest(const api::ScalableApp& app, const Experiment& experiment);
 
-// A ChaosSchedule holds one experiment, so each experiment gets its own, with its own hour of the
+// Returns a weekly ChaosSchedule for the experiment. Each experiment gets its own hour of the
 // working week.
 base::Json scheduleManifest(const api::ScalableApp& app, const Experiment& experiment);
 

@@ -13,7 +13,7 @@
 namespace cli::suite {
 namespace {
 
-// Empty if the application is fit for the next fault.
+// Returns why the application is not ready for the next fault. Empty if it is ready.
 std::string whyNotReady(const base::Json& object) {
     const auto app = chaos::topology::parseApp(object);
     if (!app.ready) {
@@ -25,7 +25,7 @@ std::string whyNotReady(const base::Json& object) {
     if (app.activity.busy != chaos::topology::Busy::No) {
         return app.activity.why;
     }
-    // An application is Ready as soon as it serves, even with a standby missing.
+    // An application is Ready even with a standby missing, so each replicated set is checked too.
     for (const auto& set : base::arrayAt(object, "/status/sets")) {
         const auto ready = base::intAt(set, "/ready").value_or(0);
         const auto size = base::intAt(set, "/size").value_or(0);
@@ -37,7 +37,7 @@ std::string whyNotReady(const base::Json& object) {
     return "";
 }
 
-// Empty if the user may not list them, as is usual for nodes.
+// Lists objects. Returns an empty list if the user lacks the permission, as is usual for nodes.
 base::Result<std::vector<base::Json>> listIfAllowed(kube::Client& client,
                                                     const kube::ResourceType& type,
                                                     const kube::ListOptions& options) {
@@ -91,7 +91,7 @@ base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json&
     }
     kube::ListOptions options;
     options.namespace_ = cluster.namespace_;
-    // A run's own pods carry the application's labels too.
+    // The selector excludes the pods of chaos runs, which carry the application's labels too.
     options.labelSelector = std::string(api::kAppLabel) + "=" +
                             base::textAt(app, "/metadata/name") + ",!" + chaos::probes::kRunLabel;
     const auto objects = listIfAllowed(cluster.client, chaos::kPods, options);

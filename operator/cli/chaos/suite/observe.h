@@ -1,9 +1,4 @@
-// What a suite reads from the cluster before it derives or starts an experiment.
-//
-//   auto app = suite::awaitReady(cluster, "shop", 300, std::cerr);
-//   auto subject = suite::readSubject(cluster, *app);
-//
-// Thread safety: none. Blocking: sends requests.
+// Reads the cluster state that a suite needs before it derives or starts an experiment.
 #pragma once
 
 #include <iosfwd>
@@ -16,12 +11,12 @@
 
 namespace cli::suite {
 
-// Returns the ScalableApp once it is Ready, has no rollout, and has all members of its sets.
-// `cluster.pause` counts as one second.
+// Returns the ScalableApp once it is Ready, has no rollout, and has all members of its sets. For
+// the timeout, each call of `cluster.pause` counts as one second.
 base::Result<base::Json> awaitReady(const ChaosCluster& cluster, const std::string& name,
                                     int timeoutSeconds, std::ostream& progress);
 
-// Adds the application's pods and their zones, as far as the user may list pods and nodes.
+// Builds the Subject with the application's pods and zones, if the user may list pods and nodes.
 base::Result<Subject> readSubject(const ChaosCluster& cluster, const base::Json& app);
 
 }  // namespace cli::suite

@@ -11,7 +11,7 @@ namespace {
 
 using base::Json;
 
-// For workers whose spec does not say how fast they are.
+// The time allowed for clearing the backlog if the workers' spec does not state their speed.
 constexpr int64_t kDefaultDrainSeconds = 300;
 
 std::vector<std::string> queuesWithWorkers(const Subject& subject) {
@@ -32,7 +32,7 @@ std::string commaSeparated(const std::vector<std::string>& names) {
     return out;
 }
 
-// What `scaling` promises for that many messages, plus the time to start the workers.
+// Returns the time that the workers' `scaling` promises for this many messages, plus startup time.
 int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t messages) {
     for (const auto& worker : subject.app.workers) {
         if (worker.queue == queue && worker.followsBacklog()) {
@@ -48,7 +48,7 @@ int64_t drainSeconds(const Subject& subject, const std::string& queue, int64_t m
     return kDefaultDrainSeconds;
 }
 
-// Precondition: `queues` is not empty.
+// Returns the `queue-burst` experiment. `queues` must not be empty.
 Experiment queueBurstExperiment(const Subject& subject, const Load& load,
                                 const std::vector<std::string>& queues) {
     Experiment out{.name = "queue-burst",

@@ -1,4 +1,4 @@
-// The suite's experiment `queue-burst`. Thread safety: pure functions.
+// The suite's experiment `queue-burst`, which publishes many messages at once.
 #pragma once
 
 #include <vector>
@@ -7,7 +7,7 @@
 
 namespace cli::suite {
 
-// Adds nothing if no worker consumes a queue.
+// Appends the experiment to `out`, unless no worker consumes a queue.
 void addQueueBurst(const Subject& subject, const Load& load, std::vector<Experiment>& out);
 
 }  // namespace cli::suite

@@ -24,7 +24,8 @@ Attempt notStarted(const Experiment& experiment, const char* reason, const std::
     return {skippedRow(experiment, {reason, message}), message};
 }
 
-// The experiment was applied, so its fault may have been injected: this is not a skip.
+// Returns an Inconclusive attempt for an experiment whose result is unknown. It is not a skip,
+// because the fault may have been injected.
 Attempt lostTrack(const Experiment& experiment, const std::string& message) {
     return {{.name = experiment.name,
              .action = experiment.action,
@@ -82,7 +83,8 @@ Attempt attemptExperiment(const ChaosCluster& cluster, const std::string& appNam
     if (!app) {
         return notStarted(planned, "NotReady", app.error().message);
     }
-    // Derived again, because earlier faults have moved pods and the spec may have changed.
+    // The experiment is derived again, because faults have moved pods and the spec may have
+    // changed.
     const auto subject = readSubject(cluster, *app);
     if (!subject) {
         return notStarted(planned, "ReadFailed", subject.error().message);

@@ -1,8 +1,4 @@
 // Runs a suite's experiments one at a time, and collects their results.
-//
-//   auto card = suite::runSuite(cluster, app, experiments, options, std::cerr);
-//
-// Thread safety: none. Blocking: until the last run ends.
 #pragma once
 
 #include <iosfwd>
@@ -21,8 +17,8 @@ struct Options {
     int readyTimeoutSeconds = 300;
 };
 
-// `app`: the ScalableApp that `experiments` were derived from. The scorecard has a row for each of
-// them, also if the suite stops early.
+// Runs the experiments that were derived from `app`, and blocks until the last run ends. The
+// scorecard has a row for each experiment, even if the suite stops early.
 Scorecard runSuite(const ChaosCluster& cluster, const base::Json& app,
                    const std::vector<Experiment>& experiments, const Options& options,
                    std::ostream& progress);

@@ -14,8 +14,8 @@
 namespace cli::suite {
 namespace {
 
-// The reasons for which the controller declines a fault. Every other Inconclusive run, such as one
-// whose steady state did not hold, was allowed and proved nothing: that must fail the suite.
+// Whether `reason` means that the controller declined the fault, which counts as a skip. Any other
+// Inconclusive run was allowed but proved nothing, so it must fail the suite.
 bool isRefusal(std::string_view reason) {
     static constexpr std::array kRefusals{
         "NotAllowed",      "ProtectedNamespace", "FaultNotSupported", "TierNotSupported",
@@ -39,7 +39,7 @@ Outcome outcomeOf(const base::Json& run) {
 
 Loss lossOf(const base::Json& run, const std::string& ledger, const std::string& rate) {
     const auto measured = "/status/measurements/" + ledger;
-    // A ledger that ran during the fault but left no measurements has an unknown count, not none.
+    // If the test writes or messages ran but left no measurements, the loss is unknown, not zero.
     const bool ran = base::at(run, "/status/intentAt") != nullptr &&
                      base::at(run, "/spec/load/" + rate) != nullptr;
     return {.tested = ran || base::at(run, measured) != nullptr,
@@ -145,7 +145,7 @@ Row rowOfRun(const Experiment& experiment, const base::Json& run) {
     }
     const auto before = base::intAt(run, "/status/scaling/before");
     const auto peak = base::intAt(run, "/status/scaling/peak");
-    // A surge is too short for an autoscaler, and needs none.
+    // A surge is too short for an autoscaler, so a missing scale-up is not reported for it.
     if (before && peak && (*peak > *before || experiment.name != "surge")) {
         row.details.push_back(*peak > *before
                                   ? "the autoscaler went from " + std::to_string(*before) + " to " +
@@ -164,7 +164,7 @@ void chargeErrorBudget(const base::Json& app, Scorecard& card) {
         return;
     }
     for (auto& row : card.rows) {
-        // An inconclusive run may have missed its fault or the errors.
+        // Inconclusive runs are not charged, because they may have missed the fault or the errors.
         if (!row.failedSeconds || row.outcome == Outcome::Inconclusive) {
             continue;
         }
@@ -205,7 +205,7 @@ std::string whyStopAfter(const base::Json& run) {
     if (auto harm = chaos::report::remainingHarm(run); !harm.empty()) {
         return harm;
     }
-    // Whoever aborts a run does not want the next fault a moment later.
+    // A user who aborts a run does not want the next fault a moment later.
     return base::textAt(run, "/status/reason") == chaos::run::kAborted
                ? "run " + base::textAt(run, "/metadata/name") + " was aborted"
                : "";

@@ -1,9 +1,4 @@
 // The results of a suite: one row for each experiment, and their totals.
-//
-//   card.rows.push_back(suite::rowOfRun(experiment, run));
-//   return suite::verdictOf(card) == suite::Outcome::Resilient ? kOk : kFailed;
-//
-// Thread safety: plain values, pure functions.
 #pragma once
 
 #include <cstdint>
@@ -17,44 +12,44 @@
 
 namespace cli::suite {
 
-// The verdicts of a run, and Skipped where none started or the controller refused it.
+// A run's verdict, or Skipped if no run started or the controller refused it.
 enum class Outcome { Resilient, Degraded, Failed, Inconclusive, Skipped };
 const char* nameOf(Outcome outcome);
 
-// Acknowledged records that were missing after the fault.
+// The number of acknowledged writes or messages that were missing after the fault.
 struct Loss {
     bool tested = false;
-    std::optional<int64_t> count = {};  // empty although tested: they could not be read back
+    std::optional<int64_t> count = {};  // empty if the records could not be read back
 };
 
 struct Row {
     std::string name;
     std::string action;
     Outcome outcome = Outcome::Skipped;
-    std::string reason;  // CamelCase
+    std::string reason;  // a CamelCase reason, such as "NoTarget"
     std::vector<std::string> details;
-    std::string run = {};  // the ChaosRun; empty if there is none
+    std::string run = {};  // the ChaosRun's name; empty if there is no run
     std::vector<std::string> targets = {};
     std::optional<int64_t> outageMilliseconds = {};  // from the first failed request to the last
     std::optional<int64_t> writeGapMilliseconds =
-        {};  // the longest between two acknowledged writes
+        {};  // the longest time between two acknowledged writes
     Loss lostWrites = {};
     Loss lostMessages = {};
-    std::string warning = {};                  // of the run's report; empty if it has none
-    std::optional<double> failedSeconds = {};  // the failed requests, in seconds of the steady load
+    std::string warning = {};                  // the warning in the run's report, if any
+    std::optional<double> failedSeconds = {};  // failed requests divided by the request rate
     std::optional<double> errorBudgetPercent = {};
-    base::Json loadStep = nullptr;  // as in the run's measurements
-    std::string release = {};       // that the run judged; empty if it noted none
+    base::Json loadStep = nullptr;  // the run's `status.measurements.loadStep`
+    std::string release = {};       // the release that the run tested, if recorded
     std::vector<chaos::run::Finding> findings = {};
-    std::vector<std::string> caveats = {};  // the parts of `warning`
-    bool mayHaveMissed = false;             // nothing shows that the load met the fault
-    int64_t p99Microseconds = 0;            // the higher one of before and during the fault
+    std::vector<std::string> caveats = {};  // the individual caveats in `warning`
+    bool mayHaveMissed = false;             // no evidence shows that the load hit the fault
+    int64_t p99Microseconds = 0;            // the higher p99 latency, before or during the fault
 };
 
 // A weakness that the suite could not look for.
 struct BlindSpot {
     std::string weakness;
-    std::string needs;  // what would let it
+    std::string needs;  // what the user has to do to test for the weakness
 };
 
 struct Scorecard {
@@ -68,7 +63,7 @@ struct Scorecard {
 
 struct Totals {
     int64_t held = 0;
-    int64_t broken = 0;  // Degraded or Failed
+    int64_t broken = 0;  // the runs that were Degraded or Failed
     int64_t inconclusive = 0;
     int64_t skipped = 0;
     std::optional<int64_t> outageMilliseconds;
@@ -77,21 +72,22 @@ struct Totals {
 };
 
 Row skippedRow(const Experiment& experiment, const Skip& skip);
-// `run`: the finished ChaosRun.
+// Returns the scorecard row for a finished ChaosRun.
 Row rowOfRun(const Experiment& experiment, const base::Json& run);
 
-// Adds to each row its share of the error budget of 30 days, if the ScalableApp has a target.
+// Adds to each row its share of the 30-day error budget, if the app has an availability target.
 void chargeErrorBudget(const base::Json& app, Scorecard& card);
 
 Totals totalsOf(const Scorecard& card);
 
-// The findings of all rows, each reason once, the worst first.
+// Returns the findings of all rows, one for each reason, with the worst first.
 std::vector<chaos::report::SharedFinding> fixesOf(const Scorecard& card);
 
-// Why no further experiment may start after this finished ChaosRun. Empty if one may.
+// Returns why no further experiment may start after this finished ChaosRun. Empty if one may.
 std::string whyStopAfter(const base::Json& run);
 
-// The worst verdict of a run. Never Resilient if nothing ran or the suite ended early.
+// Returns the worst verdict of all rows. It is never Resilient if nothing ran or the suite ended
+// early.
 Outcome verdictOf(const Scorecard& card);
 
 }  // namespace cli::suite

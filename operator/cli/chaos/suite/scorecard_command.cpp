@@ -40,7 +40,7 @@ int scorecardCommand(const Globals& globals, const ScorecardFlags& flags) {
     Scorecard card{.namespace_ = session->namespace_, .app = {}, .startedAt = {}};
     for (const auto& name : flags.runs) {
         if (std::ranges::find(card.rows, name, &Row::run) != card.rows.end()) {
-            continue;  // it would count twice in the totals
+            continue;  // a run that is named twice must not count twice in the totals
         }
         const kube::ObjectKey key{card.namespace_, name};
         const auto run = session->client->get(chaos::kChaosRuns, key, {});
@@ -51,7 +51,7 @@ int scorecardCommand(const Globals& globals, const ScorecardFlags& flags) {
             return complain(added.error().message, kFailed);
         }
     }
-    // Runs outlive their application.
+    // The application may have been deleted since the runs, so a failed read is not an error.
     if (const auto app =
             session->client->get(chaos::kScalableApps, {card.namespace_, card.app}, {})) {
         chargeErrorBudget((*app)->json(), card);

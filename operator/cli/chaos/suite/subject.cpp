@@ -9,7 +9,7 @@
 namespace cli::suite {
 namespace {
 
-// The spec has no startup limit for the servers that the operator runs.
+// The assumed startup times of the operator's own servers, for which the spec has no limit.
 constexpr int64_t kProxyStartupSeconds = 30;
 constexpr int64_t kMemberStartupSeconds = 150;
 
@@ -105,7 +105,7 @@ Group workerGroup(const api::ScalableApp& app, const base::Json& object) {
         startupSeconds = std::max(startupSeconds, worker.health.startupSeconds);
         scaledExternally = scaledExternally || worker.scaling.external;
     }
-    // The spec does not know the minimum of an external autoscaler.
+    // The spec does not have an external autoscaler's minimum, so the current count is used.
     if (scaledExternally) {
         size = base::intAt(object, "/status/workers/replicas").value_or(size);
     }

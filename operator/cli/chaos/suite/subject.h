@@ -1,10 +1,4 @@
-// The application under test, reduced to what a suite needs: its groups of redundant pods, and
-// where those pods run.
-//
-//   auto subject = suite::subjectOf(app, pods);     // error: the spec is not valid
-//   for (const auto& group : subject->groups) { ... group.size ... }
-//
-// Thread safety: plain values, pure functions.
+// The application under test: its groups of redundant pods, and where those pods run.
 #pragma once
 
 #include <cstdint>
@@ -19,15 +13,15 @@
 
 namespace cli::suite {
 
-// Pods that stand in for each other: a stateless tier, or one replicated set.
+// A group of pods that can replace each other: a stateless tier, or one replicated set.
 struct Group {
-    std::string name;             // "web", "database", "cluster-1"; experiment names begin with it
-    std::string tier;             // as in `spec.target.tier`
-    std::optional<int64_t> size;  // the fewest pods it runs; empty: not in `status.sets` yet
+    std::string name;             // the prefix of experiment names, such as "web" or "cluster-1"
+    std::string tier;             // the value for an experiment's `spec.target.tier`
+    std::optional<int64_t> size;  // the minimum pod count; empty if not in `status.sets` yet
     std::string remedy;           // how to get a second pod
     int64_t startupSeconds = 0;   // how long a new pod may take to serve
     bool hasPrimary = false;
-    int64_t cluster = 0;  // of a sharded database
+    int64_t cluster = 0;  // the cluster's number in a sharded database
     std::optional<api::Worker> httpWorker = {};
 };
 
@@ -38,11 +32,12 @@ struct Subject {
     bool acceptsTestWrites = false;
 };
 
-// `object`: the ScalableApp as the API server returns it. `pods` may be empty, and their zones unknown.
+// Builds the Subject from a ScalableApp as the API server returns it, and fails if the spec is not
+// valid. `pods` may be empty, and their zones may be unknown.
 base::Result<Subject> subjectOf(const base::Json& object, std::vector<chaos::topology::Pod> pods);
 
-// The zones in which a fault hits web pods, but not the only pod of any group. Sorted by name.
-// Empty if the zone of such a pod is not known.
+// Returns the sorted zones that have web pods but not the only pod of any group. Returns none if
+// the zone of such a single pod is not known.
 std::vector<std::string> zonesWithoutSinglePods(const Subject& subject);
 
 }  // namespace cli::suite

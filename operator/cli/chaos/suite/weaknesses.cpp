@@ -8,9 +8,10 @@
 namespace cli::suite {
 namespace {
 
-// Each takes about a quarter of a minute, and further pods show little that these have not.
+// The most pods that `web-rollout` stops. Each takes about 15 seconds, and more pods show little
+// new.
 constexpr int64_t kMostRolledPods = 4;
-// The run waits this long for a back-off to end, and again for the new pods to work.
+// How long a run waits for a restart back-off to end, and again for the new pods to work.
 constexpr int64_t kHarmWatchSeconds = 90;
 constexpr int64_t kLongestRepairSeconds = 1800;
 constexpr int64_t kLongestRunSeconds = 86400;
@@ -35,18 +36,18 @@ Experiment rolloutExperiment(const Subject& subject, const Load& load) {
     out.spec = commonSpec(subject, load, {{"tier", "Web"}, {"count", pods}},
                           {{"type", "PodKill"}, {"oneAtATime", true}},
                           pods * (webReplacementSeconds(subject) + kHarmWatchSeconds));
-    // Each pod may lose a request, and the time between those says nothing.
+    // Each pod may lose a request, so the errors may span the whole rollout.
     out.spec["expectations"]["maxErrorSeconds"] =
         std::min(pods * webReplacementSeconds(subject), kMaxRecoverySeconds);
     out.spec["expectations"]["webErrorPercent"] = kErrorPercent;
     out.spec["safety"]["maxTargets"] = pods;
-    out.spec["safety"]["maxTargetsPercent"] = 50;  // one of two
+    out.spec["safety"]["maxTargetsPercent"] = 50;  // allows stopping one of two pods
     return out;
 }
 
 Experiment cacheFlushExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kRefillSeconds = 10;
-    constexpr int64_t kFlushSeconds = 20;  // the start of the flush's pod is part of it
+    constexpr int64_t kFlushSeconds = 20;  // includes the startup of the pod that flushes the cache
     auto spec =
         commonSpec(subject, load, {{"tier", "Cache"}},
                    {{"type", "CacheFlush"}, {"durationSeconds", kFlushSeconds}}, kFlushSeconds);
@@ -60,11 +61,12 @@ Experiment cacheFlushExperiment(const Subject& subject, const Load& load) {
         .onlyByName = true};
 }
 
-// A step has to be longer than the interval of the CPU metrics.
+// Returns the `load-ramp` experiment. Each step must be longer than the CPU metrics interval.
 Experiment rampExperiment(const Subject& subject, const Load& load) {
     constexpr int64_t kRampSteps = 4;
     constexpr int64_t kRampStepSeconds = 30;
-    // Only requests that fail end the ramp: a journey may be slow by its nature.
+    // The latency limit is high so that only failures end the ramp: a journey may be slow by
+    // design.
     constexpr int64_t kLargestP99Milliseconds = 10000;
     const auto added = load.rampRequestsPerSecond - load.requestsPerSecond;
     const auto steps = std::clamp<int64_t>(added, 1, kRampSteps);
@@ -75,7 +77,7 @@ Experiment rampExperiment(const Subject& subject, const Load& load) {
                           {"maxP99Milliseconds", kLargestP99Milliseconds}};
     auto spec = commonSpec(subject, load, {{"tier", "Web"}}, {{"type", "LoadRamp"}, {"ramp", ramp}},
                            steps * kRampStepSeconds + kRunOverheadSeconds);
-    // The ramp ends with the first step that fails, and the errors have to end with it.
+    // The ramp ends with the first step that fails, and the errors have to end with the ramp.
     spec["expectations"]["maxErrorSeconds"] = steps * kRampStepSeconds + kFailoverSeconds;
     return {.name = "load-ramp",
             .action = "raise the load in steps to " +

@@ -1,5 +1,4 @@
 // The parts of a suite that test the user's program rather than the servers.
-// Thread safety: pure functions.
 #pragma once
 
 #include <vector>
@@ -8,11 +7,11 @@
 
 namespace cli::suite {
 
-// `web-rollout`, `cache-flush`, and `load-ramp` if the load asks for it.
+// Adds `web-rollout`, `cache-flush` if there is a cache, and `load-ramp` if a ramp rate is set.
 void addWeaknessExperiments(const Subject& subject, const Load& load, std::vector<Experiment>& out);
 
-// Lets an experiment replace pods that stay broken, and adds the time for that and for the closing
-// check to its limit. A healthy application needs none of that time.
+// Lets an experiment replace pods that stay broken, and extends its time limit for those repairs
+// and for the closing check. A healthy application needs none of the extra time.
 void allowForRepairs(const Subject& subject, const Load& load, base::Json& spec);
 
 }  // namespace cli::suite
