@@ -34,7 +34,7 @@ std::string sizeAt(const Json& object, const char* pointer) {
     return text.data();
 }
 
-// `pointer`: into the status of the target's cluster.
+// Returns the text at `pointer` in the status of the target's database cluster.
 std::string clusterStatusAt(const Target& target, const char* pointer) {
     const auto& status = target.app.lastStatus;
     const auto* own = target.cluster == 0 ? &status : plan::clusterStatus(status, target.cluster);
@@ -54,7 +54,8 @@ base::Result<Json> askBackupPod(const Target& target, const char* verb) {
     return askBundle(target, pod, plan::kBackupContainer, "backup.request", {"127.0.0.1", verb});
 }
 
-// The database's backups are still listed while the bucket's pod is away.
+// Sends a request to the bucket's pod. For `list`, a failure becomes a JSON `error`, so that the
+// database's backups are still listed.
 base::Result<Json> askBucketPod(const Target& target, const char* verb) {
     auto answer = askBundle(target, plan::bucketPodName(target.app), plan::kBackupContainer,
                             plan::kFilesRequestModule, {"127.0.0.1", verb});
@@ -64,8 +65,8 @@ base::Result<Json> askBucketPod(const Target& target, const char* verb) {
     return answer;
 }
 
-// Cluster 0 gives the answer. Those of the further clusters are in its `clusters`, and that of the
-// bucket in its `files`. Without `filesText`, the bucket is not asked.
+// Sends `verb` to each cluster's backup pod and, unless `filesText` is null, to the bucket's pod.
+// The JSON output is cluster 0's response, with the others in its `clusters` and `files`.
 int forEachCluster(const Globals& globals, const BackupFlags& flags, const char* verb,
                    std::string (*text)(const Json&), std::string (*filesText)(const Json&)) {
     return withTarget(globals, flags.name, [&](const Target& target) {
@@ -152,7 +153,8 @@ std::string typeOf(const Json& backup) {
                                                                               : "");
 }
 
-// No moment between two databases can be restored.
+// Describes the restorable time range of each database. Times between two ranges cannot be
+// restored.
 std::string rangesText(const Json& list) {
     const auto& databases = base::arrayAt(list, "/databases");
     if (databases.empty()) {

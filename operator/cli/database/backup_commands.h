@@ -1,9 +1,6 @@
-// `kubectl scalableapp backup now|list|discard NAME`: asks the backup pod, which also answers while the
-// database is down, and then the pod of the application's own bucket.
-//
-//   std::cout << cli::backupListText(answer);
-//
-// Thread safety: the main thread. Blocking: until the backup has finished.
+// `kubectl scalableapp backup now|list|discard NAME`. The commands send a request to the backup
+// pod, which works even while the database is down, and then to the pod of the application's own
+// bucket.
 #pragma once
 
 #include <string>
@@ -20,17 +17,17 @@ struct BackupFlags {
     bool lastSound = false;
 };
 
-// The table of `otherRepositories` in such a list or in `status.backup`; empty if there are none.
+// Formats `otherRepositories` of a backup list or of `status.backup`. Empty if there are none.
 std::string otherRepositoriesText(const base::Json& list);
 
 int backupNowCommand(const Globals& globals, const BackupFlags& flags);
 int backupListCommand(const Globals& globals, const BackupFlags& flags);
 int backupDiscardCommand(const Globals& globals, const BackupFlags& flags);
 
-// `list`: the answer of operator/patroni/backup/request.py, with its `location`.
+// Formats the response of operator/patroni/backup/request.py, with `location` added to it.
 std::string backupListText(const base::Json& list);
 
-// `list`: the answer of operator/patroni/backup/files/request.py, or an `error`.
+// Formats the response of operator/patroni/backup/files/request.py, or an object with an `error`.
 std::string fileListText(const base::Json& list);
 
 }  // namespace cli

@@ -18,7 +18,8 @@ using base::textAt;
 
 constexpr std::chrono::milliseconds kPollEvery{250};
 
-// Null until the operation of this request has ended.
+// Returns the entry of `status.operations` for this request, or null until that operation has
+// ended.
 const Json* answerTo(const Json& app, const std::string& request) {
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
         const auto step = textAt(operation, "/step");

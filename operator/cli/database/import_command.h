@@ -1,7 +1,5 @@
-// `kubectl scalableapp import cutover|cancel NAME`: ends the import of a database, and waits for it.
-//
-// The request is an annotation of the database's StatefulSet, which the operator answers with an
-// entry in `status.operations`.
+// `kubectl scalableapp import cutover|cancel NAME`: ends the import of a database. The command
+// annotates the database's StatefulSet, and waits for the operator's entry in `status.operations`.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +16,7 @@ struct ImportFlags {
     bool acceptLoss = false;
 };
 
-// Empty if the application can take a request of this kind now.
+// Returns why the application cannot accept a request of this kind now. Empty if it can.
 std::string whyNoImportRequest(const base::Json& app, const std::string& kind);
 
 int cutoverCommand(const Globals& globals, const ImportFlags& flags);

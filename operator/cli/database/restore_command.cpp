@@ -29,7 +29,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// psql prints a time as 2027-01-31 09:30:00.25+01.
+// Converts a time as psql prints it, such as "2027-01-31 09:30:00.25+01", to RFC 3339.
 std::string asRfc3339(const std::string& time) {
     static const std::regex kOfPsql(R"((\d{4}-\d\d-\d\d)[ T]([:.\d]{8,18})([-+]\d\d)(:\d\d)?)");
     std::smatch parts;
@@ -40,8 +40,8 @@ std::string asRfc3339(const std::string& time) {
            (parts[4].matched ? parts.str(4) : ":00");
 }
 
-// Of `status.backup.databases`, which lists them if there are several. Null: the newest.
-// `status` may also be an item of `status.sharding.clusters`.
+// Returns the earlier database in `backup.databases` that `time` belongs to, or null for the newest
+// database. `status` is the application's status or an item of `status.sharding.clusters`.
 const Json* earlierDatabaseAt(const Json& status, const std::string& time) {
     const auto& databases = base::arrayAt(status, "/backup/databases");
     base::WallTime target;
@@ -54,7 +54,7 @@ const Json* earlierDatabaseAt(const Json& status, const std::string& time) {
     return nullptr;
 }
 
-// The major version that a backup needs, if it is not the one that runs now.
+// Returns the PostgreSQL major version at `time`, if it differs from the current version.
 std::optional<int64_t> earlierMajorAt(const Json& status, const std::string& time) {
     const auto* database = earlierDatabaseAt(status, time);
     if (database == nullptr) {
@@ -65,7 +65,8 @@ std::optional<int64_t> earlierMajorAt(const Json& status, const std::string& tim
     return major == base::intAt(newest, "/majorVersion") ? std::nullopt : major;
 }
 
-// Keeps the variant, as in postgres:17.2-alpine. Empty: the tag does not begin with a version.
+// Returns `image` with another major version and the same variant, such as -alpine. Returns an
+// empty string if the tag does not begin with a version.
 std::string imageOfMajor(const std::string& image, int64_t major) {
     static const std::regex kTagged(R"((.*:(pg)?)\d\d(\.\d+)?(-[-.\w]*)?)");
     std::smatch parts;
@@ -80,7 +81,8 @@ bool warnsOf(const api::ScalableApp& app, std::string_view reason) {
         [&](const Json& warning) { return base::viewAt(warning, "/reason") == reason; });
 }
 
-// People know when they deleted a database, which is after the last moment in its archive.
+// Limits `time` to the end of a replaced database's archive. Users tend to give the time when they
+// deleted the database, which is after that end.
 std::string targetTimeFor(const api::ScalableApp& app, const std::string& time) {
     const auto* database = earlierDatabaseAt(app.lastStatus, time);
     base::WallTime target;
@@ -112,7 +114,7 @@ std::string notesFor(const api::ScalableApp& app, const std::string& time) {
     return out;
 }
 
-// The rest of a refusal; empty if `target` is in no gap.
+// Returns the end of an error message if `target` is in a gap of the WAL archive. Otherwise empty.
 std::string gapAt(const Json& status, base::WallTime target) {
     base::WallTime bound;
     for (const auto& gap : base::arrayAt(status, "/backup/gaps")) {
@@ -126,8 +128,8 @@ std::string gapAt(const Json& status, base::WallTime target) {
     return "";
 }
 
-// The status has the ranges of operator/patroni/backup/restorable.py, for sound backups. Its
-// `latest` may be five minutes old, so only the members check the upper end.
+// Returns why `time` cannot be restored, going by the status's ranges of undamaged backups. The
+// status's `latest` may be five minutes old, so only the database members check the upper end.
 std::string timeProblem(const api::ScalableApp& app, const std::string& time, bool allowDamaged) {
     base::WallTime target;
     if (time.empty()) {
@@ -181,7 +183,7 @@ Json sourceOf(const Json& object, const api::ScalableApp& app, const api::Backup
     return {{store, std::move(bucket)}, {"encryptionSecretName", backup.encryptionSecretName}};
 }
 
-// It has to print the same `database.restore` again.
+// Returns the `restore --swap` command line, whose manifest must have the same `database.restore`.
 std::string swapCommand(const api::ScalableApp& app, const Json& manifest,
                         const RestoreFlags& flags) {
     std::string out = "kubectl scalableapp restore " + app.name + " -n " + app.namespace_;
@@ -239,7 +241,8 @@ std::string stepsFor(const api::ScalableApp& app, const Json& manifest, const Re
     return out;
 }
 
-// `named`: null if the cluster does not have the history of the restored database.
+// Returns the release that fits the restored data. `named` is null if the cluster does not have the
+// release history of the restored database.
 RestoredRelease releaseForRestore(const NamedApp* named, const Json& object, const Json& manifest,
                                   bool isSwap) {
     if (named == nullptr) {
@@ -266,7 +269,8 @@ std::string asComments(const std::vector<std::string>& notes) {
     return out;
 }
 
-// Null: the bucket's pod cannot be asked, which does not hinder a restore.
+// Lists the backup copies of the bucket's files. Returns null if the bucket's pod cannot be
+// reached, which does not prevent a restore.
 Json listOfCopies(const Globals& globals, const NamedApp* named, const api::ScalableApp& app,
                   const std::string& time) {
     if (named == nullptr || !plan::copiesFiles(app)) {
@@ -300,7 +304,7 @@ std::string repositoriesNote(const api::ScalableApp& app, const std::string& cho
                      ". --repository chooses among these:\n" + table;
 }
 
-// Returns the notes of both checks of a swap. `session`: null if there is no cluster.
+// Runs both checks of a swap and returns their notes. `session` is null if there is no cluster.
 base::Result<std::vector<std::string>> checkSwapAndConfigMaps(const Session* session,
                                                               const api::ScalableApp& original,
                                                               Json& manifest, bool keepsName) {
@@ -317,7 +321,8 @@ base::Result<std::vector<std::string>> checkSwapAndConfigMaps(const Session* ses
     return all;
 }
 
-// With -f, the cluster may have the restored application, or may not be there at all.
+// Checks a swap. With -f (`named` is null), the cluster may have the restored application, or there
+// may be no cluster at all.
 base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const NamedApp* named,
                                                    const api::ScalableApp& original,
                                                    Json& manifest) {
@@ -330,7 +335,7 @@ base::Result<std::vector<std::string>> checkSwapIn(const Globals& globals, const
     return checkSwapAndConfigMaps(session ? &*session : nullptr, original, manifest, keepsName);
 }
 
-// Empty if no such tool deploys the application.
+// Returns a warning if a GitOps tool deploys the application, and otherwise an empty string.
 std::string noteOnGitOps(const NamedApp* named) {
     const auto tool = named == nullptr ? "" : gitOpsToolIn(named->managedFields);
     return tool.empty()
@@ -358,7 +363,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
     if (auto note = noteOnGitOps(named); !note.empty()) {
         release.notes.push_back(std::move(note));
     }
-    // The output usually goes into a file that nobody opens.
+    // The notes also go to stderr, because the output is usually saved to a file and not read.
     for (const auto& note : release.notes) {
         std::cerr << base::oneLine(note) << '\n';
     }
@@ -374,7 +379,7 @@ int printSwap(const Globals& globals, const NamedApp* named, RestoredRelease rel
     return kOk;
 }
 
-// `named`: null for an application from a file.
+// Prints the restore manifest with its notes. `named` is null for an application from a file.
 int print(const Globals& globals, const Json& object, const api::ScalableApp& present,
           const RestoreFlags& flags, const NamedApp* named = nullptr) {
     const auto chosen = withChosenRepository(present, flags.repository);
@@ -399,7 +404,8 @@ int print(const Globals& globals, const Json& object, const api::ScalableApp& pr
     if (flags.swap) {
         return printSwap(globals, named, release, *manifest);
     }
-    // No pod runs it yet, but it becomes the first release, to which a rollback could return.
+    // No pod runs this image yet, but it becomes the first release, to which a rollback could
+    // return.
     (*manifest)["spec"]["web"]["image"] = textAt(release.object, "/spec/web/image");
     const auto time = textAt(*manifest, "/spec/database/restore/targetTime");
     auto notes = repositoriesNote(present, app.uid) + asComments(sizes) +
@@ -468,7 +474,7 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
     if (uid.empty() && has("/backup/decisionNeeded")) {
         return base::fail(app.name + " started empty beside earlier backups" + choices);
     }
-    // The backup pod searches for earlier backups only just before it takes the first one.
+    // The backup pod searches for earlier backups only just before it takes its first backup.
     if (uid.empty() && has("/backup/location") && !has("/backup/last")) {
         return base::fail(app.name + " reports no backup of its own yet" + choices);
     }
@@ -482,7 +488,7 @@ base::Result<api::ScalableApp> withChosenRepository(api::ScalableApp app, const 
         return base::fail("the status lists no repository " + uid + choices);
     }
     app.uid = uid;
-    app.remember(Json::object());  // its times and gaps are those of another repository
+    app.remember(Json::object());  // the status's times and gaps belong to another repository
     return app;
 }
 
@@ -515,7 +521,8 @@ base::Result<Json> restoreManifest(const Json& object, const api::ScalableApp& a
     if (flags.allowDamaged) {
         spec["database"]["restore"]["allowDamaged"] = true;
     }
-    // The operator chooses an earlier default by the backup's version, and a pin would get no patches.
+    // An earlier default image is usually not pinned: the operator chooses it by the backup's
+    // version, and a pinned image would get no patch updates.
     if (const auto kept = textAt(app.lastStatus, "/database/keptImage");
         !std::ranges::contains(api::kEarlierPostgresImages, kept.substr(kept.rfind('/') + 1)) ||
         warnsOf(app, "DefaultImageNotApplied")) {

@@ -22,7 +22,7 @@ std::optional<base::WallTime> timeInField(const Json& object, const char* pointe
 
 struct HistoryAtMoment {
     const Json* served = nullptr;    // the last release that was completely rolled out
-    const Json* migrated = nullptr;  // the last one whose migration may have begun
+    const Json* migrated = nullptr;  // the last release whose migration may have begun
 };
 
 HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
@@ -39,7 +39,7 @@ HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
             base::parseTime(api::releaseServedAt(entry, next), served) && served <= moment) {
             out.served = &entry;
         }
-        // A return to an earlier release leaves the schema as it is.
+        // A rollback to an earlier release does not change the schema.
         if (entry.contains("migration") && !entry.contains("returnsTo")) {
             out.migrated = &entry;
         }
@@ -47,7 +47,7 @@ HistoryAtMoment historyAtMoment(const Json& app, base::WallTime moment) {
     return out;
 }
 
-// False if another release's migration may have run since that of the release that served.
+// Whether the serving release's migration is the last one that may have run by that moment.
 bool hasLastMigration(const HistoryAtMoment& history,
                       const std::vector<plan::RecordedRelease>& records) {
     const auto recordOf = [&](const Json& entry) {
@@ -79,7 +79,7 @@ base::Result<RestoredRelease> withSettingsOf(const Json& entry, Json app,
     if (plan::differingSettings(plan::releaseSettings(*parsed), record->settings).empty()) {
         return RestoredRelease{.object = std::move(app)};
     }
-    // What the status says about later migrations is not true of the restored data.
+    // The status is dropped, because its later migrations do not apply to the restored data.
     app.erase("status");
     app["metadata"]["generation"] = parsed->generation;
     const auto rollback = planRollback(app, records, number);
@@ -125,7 +125,7 @@ RestoredRelease withUnknownRelease(const Json& app, const std::string& why) {
 
 std::optional<base::WallTime> restoredMoment(const Json& app, const std::string& targetTime,
                                              const Json& restored) {
-    // A restore that has run may have had another time than this command.
+    // A finished restore may have used another target time than this command.
     const auto time = base::at(restored, "/status/database/restored") == nullptr
                           ? targetTime
                           : textAt(restored, "/status/database/restored/targetTime");
@@ -134,7 +134,7 @@ std::optional<base::WallTime> restoredMoment(const Json& app, const std::string&
         return base::parseTime(time, target) ? std::optional(target) : std::nullopt;
     }
     const auto latest = timeInField(app, "/status/backup/latest");
-    // The archive has grown since that restore began.
+    // The archive has grown since the restore began, so the restore's start limits the end time.
     const auto began = timeInField(restored, "/metadata/creationTimestamp");
     const auto end = latest && began ? std::min(latest, began) : latest;
     const auto lastCommit = timeInField(restored, "/status/database/restored/lastTransactionAt");
@@ -148,7 +148,7 @@ std::optional<base::WallTime> restoredMoment(const Json& app, const std::string&
             return started;
         }
     }
-    // The status's `latest` may be five minutes old.
+    // The status's `latest` may be five minutes old, so the last restored commit can be later.
     return std::max(*end, *lastCommit);
 }
 
@@ -165,7 +165,7 @@ RestoredRelease releaseAt(const Json& app, const std::vector<plan::RecordedRelea
         return withUnknownRelease(app, served + " served, but " + out.error().message + ".");
     }
     out->notes.insert(out->notes.begin(), served + " served. The complete manifest has it.");
-    // Some tools fail on a schema that is newer than they are.
+    // The migration is dropped, because some migration tools fail on a schema newer than theirs.
     if (!hasLastMigration(history, records) && out->object.at("spec").erase("migration") > 0) {
         out->notes.push_back("The data may already have the migration of " +
                              releaseInWords(*history.migrated) +

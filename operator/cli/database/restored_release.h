@@ -1,10 +1,5 @@
-// The release that fits restored data: the one that served at the restored moment. A later one may
-// have the migration, worker or job that did the damage.
-//
-//   auto release = cli::releaseAt(object, recordedReleases, moment);
-//   cli::swapManifest(release.object, ...);
-//
-// Thread safety: pure functions.
+// Finds the release that fits restored data, which is the release that served at the restored
+// moment. A later release may have the migration, worker or job that damaged the data.
 #pragma once
 
 #include <optional>
@@ -18,18 +13,18 @@
 namespace cli {
 
 struct RestoredRelease {
-    // The application with that release. It has a `migration` only if that is known to be the last
-    // one that had run by then.
+    // The application with the release's settings. It has a `migration` only if that is known to be
+    // the last migration that had run by the restored moment.
     base::Json object;
-    std::vector<std::string> notes = {};  // whole sentences
+    std::vector<std::string> notes = {};  // notes for the user, as whole sentences
 };
 
-// The time up to which a restore has all changes. `targetTime` empty: the end of the archive.
-// `restored`: the new application, or {} if it does not exist yet. Empty: not known.
+// Returns the time up to which a restore has all changes, if known. An empty `targetTime` means the
+// end of the archive. `restored` is the new application, or {} if it does not exist yet.
 std::optional<base::WallTime> restoredMoment(const base::Json& app, const std::string& targetTime,
                                              const base::Json& restored);
 
-// `records` is empty if the history of `app` is not that of the restored database.
+// Returns the release at `moment`. Pass no `records` if they belong to another database's history.
 RestoredRelease releaseAt(const base::Json& app, const std::vector<plan::RecordedRelease>& records,
                           std::optional<base::WallTime> moment);
 

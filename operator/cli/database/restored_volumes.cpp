@@ -20,7 +20,8 @@ int64_t largestOf(const std::vector<Json>& claims, const std::string& namePrefix
     return plan::largestGiB(chosen);
 }
 
-// With the room that operator/patroni/backup/recovery.py asks for. 0: the data fits `sizeGiB`.
+// Returns the GiB that restoring the last backup needs, with the headroom that
+// operator/patroni/backup/recovery.py requires. Returns 0 if the data fits in `sizeGiB`.
 int64_t neededByBackups(const Json& status, int64_t sizeGiB) {
     int64_t bytes = base::intAt(status, "/backup/last/databaseBytes").value_or(0);
     for (const auto& cluster : base::arrayAt(status, "/sharding/clusters")) {
@@ -30,7 +31,7 @@ int64_t neededByBackups(const Json& status, int64_t sizeGiB) {
     return dataGiB > sizeGiB ? dataGiB + dataGiB / 2 : 0;
 }
 
-// `field`: the parent of `storage`. All clusters of shards have one size.
+// Raises `storage.sizeGiB` under `field` to `needed`. All clusters of shards have one size.
 void raiseSize(Json& manifest, const std::string& field, int64_t given, int64_t needed,
                std::vector<std::string>& notes) {
     auto path = "/spec/" + field;

@@ -1,9 +1,5 @@
-// Gives a manifest of `restore` what only the cluster knows: the sizes that volumes have grown to,
-// and what the user has changed in the restored application.
-//
-//   auto notes = cli::fitVolumes(original, claims, manifest);
-//
-// Thread safety: pure functions.
+// Updates a `restore` manifest with facts that only the cluster has: the sizes that volumes have
+// grown to, and the user's changes to the restored application.
 #pragma once
 
 #include <string>
@@ -14,13 +10,13 @@
 
 namespace cli {
 
-// Raises each size in `manifest` to that of the largest such PVC of `app`, and the database's to
-// what its last backup needs. Returns a sentence for each change.
+// Raises each volume size in `manifest` to that of the largest matching PVC of `app`, and the
+// database's size to what its last backup needs. Returns a sentence for each change.
 std::vector<std::string> fitVolumes(const api::ScalableApp& app,
                                     const std::vector<base::Json>& claims, base::Json& manifest);
 
-// The API server refuses smaller volumes, and the operator another moment than it has restored.
-// `restored`: the application that the manifest of --swap is applied to.
+// Copies the database spec and the bucket's storage from the `restored` application into the --swap
+// manifest. The API server refuses smaller volumes, and the operator refuses another restore time.
 std::vector<std::string> keepRestoredData(const base::Json& restored, base::Json& manifest);
 
 }  // namespace cli

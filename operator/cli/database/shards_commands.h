@@ -1,7 +1,6 @@
-// `kubectl scalableapp shards [check|split|discard] NAME` and `sql NAME --all-shards QUERY`. The list
-// comes from the status. The others run operator/patroni/shards/request.py on the primary of cluster 0.
-//
-// Thread safety: the main thread. Blocking: until that program has answered.
+// `kubectl scalableapp shards [check|split|discard] NAME` and `sql NAME --all-shards QUERY`. The
+// list comes from the status. The rest run operator/patroni/shards/request.py on cluster 0's
+// primary.
 #pragma once
 
 #include <optional>
@@ -16,9 +15,9 @@ struct ShardsFlags {
     std::optional<std::string> key;
     bool keyIsText = false;
     std::string query;
-    std::string table;              // overwrite
-    bool yes = false;               // split
-    bool forgetStatements = false;  // check
+    std::string table;              // for `shards overwrite`
+    bool yes = false;               // for `shards split`
+    bool forgetStatements = false;  // for `shards check`
 };
 
 int shardsCommand(const Globals& globals, const ShardsFlags& flags);

@@ -18,7 +18,7 @@
 namespace cli {
 namespace {
 
-// A shard is hot with this many times the average of the others, unless all are nearly idle.
+// A shard is hot if it has this many times the others' average rate, and at least kLeastHotRate.
 constexpr int64_t kHotFactor = 3;
 constexpr int64_t kLeastHotRate = 20;
 

@@ -1,9 +1,4 @@
-// The shards of an application, for people.
-//
-//   std::cout << cli::shardsText(app);
-//   int64_t shard = cli::shardOfKey("42", cli::KeyType::Guess, 24).shard;
-//
-// Thread safety: pure functions. All require `database.sharding`.
+// Formats the shards of an application for display. The functions require `database.sharding`.
 #pragma once
 
 #include <cstdint>
@@ -21,29 +16,30 @@ enum class KeyType { Guess, Text };
 
 struct KeyPlace {
     int64_t shard = 0;
-    std::string type;  // as which it was read: "integer", "uuid" or "text"
+    std::string type;  // how the key was interpreted: "integer", "uuid" or "text"
 };
 
-// As docs/sharding.md defines it.
+// Returns the shard that a key belongs to, as docs/sharding.md defines it.
 KeyPlace shardOfKey(const std::string& key, KeyType type, int64_t shards);
 
-// The shard with far more transactions than the others; empty: none.
+// Returns the name of the shard with far more transactions than the others. Empty if there is none.
 std::string hotShard(const api::ScalableApp& app);
 
-// The `placement` that puts the shard `hot` alone on one more cluster. Empty if it is alone
-// already, or there can be no more clusters.
+// Returns the `placement` that puts the shard `hot` alone on a new cluster. Returns nothing if the
+// shard is already alone or no cluster can be added.
 std::optional<base::Json> isolatingPlacement(const api::Sharding& sharding, const std::string& hot);
 
 std::string shardsText(const api::ScalableApp& app);
 
-// What the spec would move, given the map in the status.
+// Returns the shard moves that the spec would cause, given the shard map in the status.
 std::vector<Change> shardMoves(const api::ScalableApp& app);
 
-// A line for `shards check`, also without `database.sharding`. Empty if the application already
-// connects through a pooler that protects statements.
+// Returns the warning of `shards check` about driver settings, and works without
+// `database.sharding`. Empty if the application already connects through a pooler in `Transaction`
+// mode.
 std::string driverCaution(const api::ScalableApp& app);
 
-// `answer`: of operator/patroni/shards/request.py.
+// These format a response of operator/patroni/shards/request.py.
 std::string checkText(const base::Json& answer);
 std::string queryText(const base::Json& answer);
 

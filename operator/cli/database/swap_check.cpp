@@ -49,7 +49,8 @@ base::Result<std::vector<std::string>> checkSwap(const Session& session, Json& m
                            " is not restored yet, so this manifest was not checked. Restore it and "
                            "run this command again, before you stop the original."};
     }
-    // The release was chosen for the command's moment, because the restored data has none yet.
+    // Until the restore finishes, the release is chosen for this command's time, so the times must
+    // match.
     if (const auto moment = textAt(live, kMoment);
         base::at(live, "/status/database/restored") == nullptr &&
         moment != textAt(manifest, kMoment)) {

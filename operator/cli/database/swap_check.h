@@ -1,8 +1,5 @@
-// Finds what would refuse the manifest of `restore --swap`, while the original still serves.
-//
-//   auto notes = cli::checkSwap(session, manifest, keepsName);
-//
-// Thread safety: the main thread. Blocking: a few requests.
+// Checks whether the manifest of `restore --swap` would be refused, while the original still
+// serves.
 #pragma once
 
 #include <string>
@@ -14,9 +11,9 @@
 
 namespace cli {
 
-// Fits `manifest` to the restored application, and tries it as a dry run. Returns notes, which also
-// say what could not be checked. Error: the API server refuses it.
-// `keepsName`: the application of that name may also be the original, or an empty one.
+// Adapts `manifest` to the restored application, and fails if the API server refuses it in a dry
+// run. Returns notes, which also say what could not be checked. With `keepsName`, the application
+// of that name may still be the original, or an empty one.
 base::Result<std::vector<std::string>> checkSwap(const Session& session, base::Json& manifest,
                                                  bool keepsName);
 

@@ -18,9 +18,9 @@ namespace {
 using base::Json;
 using base::textAt;
 
-constexpr const char* kEveryKey = "*";  // no key of a ConfigMap can have this name
+constexpr const char* kEveryKey = "*";  // stands for all keys; it is not a valid ConfigMap key
 
-// Goes through the whole spec, because a `podTemplatePatch` can have a reference at any depth.
+// Calls `visit` for each ConfigMap reference at any depth, including inside a `podTemplatePatch`.
 void visitConfigMapReferences(Json& value, const std::string& field,
                               const std::function<void(Json&)>& visit) {
     if (field == "podTemplatePatch" && value.is_string()) {
@@ -60,7 +60,8 @@ std::string settingOfLine(const std::string& line, const std::string& key) {
     return name == line || last == std::string::npos ? key : name.substr(0, last + 1);
 }
 
-// Returns only the name, because the rest of the line may have a password. Empty: it has none.
+// Returns the original's host name in a line, or an empty string if there is none. The rest of the
+// line is left out, because it may contain a password.
 std::string originalNameIn(const std::string& line, const std::string& key,
                            const Addresses& addresses, const std::string& original) {
     constexpr const char* kNameCharacters = "-abcdefghijklmnopqrstuvwxyz0123456789";
@@ -94,7 +95,7 @@ class ConfigMapSearch {
                    : name_ + "-" + configMap;
     }
 
-    // Returns one line of text for each line of these keys that has an address of the original.
+    // Reports each line of the given keys that contains an address of the original application.
     std::string findingsIn(const Json& configMap, const std::set<std::string>& keys) const {
         std::string out;
         const auto data = configMap.value("data", Json::object());

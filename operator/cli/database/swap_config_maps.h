@@ -1,8 +1,4 @@
-// Finds the ConfigMaps through which the swapped application would reach the original's servers.
-//
-//   auto notes = cli::checkConfigMaps(client, app, manifest);
-//
-// Thread safety: the main thread. Blocking: up to two requests for each ConfigMap.
+// Finds the ConfigMaps through which a restored application would reach the original's servers.
 #pragma once
 
 #include <string>
@@ -15,9 +11,10 @@
 
 namespace cli {
 
-// The original still uses its ConfigMaps, so the user corrects a copy that has the new application's
-// name as its prefix, and `manifest` then refers to that copy. `client`: null if there is no cluster.
-// Returns notes, which also say what could not be read. Error: lists each address that is left.
+// Fails with a list of the original's addresses that the ConfigMaps still contain, or returns
+// notes. The original still uses its ConfigMaps, so the user corrects copies whose prefix is the
+// new name, and `manifest` is changed to refer to those copies. `client` is null if there is no
+// cluster.
 base::Result<std::vector<std::string>> checkConfigMaps(kube::Client* client,
                                                        const api::ScalableApp& original,
                                                        base::Json& manifest);

@@ -12,7 +12,8 @@ namespace {
 
 using base::Json;
 
-// Goes through the whole spec, because a `podTemplatePatch` can have these references at any depth.
+// Renames the references to the original's Secrets and Services. It walks the whole spec, because a
+// `podTemplatePatch` can have such references at any depth.
 class SwapRenaming {
   public:
     SwapRenaming(const api::ScalableApp& app, const std::string& name, GeneratedNames generated)
@@ -56,7 +57,7 @@ class SwapRenaming {
     }
 
     void renameInWords(Json& words) const {
-        std::string flag;  // such as --host
+        std::string flag;  // the previous argument if it is a flag, such as --host
         for (auto& word : words) {
             if (word.is_string()) {
                 const auto text = word.get<std::string>();
@@ -79,7 +80,7 @@ class SwapRenaming {
     Addresses addresses_;
 };
 
-// With these, the tool that deployed the original would prune the new application.
+// Whether the label would make the tool that deployed the original prune the new application.
 bool isLabelOfDeployTool(const std::string& label) {
     return label == "app.kubernetes.io/managed-by" || label == "app.kubernetes.io/instance" ||
            label.contains("helm.sh/") || label.contains("argoproj.io/") ||

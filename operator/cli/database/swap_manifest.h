@@ -1,8 +1,4 @@
-// The complete manifest with which a restored application takes the place of the original.
-//
-//   auto whole = cli::swapManifest(object, app, *cli::restoreManifest(object, app, flags));
-//
-// Thread safety: a pure function.
+// Builds the complete manifest with which a restored application replaces the original.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -11,8 +7,8 @@
 
 namespace cli {
 
-// `object` with the name and the database of `restored`. Its references to generated Secrets and to
-// Services lead to those of the new application.
+// Returns `object` with the name and the database of `restored`. References to generated Secrets
+// and to Services are changed to those of the new application.
 base::Result<base::Json> swapManifest(const base::Json& object, const api::ScalableApp& app,
                                       const base::Json& restored);
 

@@ -1,10 +1,6 @@
-// `kubectl scalableapp switchover NAME [--to POD]`: another member of the database takes the writes;
-// waits until it does.
-//
-//   auto request = cli::switchoverRequest(app, "");    // which pod hands over, and to whom
-//
-// The request is an annotation of the primary's pod, which the operator answers and takes away.
-// Thread safety: a pure function, but for the command (blocks until it is done or the time is over).
+// `kubectl scalableapp switchover NAME [--to POD]`: makes another database member the primary, and
+// waits for the result. The request is an annotation on the primary's pod, which the operator
+// handles and removes.
 #pragma once
 
 #include <string>
@@ -18,21 +14,21 @@ namespace cli {
 struct SwitchoverFlags {
     std::string name;
     std::string to;
-    int64_t timeoutSeconds = 3600;  // a large database first writes a checkpoint
+    int64_t timeoutSeconds = 3600;  // long, because a large database first writes a checkpoint
     int64_t cluster = 0;
 };
 
 struct SwitchoverRequest {
-    std::string primary;  // the pod that hands over
-    std::string to;       // the pod that takes over; "any": Patroni chooses
+    std::string primary;  // the pod that is the primary now
+    std::string to;       // the pod that takes over, or "any" to let Patroni choose
 };
 
-// Error: there is nobody to hand over, or nobody who could take over.
+// Chooses the pods for a switchover. Fails if there is no primary, or no member that can take over.
 base::Result<SwitchoverRequest> switchoverRequest(const base::Json& app, const std::string& to);
 
 int switchoverCommand(const Globals& globals, const SwitchoverFlags& flags);
 
-// The message of a switchover that began after `before` and has failed; empty: there is none.
+// Returns the message of a switchover that began after `before` and failed. Empty if there is none.
 std::string switchoverFailure(const base::Json& before, const base::Json& now);
 
 }  // namespace cli

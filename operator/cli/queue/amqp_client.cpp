@@ -45,8 +45,8 @@ base::Status statusOfReply(const amqp_rpc_reply_t& reply) {
                           : amqp_error_string2(reply.library_error));
 }
 
-// Without the broker's counters of the dead-letter queue, which would mislead the next consumer,
-// and without the headers that would route copies to further queues.
+// Returns a message's headers without the broker's delivery counters, which would mislead the next
+// consumer, and without CC and BCC, which would route copies to further queues.
 std::vector<amqp_table_entry_t> headersToRepublish(const amqp_basic_properties_t& properties) {
     constexpr std::array<std::string_view, 4> kDropped{"x-delivery-count", "x-acquired-count", "CC",
                                                        "BCC"};
@@ -192,7 +192,8 @@ base::Status AmqpClient::awaitConfirm() {
             continue;
         }
         switch (frame.payload.method.id) {
-            case AMQP_BASIC_RETURN_METHOD:  // an acknowledgement follows all the same
+            // the broker still sends an acknowledgement after a return
+            case AMQP_BASIC_RETURN_METHOD:
                 returned = true;
                 break;
             case AMQP_BASIC_ACK_METHOD:

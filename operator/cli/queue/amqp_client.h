@@ -1,11 +1,6 @@
-// The few AMQP operations that the queue verbs need, over librabbitmq.
-//
-//   auto client = cli::AmqpClient::open(port, "app", password);
-//   auto message = (*client)->get("orders.dead");
-//   if ((*client)->publish("orders", **message)) { (*client)->acknowledge(**message); }
-//
-// Messages that were not acknowledged return to their queue when the client goes. Thread safety: one
-// thread at a time. Blocking: each call for at most 30 s.
+// The AMQP operations that the queue commands need, using librabbitmq. Unacknowledged messages
+// return to their queue when the client is destroyed. Each call blocks for at most 30 s, and only
+// one thread at a time may use a client.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +23,7 @@ class AmqpMessage {
     AmqpMessage& operator=(const AmqpMessage&) = delete;
 
     std::string body() const;
-    // Named as in RabbitMQ's management API: "content_type", "headers" and so on.
+    // Returns the properties with the names of RabbitMQ's management API, such as "content_type".
     base::Json properties() const;
 
   private:
@@ -44,22 +39,22 @@ struct QueueDepth {
 
 class AmqpClient {
   public:
-    // On 127.0.0.1, in the default virtual host.
+    // Connects to the default virtual host of the broker at 127.0.0.1:`port`.
     static base::Result<std::unique_ptr<AmqpClient>> open(int port, const std::string& user,
                                                           const std::string& password);
     ~AmqpClient();
     AmqpClient(const AmqpClient&) = delete;
     AmqpClient& operator=(const AmqpClient&) = delete;
 
-    // "4.3.6"
+    // Returns the broker's version, such as "4.3.6".
     std::string brokerVersion() const;
     base::Result<QueueDepth> depth(const std::string& queue);
-    // Null: the queue is empty.
+    // Fetches one message. Returns null if the queue is empty.
     base::Result<std::unique_ptr<AmqpMessage>> get(const std::string& queue);
-    // Succeeds only when the broker has confirmed that the queue holds the message.
+    // Publishes a message, and succeeds only when the broker confirms that the queue holds it.
     base::Status publish(const std::string& queue, const AmqpMessage& message);
     base::Status acknowledge(const AmqpMessage& message);
-    // Returns how many messages it deleted.
+    // Deletes the queue's messages, and returns their number.
     base::Result<int64_t> purge(const std::string& queue);
 
   private:

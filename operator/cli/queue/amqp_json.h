@@ -1,8 +1,4 @@
-// librabbitmq's values as text and JSON, for printing. Nothing is converted back.
-//
-//   base::Json properties = cli::asJson(message.properties);
-//
-// Thread safety: pure functions.
+// Converts librabbitmq's values to text and JSON for printing. Nothing is converted back.
 #pragma once
 
 #if __has_include(<rabbitmq-c/amqp.h>)

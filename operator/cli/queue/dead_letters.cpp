@@ -14,7 +14,7 @@ bool isPrintableText(const std::string& body) {
     const bool control = std::ranges::any_of(body, [](char c) {
         return static_cast<unsigned char>(c) < ' ' && c != '\n' && c != '\r' && c != '\t';
     });
-    // dumpJson replaces the bytes that are not UTF-8.
+    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
     return !control && base::parseJson(base::dumpJson(body)).valueOr(nullptr) == body;
 }
 
@@ -25,7 +25,7 @@ base::Result<api::MessageQueue> chooseQueue(const api::ScalableApp& app, const s
         return base::fail(app.name + " has no `queue.queues`");
     }
     const auto& queues = app.queue->queues;
-    // A name in the spec wins over another queue's name in the broker.
+    // A queue's name in the spec takes precedence over another queue's name in the broker.
     if (auto found = std::ranges::find(queues, name, &api::MessageQueue::name);
         found != queues.end()) {
         return *found;

@@ -1,9 +1,4 @@
-// What the queue verbs decide and print, apart from any connection.
-//
-//   auto queue = cli::chooseQueue(app, "orders");
-//   std::cout << cli::deadLetterText(cli::deadLetterJson(properties, body));
-//
-// Thread safety: pure functions.
+// The logic and output of the queue commands that need no connection to a broker.
 #pragma once
 
 #include <string>
@@ -14,14 +9,15 @@
 
 namespace cli {
 
-// `name`: as in the spec or in the broker, with or without ".dead". Empty: the only queue.
+// Finds a queue by its name in the spec or in the broker, or by its dead-letter queue's name. An
+// empty `name` selects the only queue.
 base::Result<api::MessageQueue> chooseQueue(const api::ScalableApp& app, const std::string& name);
 
 // Whether the queue drops a message that was returned too often. RabbitMQ 4 does that by default,
-// and counts the deliveries from before the message died. `queue`: from the management API.
+// and counts deliveries from before the dead-lettering. `queue` comes from the management API.
 bool hasDeliveryLimit(const base::Json& queue, const std::string& brokerVersion);
 
-// The body is text if it is printable UTF-8, else base64.
+// Describes a dead letter. The body is text if it is printable UTF-8, and otherwise base64.
 base::Json deadLetterJson(const base::Json& properties, const std::string& body);
 std::string deadLetterText(const base::Json& letter);
 

@@ -21,7 +21,7 @@ namespace {
 struct Broker {
     std::string pod;
     Tunnel tunnel;
-    std::unique_ptr<AmqpClient> amqp;  // closes before the tunnel does
+    std::unique_ptr<AmqpClient> amqp;  // declared last, so that it closes before the tunnel
 };
 
 base::Result<std::string> secretValue(const Target& target, const std::string& name,
@@ -58,7 +58,7 @@ base::Result<Broker> connectToBroker(const Target& target, const QueueFlags& fla
     return Broker{endpoint->pod, std::move(*tunnel), std::move(*amqp)};
 }
 
-// The queue as the management API describes it.
+// Returns the queue's description from RabbitMQ's management API.
 base::Result<base::Json> describeQueue(const Target& target, const Broker& broker,
                                        const std::string& queue) {
     auto login = secretValue(target, plan::brokerName(target.app), "login");
@@ -80,7 +80,7 @@ base::Result<base::Json> describeQueue(const Target& target, const Broker& broke
     return base::parseJson(*answer);
 }
 
-// Every message that is read and not acknowledged goes back, and must survive that.
+// Fails if the queue has a delivery limit, which could drop a message that is read and put back.
 base::Status checkSafeToRead(const Target& target, const Broker& broker, const std::string& queue) {
     auto description = describeQueue(target, broker, queue);
     if (!description) {
@@ -122,8 +122,8 @@ int withDeadLetters(const Globals& globals, const QueueFlags& flags,
     });
 }
 
-// Calls `use` for the oldest messages. Those that die meanwhile are left alone: a requeued message
-// that fails again would otherwise circle for ever.
+// Calls `use` for the oldest dead letters. Messages that arrive meanwhile are left alone, because a
+// requeued message that fails again would otherwise loop forever.
 base::Status forEachLetter(const DeadLetters& dead, int64_t limit,
                            const std::function<base::Status(const AmqpMessage&)>& use) {
     const int64_t count = limit == 0 ? dead.count : std::min(limit, dead.count);
@@ -213,7 +213,7 @@ int queuePeekCommand(const Globals& globals, const QueueFlags& flags) {
         if (!status) {
             return failWith(status.error());
         }
-        // Returns the messages now: a pager may keep this process waiting.
+        // Closing the connection puts the messages back now, before a pager can block the output.
         dead.broker.amqp.reset();
         text += std::to_string(letters.size()) + " of " + countOfLetters(dead.count) + " in " +
                 dead.name + "\n";

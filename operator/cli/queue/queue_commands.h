@@ -10,13 +10,13 @@ namespace cli {
 
 struct QueueFlags {
     std::string name;
-    std::string queue;  // empty: the only one
-    int limit = 0;      // 0: peek shows 10, requeue moves all
+    std::string queue;  // optional if there is only one queue
+    int limit = 0;      // with 0, `peek` shows 10 messages and `requeue` moves all
     bool yes = false;
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 
-// Each returns the exit code.
+// Each command returns its exit code.
 int queueListCommand(const Globals& globals, const QueueFlags& flags);
 int queuePeekCommand(const Globals& globals, const QueueFlags& flags);
 int queueRequeueCommand(const Globals& globals, const QueueFlags& flags);

@@ -1,4 +1,4 @@
-// Declares `queue`.
+// Declares the `queue` command.
 #pragma once
 
 #include "cli/common/command_line.h"

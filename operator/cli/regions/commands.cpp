@@ -67,11 +67,11 @@ std::string takesWrites(const Json& primary) {
            base::dumpJson(primary.at("term"));
 }
 
-// A change of this region alone, which loses data.
+// A change of `geo.primary` in this region alone, which can lose data.
 struct LossyChange {
     base::Result<Json> primary;
     std::string loss;
-    const char* state;  // that the region ends in
+    const char* state;  // the region's state after the change
 };
 
 base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const LossyChange& change) {
@@ -89,7 +89,7 @@ base::Status awaitLossy(const RegionFlags& flags, const NamedApp& app, const Los
     if (refusal.empty()) {
         return done;
     }
-    // Left in the spec, it would act at the next cut of the link.
+    // `forceTerm` is removed, or it would force a failover when the regions next lose contact.
     auto unforced = *change.primary;
     unforced.erase("forceTerm");
     done = setPrimary(app, unforced);

@@ -1,7 +1,5 @@
-// `kubectl scalableapp region ...`, except the drill. Those that change something only set
-// `geo.primary`, so a commit does the same.
-//
-// Thread safety: the main thread. Each returns the exit code.
+// The `kubectl scalableapp region` commands except `drill`. Each returns its exit code. They change
+// only `geo.primary`, so a commit of that field has the same effect.
 #pragma once
 
 #include "cli/regions/pair.h"
@@ -15,7 +13,7 @@ int regionSwitchoverCommand(const Globals& globals, const RegionFlags& flags);
 int regionFailoverCommand(const Globals& globals, const RegionFlags& flags);
 int regionRejoinCommand(const Globals& globals, const RegionFlags& flags);
 
-// On stderr. The API server refuses the old manifest from now on.
+// Prints the new `geo.primary` on stderr, because the API server now refuses the old manifest.
 void remindOfManifest(const base::Json& primary);
 
 }  // namespace cli::regions

@@ -20,7 +20,8 @@ using namespace std::chrono_literals;
 
 constexpr const char* kLedgerModule = "regions.ledger";
 
-// Reads the acknowledgements as they come, so that those of a region which is lost still count.
+// Collects a test writer's acknowledgements as they arrive, so they count even if its region is
+// lost.
 class LedgerStream {
   public:
     LedgerStream(std::unique_ptr<Child> child, std::chrono::steady_clock::time_point start)
@@ -43,7 +44,8 @@ class LedgerStream {
         return count_ >= wanted;
     }
 
-    // The pod's clock is aligned with ours by the line that arrived soonest.
+    // Stops reading, and returns the time of each acknowledgement. The pod's clock is aligned with
+    // the local clock by the line that arrived with the least delay.
     std::map<int64_t, int64_t> finish() {
         reader_.request_stop();
         reader_.join();
@@ -81,7 +83,7 @@ struct DrillSite {
     Target target;
     std::string pod;
 
-    // `words`, and then the hosts of the further clusters.
+    // Returns `words` followed by the write hosts of the database clusters other than cluster 0.
     std::vector<std::string> withClusters(std::vector<std::string> words) const {
         for (const auto& [number, cluster] : target.app.remembered.clusters) {
             if (number != 0) {
@@ -178,7 +180,8 @@ class DrillRun {
         return true;
     }
 
-    // After a failed handover, either region may be the one that writes.
+    // Reads the test rows back. Both regions are tried, since either may be primary after a
+    // failure.
     void readBack(size_t primary) {
         auto found = ask(primary, "finish");
         found = found ? found : ask(1 - primary, "finish");
@@ -198,7 +201,7 @@ class DrillRun {
     std::chrono::seconds timeout_;
     Drill drill_;
     std::string table_;
-    base::Json last_;  // `geo.primary`
+    base::Json last_;  // the last `geo.primary` that the drill set
 };
 
 }  // namespace

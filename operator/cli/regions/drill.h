@@ -1,7 +1,5 @@
-// `kubectl scalableapp region drill`: hands over and back while a ledger writes in each region
-// (operator/patroni/regions/ledger.py).
-//
-// Thread safety: the main thread. Returns the exit code: 0 for the verdict Resilient.
+// `kubectl scalableapp region drill`: switches to the other region and back while a test writer
+// (operator/patroni/regions/ledger.py) runs in each. The exit code is 0 for the verdict Resilient.
 #pragma once
 
 #include "cli/regions/pair.h"

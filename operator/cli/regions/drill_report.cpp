@@ -12,7 +12,7 @@ constexpr size_t kHandovers = 2;
 
 struct Gaps {
     int64_t longest = 0;
-    std::vector<int64_t> atChanges;  // of the region that writes
+    std::vector<int64_t> atChanges;  // the write gap at each change of the writing region
     int64_t twoPrimaries = 0;
 };
 
@@ -34,7 +34,8 @@ Gaps gapsOfCluster(const Drill& drill, int64_t cluster) {
             out.atChanges.push_back(gap);
         }
     }
-    // While both write, their records alternate. The two longest changes are the handovers.
+    // While both regions write, their records alternate. The two longest gaps are the handovers,
+    // and the other gaps add up to the time with two primaries.
     auto changes = out.atChanges;
     std::ranges::sort(changes, std::greater<>());
     for (size_t i = kHandovers; i < changes.size(); ++i) {
@@ -43,7 +44,8 @@ Gaps gapsOfCluster(const Drill& drill, int64_t cluster) {
     return out;
 }
 
-// The worst of each figure, and only the changes that every cluster saw.
+// Combines the gaps of all clusters: the worst of each figure, for the changes that all clusters
+// saw.
 Gaps gapsOf(const Drill& drill) {
     auto out = gapsOfCluster(drill, 0);
     for (int64_t cluster = 1; cluster < drill.clusters; ++cluster) {

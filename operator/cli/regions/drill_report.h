@@ -1,8 +1,4 @@
-// The result of a drill, as a document of chaos/report.
-//
-//   std::cout << chaos::report::text(regions::drillReport(drill));
-//
-// Thread safety: pure function.
+// Converts the result of a region drill to a report document for chaos/report.
 #pragma once
 
 #include <array>
@@ -23,15 +19,16 @@ struct Drill {
     std::string namespace_;
     std::string app;
     base::WallTime startedAt;
-    // By region, the first being the primary one: when each record was acknowledged, in milliseconds
-    // from the start.
+    // When each record was acknowledged, in milliseconds from the start. The first map is for the
+    // original primary region.
     std::array<std::map<int64_t, int64_t>, 2> acknowledged = {};
-    // Region and record, as read back at the end; empty: that failed.
+    // The pairs of region and record that were read back at the end. Empty if reading failed.
     std::optional<std::set<std::pair<int64_t, int64_t>>> stored = {};
     std::vector<std::pair<base::WallTime, std::string>> timeline = {};
     std::string failure = {};  // why a handover did not finish
-    std::string problem = {};  // why the ledger proves nothing
-    int64_t clusters = 1;      // of shards. A record's number modulo this says which one has it
+    std::string problem = {};  // why the test writes prove nothing
+    // the number of shard clusters; a record's cluster is its number modulo this
+    int64_t clusters = 1;
 };
 
 base::Json drillReport(const Drill& drill);

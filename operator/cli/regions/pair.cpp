@@ -78,7 +78,8 @@ base::Result<base::Json> handOver(const Pair& pair, const std::string& to,
         return primary;
     }
     const auto term = base::intAt(*primary, "/term").value_or(0);
-    // The target first: nothing happens until the source has it, so a refusal changes no primary.
+    // The target is changed first. Nothing happens until the source is changed too, so a refused
+    // write changes no primary.
     auto done = setPrimary(target, *primary);
     done = done ? setPrimary(source, *primary) : done;
     for (const auto* app : {&target, &source}) {

@@ -1,10 +1,5 @@
-// The application in both regions, each reached with the user's own context.
-//
-//   return regions::withPair(globals, flags, [&](const regions::Pair& pair) {
-//       auto done = regions::handOver(pair, "west", 300s);
-//   });
-//
-// Thread safety: the main thread. Blocking: requests to both API servers.
+// Accesses an application in both of its regions, each through one of the user's kubeconfig
+// contexts. Call these functions from the main thread.
 #pragma once
 
 #include <chrono>
@@ -44,11 +39,12 @@ int withPair(const Globals& globals, const RegionFlags& flags,
 
 base::Status setPrimary(const NamedApp& app, const base::Json& primary);
 
-// Polls until `holds` for the resource. Error: its region's last message.
+// Polls until `holds` is true for the resource. On a timeout, the error has the region's last
+// message.
 base::Status awaitRegion(const NamedApp& app, std::chrono::steady_clock::time_point deadline,
                          const std::function<bool(const base::Json&)>& holds);
 
-// Returns the new `geo.primary` once that region writes and the other follows.
+// Makes `to` the primary region. Returns the new `geo.primary` once the other region follows it.
 base::Result<base::Json> handOver(const Pair& pair, const std::string& to,
                                   std::chrono::seconds timeout);
 

@@ -27,7 +27,7 @@ base::Json emptyCopyOf(const base::Json& secret, const std::string& name,
             {"data", base::Json::object()}};
 }
 
-// As in operator/patroni/logins.py, so that the first region keeps the password that it has.
+// Derives the pooler's password as operator/patroni/logins.py does, so the first region keeps it.
 std::string poolersPassword(const std::string& agentPassword) {
     constexpr std::array<unsigned char, 10> kUser{'a', 'p', 'p', '_', 'p', 'o', 'o', 'l', 'e', 'r'};
     constexpr std::string_view kDigits = "0123456789abcdef";

@@ -1,7 +1,6 @@
-// The Secrets that a second region needs. Roles are replicated with the data, so it cannot have
-// passwords of its own. It gets neither the operator's key, nor a CA, nor Patroni's password.
-//
-// Thread safety: pure functions. No error contains a password.
+// Builds the Secrets that a second region needs. Database roles are replicated, so both regions
+// share their passwords. The operator's key, CAs and Patroni's password are not copied. No error
+// contains a password.
 #pragma once
 
 #include <string>
@@ -11,10 +10,11 @@
 
 namespace cli::regions {
 
-// A binding's Secret, with the addresses of the other region's namespace.
+// Returns a copy of a binding's Secret, with addresses in the other region's namespace.
 base::Result<base::Json> loginForPeer(const base::Json& secret, const std::string& peerNamespace);
 
-// NAME-regions, from the Secret with the passwords of PostgreSQL's own users.
+// Returns the Secret NAME-regions, given the Secret with the passwords of PostgreSQL's internal
+// users.
 base::Result<base::Json> sharedPasswords(const base::Json& secret, const std::string& name,
                                          const std::string& peerNamespace);
 

@@ -1,4 +1,4 @@
-// The verbs below `region`.
+// Declares the subcommands of `region`.
 #pragma once
 
 #include "cli/common/command_line.h"

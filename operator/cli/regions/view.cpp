@@ -64,7 +64,7 @@ std::string clusterTitle(const Json& cluster) {
     return "cluster " + std::to_string(base::intAt(cluster, "/number").value_or(0));
 }
 
-// `one`: a region's summary, or one of its clusters.
+// Returns a table row for `one`, which is a region's summary or one of its clusters.
 std::vector<std::string> regionRow(const std::string& title, const Json& one) {
     const auto number = [&](const char* pointer) {
         const auto value = base::intAt(one, pointer);
@@ -173,7 +173,7 @@ base::Result<Json> handoverTo(const std::string& to, const Json& source, const J
     if (isIn(target, "Primary", 0)) {
         return base::fail(to + " is the primary region already");
     }
-    // A request that only the target has is finished with a higher term.
+    // A handover that was requested only in the target region can be finished with a higher term.
     const bool awaits = syncCondition(target).reason == "AwaitingHandover";
     if (!isIn(target, "Following", 0) || !(isInSync(target) || awaits) || !isInSync(source)) {
         return base::fail(to + " does not follow, so it cannot take over: " +

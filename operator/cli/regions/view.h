@@ -1,8 +1,4 @@
-// What the `region` verbs make of a ScalableApp with `geo.regions`, as the API server gave it.
-//
-//   auto primary = regions::handoverTo("west", east, west);    // {"region": "west", "term": 2}
-//
-// Thread safety: pure functions.
+// Interprets the spec and status of a ScalableApp with `geo.regions`, for the `region` commands.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +13,7 @@ namespace cli::regions {
 
 std::string regionOf(const base::Json& app);
 
-// Of the condition RegionsInSync.
+// Returns the message of the condition RegionsInSync.
 std::string regionMessage(const base::Json& app);
 bool isInSync(const base::Json& app);
 
@@ -26,16 +22,17 @@ bool isIn(const base::Json& app, const std::string& state, int64_t term);
 base::Json regionSummary(const base::Json& app);
 std::string regionsText(const base::Json& summaries);
 
-// Each is {"field": PATH, "values": {REGION: VALUE, ...}}, without the fields that may differ.
+// Returns the spec fields that differ, except regional ones, as {"field", "values": {REGION:
+// VALUE}}.
 base::Json specDifferences(const base::Json& own, const base::Json& peer);
 
-// These return the new `geo.primary`. Error: why not, with the remedy.
+// These functions return the new `geo.primary`, or an error with the reason and the remedy.
 base::Result<base::Json> handoverTo(const std::string& to, const base::Json& source,
                                     const base::Json& target);
 base::Result<base::Json> failoverOf(const base::Json& app);
 base::Result<base::Json> rejoinOf(const base::Json& app);
 
-// What a forced failover to this region would lose.
+// Describes the writes that a forced failover to this region would lose.
 std::string lossText(const base::Json& app, base::WallTime now);
 
 }  // namespace cli::regions

@@ -14,20 +14,20 @@ namespace {
 constexpr const char* kPsqlSettings =
     R"(export PGDATABASE="$APPLICATION_DATABASE" PGTARGETSESSIONATTRS=primary )"
     R"(PSQL_HISTORY=/dev/null; )";
-// The application can set a search_path for its database in which its own now() comes first.
+// The superuser gets a fixed search_path, or the application could shadow functions such as now().
 constexpr const char* kAsSuperuser = "export PGUSER=postgres PGOPTIONS='-c search_path=public'; ";
-// Tables whose rows are in another database then fail for this session, as for the application
+// Makes queries fail, as they do for the application, on tables whose rows have moved to shards
 // (operator/patroni/shards/empty.py).
 constexpr const char* kWithShardGuards =
     R"(export PGOPTIONS="$PGOPTIONS -c scalableapp.guards=on"; )";
-// The files follow a rotation.
+// The application's login is read from the binding's files, which a password rotation updates.
 constexpr const char* kAsApplication = R"sh(export PGUSER="$(cat /bindings/database/username)" )sh"
                                        R"sh(PGPASSWORD="$(cat /bindings/database/password)"; )sh";
 
 struct ClientProgram {
-    std::string kind;  // of the server
+    std::string kind;  // the kind of server, such as "database"
     std::string container;
-    // Shell code that starts the client with "$@".
+    // Returns the shell code that starts the client with "$@".
     std::function<std::string(const Endpoint&)> script;
 };
 

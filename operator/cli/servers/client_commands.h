@@ -12,16 +12,16 @@ namespace cli {
 
 struct ClientFlags {
     std::string name;
-    Words words;                   // for the client
-    bool asApp = false;            // psql: log in as the application, not as the superuser
-    int64_t cluster = 0;           // psql: of a sharded database
-    std::optional<int64_t> shard;  // psql: this shard, on its cluster
-    bool admin = false;            // redis-cli: log in as the administrator, not as the application
-    std::string set;               // redis-cli: "cache" or "sessions"; empty: the first that exists
+    Words words;                   // the arguments for the client
+    bool asApp = false;            // psql logs in as the application, not as the superuser
+    int64_t cluster = 0;           // psql connects to this cluster of a sharded database
+    std::optional<int64_t> shard;  // psql connects to this shard
+    bool admin = false;            // redis-cli logs in as the administrator
+    std::string set;               // "cache" or "sessions"; defaults to the first that exists
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 
-// Both return the client's exit code.
+// Both commands return the client's exit code.
 int psqlCommand(const Globals& globals, const ClientFlags& flags);
 int redisCliCommand(const Globals& globals, const ClientFlags& flags);
 

@@ -12,7 +12,7 @@
 namespace cli {
 namespace {
 
-// A shell command that keeps the password out of every argument list.
+// Returns a shell command for logging in that keeps the password out of every argument list.
 std::string loginCommand(const Target& target, const Server& server, int localPort) {
     const std::string port = std::to_string(localPort);
     auto value = [&](const std::string& key) {
@@ -51,7 +51,7 @@ void announceForward(const Globals& globals, const Target& target, const Server&
     std::cout << std::flush;
 }
 
-// Returns when kubectl has ended, another pod has to take the connections, or on an interrupt.
+// Keeps the tunnel open until kubectl ends, another pod takes over, or the user interrupts.
 void holdTunnel(const Target& target, const Server& server, const Endpoint& endpoint,
                 Tunnel tunnel) {
     constexpr int kTicksPerPoll = 20;
@@ -68,7 +68,8 @@ void holdTunnel(const Target& target, const Server& server, const Endpoint& endp
     }
 }
 
-// kubectl ends when its pod does, and some versions when a server resets one connection.
+// Reopens the tunnel until an interrupt. kubectl exits when its pod ends, and some versions also
+// exit when the server resets one connection.
 int keepForwarding(const Target& target, const Server& server, int port, std::string pod) {
     std::string reported;
     while (!interrupted()) {

@@ -1,5 +1,5 @@
-// `kubectl scalableapp port-forward NAME database|cache|sessions|queue`: a local port that leads to
-// the server that takes writes, and follows it to another pod.
+// `kubectl scalableapp port-forward NAME database|cache|sessions|queue`: forwards a local port to
+// the server that accepts writes, and switches to another pod after a failover.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace cli {
 struct ForwardFlags {
     std::string name;
     std::string server;
-    int port = -1;  // -1: the server's usual one; 0: any free one
+    int port = -1;  // the local port; -1 is the server's usual port, and 0 is any free port
     int timeoutSeconds = kDefaultWaitSeconds;
 };
 

@@ -36,7 +36,8 @@ std::string nameOf(const Json& pod) {
     return base::textAt(pod, "/metadata/name");
 }
 
-// The pooler's image has no `cat`.
+// Returns the rotation step that a pod has applied. The pooler's image has no `cat`, so Python is
+// used.
 base::Result<std::string> stepIn(const Target& target, const FollowedSecret& secret,
                                  const Json& pod) {
     auto output = target.kubectl.capture(
@@ -85,7 +86,7 @@ std::vector<FollowedSecret> followedSecrets(const api::ScalableApp& app, const s
     if (app.database && asked(plan::kDatabaseTier)) {
         out.push_back(followed(plan::databaseBindingName(app), plan::kDatabaseTier,
                                plan::kPostgresContainer, kOfBundle));
-        if (app.database->sharding) {  // the members of every cluster, without their backup pods
+        if (app.database->sharding) {  // selects the members of every cluster, but no backup pods
             out.back().selector = plan::kPatroniLabel;
         }
         if (app.database->pooler) {
@@ -126,7 +127,7 @@ void refreshMounts(const Target& target, const FollowedSecret& secret) {
         {"metadata", {{"annotations", {{plan::kSecretChangedAnnotation, std::to_string(now)}}}}}};
     auto pods = followersOf(target, secret);
     for (const auto& pod : pods ? *pods : std::vector<Json>()) {
-        // A failure only costs time.
+        // A failure is ignored, because the kubelet refreshes the mount later anyway.
         static_cast<void>(target.client.patch(podType(), {target.app.namespace_, nameOf(pod)},
                                               kube::PatchType::MergePatch, patch, {}));
     }

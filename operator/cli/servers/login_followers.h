@@ -1,10 +1,6 @@
-// The server pods that follow a binding's Secret, and how far they have got (rotation.h).
-//
-//   for (const auto& binding : cli::followedSecrets(app, "")) {
-//       auto waiting = cli::podBehind(target, binding, kAdding);
-//   }
-//
-// Thread safety: the main thread. Blocking: requests to the API server, and a command in each pod.
+// Finds the server pods that take their logins from a binding's Secret, and reads which rotation
+// step (rotation.h) they have applied. It runs a command in each pod, and must be called from the
+// main thread.
 #pragma once
 
 #include <string>
@@ -17,22 +13,22 @@ namespace cli {
 struct FollowedSecret {
     std::string name;
     std::string tier;
-    std::string selector;  // of the pods
+    std::string selector;  // the label selector for the server pods
     std::string container;
-    std::string file;  // with the step whose logins are in force
+    std::string file;  // the file in which a server records the step that it has applied
     bool hasServers = true;
 };
 
-// `tier`: "database", "cache" or "queue"; empty: all.
+// Returns the Secrets of `tier` ("database", "cache" or "queue"), or of all tiers if it is empty.
 std::vector<FollowedSecret> followedSecrets(const api::ScalableApp& app, const std::string& tier);
 
-// Why these pods cannot take part in a rotation; empty: they can.
+// Returns why the Secret's server pods cannot take part in a rotation. Empty if they can.
 std::string whyCannotFollow(const Target& target, const FollowedSecret& secret);
 
-// The kubelet refreshes a mounted Secret only about once a minute, or when its pod changes.
+// Annotates the pods so that the kubelet refreshes the mounted Secret now, not in about a minute.
 void refreshMounts(const Target& target, const FollowedSecret& secret);
 
-// The first pod in which `step` is not in force; empty: it is in all.
+// Returns the first pod that has not applied `step`. Empty if all pods have.
 base::Result<std::string> podBehind(const Target& target, const FollowedSecret& secret,
                                     const std::string& step);
 

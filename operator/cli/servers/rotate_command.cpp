@@ -29,20 +29,20 @@ namespace {
 using base::Json;
 using Pods = std::map<std::string, std::string>;  // names by UID
 
-// The application in one region.
+// The application and the Secrets to rotate in one region.
 struct RotatedRegion {
     const Target* target;
     std::vector<FollowedSecret> secrets;
 };
 
-// Each step returns why it has not finished, or nothing. A step is in force in every region before
-// the next begins, so either region can take over at any time.
+// Rotates the passwords. Each method returns an error message, or "" on success. A step takes
+// effect in every region before the next begins, so either region can take over at any time.
 class Rotation {
   public:
     Rotation(std::vector<RotatedRegion> all, std::chrono::seconds timeout)
         : regions_(std::move(all)), deadline_(std::chrono::steady_clock::now() + timeout) {}
 
-    // Everything that can be refused, before the first Secret changes.
+    // Checks every precondition before the first Secret changes.
     std::string check() const {
         return forEachSecret(
             [&](const Target& target, const FollowedSecret& secret) -> std::string {
@@ -57,7 +57,8 @@ class Rotation {
             });
     }
 
-    // Before the first Secret changes, so that the operator never generates the old password again.
+    // Records the rotation before any Secret changes, so the operator never regenerates an old
+    // password.
     std::string record() const {
         return forEachSecret([](const Target& target, const FollowedSecret& secret) -> std::string {
             const auto tier = plan::rotatedWith(secret.tier);
@@ -91,7 +92,7 @@ class Rotation {
   private:
     struct Copies {
         Json own;
-        Json twin;  // in the other region; the same as `own` if the Secret is not shared
+        Json twin;  // the other region's Secret; the same as `own` if the Secret is not shared
     };
 
     std::string forEachRegion(const std::function<std::string(const RotatedRegion&)>& step) const {
@@ -124,7 +125,8 @@ class Rotation {
         return (*found)->json();
     }
 
-    // `region secret` copies the Secrets of database and pooler. Cache and queue are local.
+    // Returns the other region if it shares the Secret, or null. `region secret` copies only the
+    // Secrets of the database and the pooler.
     const Target* sharedWith(const Target& target, const FollowedSecret& secret) const {
         if (secret.tier != plan::kDatabaseTier && secret.tier != plan::kPoolerTier) {
             return nullptr;
@@ -171,7 +173,7 @@ class Rotation {
         return done ? "" : "Secret " + secret.name + ": " + done.error().str();
     }
 
-    // `waitsFor` names what is missing, or nothing.
+    // Polls until `waitsFor`, which names what is still missing, returns an empty string.
     std::string await(const std::function<base::Result<std::string>()>& waitsFor) const {
         for (;;) {
             const auto missing = waitsFor();
@@ -185,7 +187,8 @@ class Rotation {
         }
     }
 
-    // A Secret that an earlier run has taken further stays at its step.
+    // Moves each Secret from step `from` to `to`, and waits for its servers. A Secret that an
+    // earlier run has taken further stays at its step.
     std::string advance(const std::string& from, const std::string& to) const {
         std::map<const FollowedSecret*, std::string> steps;
         auto failure =
@@ -203,8 +206,8 @@ class Rotation {
                     step = to;
                 }
                 refreshMounts(target, secret);
-                // Both regions' servers have the roles of the primary region, so they cannot confirm
-                // two different steps. The last step waits for them.
+                // Both regions' servers have the primary region's roles, so they cannot confirm two
+                // different steps. Such a Secret is waited for only in the last step.
                 if (!to.empty() &&
                     (hasFinished || (step == kSwitched && rotationStep(copies->twin).empty()))) {
                     steps.erase(&secret);
@@ -232,7 +235,8 @@ class Rotation {
         });
     }
 
-    // Of the whole namespace, because the user's own workloads may refer to the Secrets too.
+    // Lists the pods that use the Secrets in the whole namespace, which includes the user's
+    // workloads.
     static base::Result<Pods> clients(const RotatedRegion& region) {
         const auto& target = *region.target;
         kube::ListOptions options;
@@ -279,7 +283,7 @@ class Rotation {
     std::chrono::steady_clock::time_point deadline_;
 };
 
-// The Secret of a removed pooler stays, and the next pooler would accept its password.
+// Adds the Secret that a removed pooler left behind, since a new pooler would accept its password.
 void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& secrets) {
     auto app = target.app;
     if (!app.database || app.database->pooler) {
@@ -294,7 +298,7 @@ void addSecretOfFormerPooler(const Target& target, std::vector<FollowedSecret>& 
     }
 }
 
-// Empty: the database's passwords can change.
+// Returns why the regions prevent a rotation of the database's passwords. Empty if they do not.
 std::string whyRegionsCannotRotate(const Target& target, bool hasPeer) {
     if (!hasPeer) {
         return api::peerOf(target.app.geo) == nullptr

@@ -1,5 +1,5 @@
-// `kubectl scalableapp rotate NAME`: new passwords for the application's logins, without a failed
-// request. It is a verb because the operator may not change Secrets.
+// `kubectl scalableapp rotate NAME`: changes the application's passwords without a failed request.
+// The plugin does this because the operator may not change Secrets.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,9 @@ namespace cli {
 
 struct RotateFlags {
     std::string name;
-    std::string tier;  // empty: database, cache and queue
+    std::string tier;  // if empty, the database, the cache and the queue are all rotated
     int64_t timeoutSeconds = 900;
-    regions::RegionFlags peer = {};  // only the context and the namespace
+    regions::RegionFlags peer = {};  // only the peer's context and namespace are used
 };
 
 // Blocks until the old passwords are refused. Returns the exit code.

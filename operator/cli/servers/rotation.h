@@ -1,11 +1,10 @@
-// What a rotation writes into a binding's Secret. The servers follow the mounted Secret, and accept
-// its own login and those in its key `rotation`:
+// The steps that a password rotation writes into a binding's Secret. The servers watch the mounted
+// Secret, and accept its login and those in its key `rotation`. The Secret holds the whole state,
+// so an interrupted rotation can resume.
 //
 //   Adding     `rotation` has the old and the new login
-//   Switched   `username`, `password` and the URIs have the new one too
-//   (no key)   only the new one is left
-//
-// The Secret is the whole state, so an interrupted rotation resumes. Thread safety: pure functions.
+//   Switched   `username`, `password` and the URIs have the new login too
+//   (no key)   only the new login is left
 #pragma once
 
 #include <string>
@@ -18,17 +17,17 @@ namespace cli {
 inline constexpr const char* kAdding = "Adding";
 inline constexpr const char* kSwitched = "Switched";
 
-// Empty: no rotation is in progress.
+// Returns the Secret's rotation step, or an empty string if no rotation is in progress.
 std::string rotationStep(const base::Json& secret);
 
-// The password that the rotation in progress introduces. Empty: there is none.
+// Returns the new password of the rotation in progress, or an empty string if there is none.
 std::string nextPassword(const base::Json& secret);
 
 // Whether two regions' copies of a Secret have the same logins, at most one step apart.
 bool canRotateTogether(const base::Json& one, const base::Json& other);
 
-// The merge patch to `step`, or to the end if it is empty. It fails if the Secret has changed since it
-// was read. `password` is the new one, for kAdding. No error contains a password.
+// Returns the merge patch that moves the Secret to `step`, or ends the rotation if `step` is empty.
+// The patch fails if the Secret has changed. `password` is for kAdding, and appears in no error.
 base::Result<base::Json> rotationPatch(const base::Json& secret, const std::string& step,
                                        const std::string& password);
 
