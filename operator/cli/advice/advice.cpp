@@ -14,7 +14,7 @@
 namespace cli::advice {
 namespace {
 
-// Health checks and the operator's own logins stay below these.
+// The least load that counts as traffic. Health checks and the operator's logins stay below it.
 constexpr double kLeastRate = 5;
 constexpr double kLeastWebCpus = 0.05;
 
@@ -51,7 +51,7 @@ base::Result<Footprint> footprintOf(const base::Json& manifest) {
     return out;
 }
 
-// "workers[0].replicas" for "/workers/0/replicas"
+// Converts a JSON pointer to a field path: "/workers/0/replicas" becomes "workers[0].replicas".
 std::string fieldOf(const std::string& pointer) {
     std::string out;
     for (size_t begin = 1; begin < pointer.size();) {
@@ -132,7 +132,7 @@ std::string stepText(const Step& step, const AppView& view) {
     if (!step.refusal.empty()) {
         return out + "  but first " + step.refusal + "\n";
     }
-    // Every value in a patch is a number or a fixed text without quotes.
+    // The patch needs no shell escaping: its values are numbers or fixed strings without quotes.
     return out + "  cost      " + costText(step.cost) + "\n  or run    kubectl patch scalableapp " +
            view.name + " -n " + view.namespace_ + " --type=json -p '" + base::dumpJson(step.patch) +
            "'\n";
@@ -191,7 +191,7 @@ base::Json adviceStepJson(const Step& step) {
     return entry;
 }
 
-// Shards bring a pooler too.
+// Adds a warning to a step that turns on transaction pooling, which sharding also does.
 void warnBeforePooling(const api::ScalableApp& app, const load::Statements& statements,
                        Check& check) {
     const bool poolsTransactions = std::ranges::any_of(check.changes, [](const Change& change) {
@@ -225,7 +225,8 @@ base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
     auto checks = checksOf(*app, load);
     std::ranges::stable_sort(checks, std::greater(), &Check::pressure);
     Advice out{.view = status.view, .notMeasured = load.notMeasured};
-    // Several clusters can call for the same step.
+    // The steps seen so far. Several database clusters can need the same step, which is listed
+    // once.
     std::set<std::string> steps;
     for (auto& check : checks) {
         warnBeforePooling(*app, statements, check);

@@ -1,10 +1,5 @@
-// What `kubectl scalableapp advise` says: the steps that are due, most urgent first, each with its
-// evidence, its cost and a change that the API accepts.
-//
-//   auto advice = advice::adviceFor(status, load);   // Error: the ScalableApp is not valid
-//   std::cout << advice::text(*advice);
-//
-// Thread safety: pure functions.
+// The output of `kubectl scalableapp advise`: the scaling steps that are due, most urgent first.
+// Each step has its evidence, its cost and a spec change that the API accepts.
 #pragma once
 
 #include <optional>
@@ -17,7 +12,7 @@
 
 namespace cli::advice {
 
-// Pods and their requests, with every autoscaler at its maximum.
+// The number of pods and their resource requests, with every autoscaler at its maximum.
 struct Footprint {
     int64_t pods = 0;
     double cpu = 0;
@@ -26,8 +21,8 @@ struct Footprint {
 
 struct Step {
     Check check;
-    base::Json patch = base::Json::array();  // RFC 6902; empty if the manifest does not change
-    std::vector<std::string> fields = {};    // "web.replicas: 4"
+    base::Json patch = base::Json::array();  // a JSON patch; empty if the manifest does not change
+    std::vector<std::string> fields = {};    // the changed fields, such as "web.replicas: 4"
     Footprint cost = {};
     std::string refusal = {};  // why the operator would not accept the change
 };
@@ -35,13 +30,14 @@ struct Step {
 struct Advice {
     AppView view;
     std::vector<Step> due = {};
-    std::vector<Step> suggestions = {};  // precautions that are not due
+    std::vector<Step> suggestions = {};  // precautions that are suggested but not yet due
     std::vector<Check> others = {};
     bool tooLittleTraffic = false;
     std::map<std::string, std::string> notMeasured = {};
     load::Statements statements = {};
 };
 
+// Builds the advice from the measurements. Fails if the ScalableApp is not valid.
 base::Result<Advice> adviceFor(const AppStatus& status, const load::Load& load,
                                load::Statements statements = {});
 

@@ -25,7 +25,7 @@ int adviseCommand(const Globals& globals, const AdviseFlags& flags) {
     const std::chrono::seconds time(flags.seconds);
     load::LoadReader loads(*session, globals, time);
     std::cerr << "measuring " << flags.name << " for " << flags.seconds << " s\n";
-    loads.read(*status);  // starts the meters
+    loads.read(*status);  // the first read starts the background measurements
     load::StatementReader statements(Kubectl::find(globals, *session), status->pods, time);
     if (!sleepUnlessInterrupted(time)) {
         return exitCodeOfInterrupt();

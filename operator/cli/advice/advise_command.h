@@ -1,4 +1,4 @@
-// `kubectl scalableapp advise NAME`: measures for a while, and prints the advice.
+// `kubectl scalableapp advise NAME`: measures the load for a while, and prints scaling advice.
 #pragma once
 
 #include <string>

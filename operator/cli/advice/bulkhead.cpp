@@ -14,7 +14,8 @@ constexpr double kLeastBulkheadRate = 5;
 constexpr double kOverloadedShare = 0.05;
 constexpr int64_t kAssumedPodWorkers = 4;
 
-// Samples miss short requests, and the response time leaves out WebSockets, so the larger counts.
+// Returns the larger of two estimates of the concurrent requests at the web pods. Sampling misses
+// short requests, and the estimate from response times leaves out WebSockets.
 double webRequestsInFlight(const load::Pods& balancers) {
     double byTime = 0;
     for (const auto* pod : balancers) {
@@ -32,7 +33,8 @@ int64_t advisedBulkheadSlots(const api::ScalableApp& app, double atOnePod) {
     if (app.resilience.circuitBreaker) {
         slots = std::max(slots, app.resilience.circuitBreaker->halfOpenRequests);
     }
-    const auto balancers = app.loadBalancer.replicas;  // each gets an equal share
+    // each load balancer gets an equal share of the slots
+    const auto balancers = app.loadBalancer.replicas;
     return (slots + balancers - 1) / balancers * balancers;
 }
 
@@ -53,7 +55,7 @@ void checkBulkhead(const api::ScalableApp& app, const load::Load& load, std::vec
     }
     const double abandoned = load::perSecond(balancers, load::kAbandoned).value_or(0);
     const bool overloaded = abandoned >= rate * kOverloadedShare;
-    // In an overload, the requests at a pod are its backlog, and say nothing about its workers.
+    // During an overload, a pod's open requests are a backlog and do not show its real concurrency.
     const double atOnePod = overloaded ? 0 : webRequestsInFlight(balancers) / pods;
     Check check{.id = "Bulkhead",
                 .pressure = overloaded ? 1.0 : 0.0,

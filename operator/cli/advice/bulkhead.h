@@ -1,7 +1,5 @@
-// Proposes a bulkhead with a short wait. Without one, overloaded web pods go on working for visitors
-// who have left, and errors outlast the surge that caused them.
-//
-// Thread safety: pure functions.
+// Proposes a bulkhead (a limit on concurrent requests) with a short wait. Without one, overloaded
+// web pods keep working for visitors who have left, and errors outlast the surge that caused them.
 #pragma once
 
 #include <vector>
@@ -14,7 +12,8 @@ inline constexpr const char* kBulkheadPrice =
     "WebSockets occupy its slots unless an HTTP worker takes them, and a short wait fails requests "
     "that would have outlasted a switchover";
 
-// False without a load balancer, because a bulkhead would add one.
+// Whether the application lacks a bulkhead that limits how long requests wait. Returns false if
+// there is no load balancer, because a bulkhead would add one.
 bool lacksBulkheadWait(const api::ScalableApp& app);
 
 void checkBulkhead(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);

@@ -18,10 +18,10 @@ using load::numberText;
 using load::percentText;
 using load::PodLoad;
 
-// Below this, more memory would save the database little.
+// The cache hit rate above which more cache memory would save the database little work.
 constexpr double kGoodHitRate = 0.9;
 constexpr double kLeastLookups = 5;
-// Pages and API responses are rarely this large, and images and scripts often are.
+// The response size that suggests static files. Pages and API responses are rarely this large.
 constexpr double kStaticResponseBytes = 50 * 1024;
 constexpr double kStaticBytesPerPod = 5 * 1024 * 1024;
 
@@ -64,7 +64,8 @@ void checkWeb(const api::ScalableApp& app, const load::Load& load, std::vector<C
         return checkAutoscaledWeb(*app.web.autoscaling, load, web, out);
     }
     if (const auto share = load::average(web, &PodLoad::cpuShare)) {
-        // Pods at their limit do not show how much more they would use.
+        // Pods at their CPU limit do not show how much more they need, so the advice is to double
+        // them.
         out.push_back({.id = "WebCPU",
                        .pressure = *share,
                        .evidence = webEvidence(load, web, cpuEvidence(web)),
@@ -76,7 +77,8 @@ void checkWeb(const api::ScalableApp& app, const load::Load& load, std::vector<C
 void checkRoomForPods(const api::ScalableApp& app, const load::Load& load,
                       std::vector<Check>& out) {
     if (const auto limit = plan::exceededPodLimit(app)) {
-        // A guess is never due. What is really short has a check of its own.
+        // The pod limit is only an estimate, so this step is never marked as due. Each resource
+        // that can really run out has its own check.
         const double share = static_cast<double>(load.select(plan::kWebTier).size()) /
                              static_cast<double>(std::max<int64_t>(limit->webPods, 1));
         out.push_back({.id = "WebPodRoom",
@@ -119,7 +121,7 @@ void checkRedis(const plan::CacheSet& set, const load::Pods& members, std::vecto
                 .evidence = set.name + " is " + percentText(*full) + " full",
                 .step = "double the memory of Redis",
                 .changes = {{"/cache/memoryMiB", set.memoryMiB * 2}}};
-    // A cache that evicts is always full. It is too small only if that costs hits.
+    // A cache that evicts keys is always full. It is too small only if the evictions cost hits.
     if (set.eviction != "NoEviction") {
         const auto hits = load::hitRate(members);
         const auto evictions = load::perSecond({primary}, load::kEvictions).value_or(0);
@@ -144,7 +146,7 @@ void checkBacklog(const api::ScalableApp& app, size_t index, const load::Load& l
     const auto most = worker.fixedReplicas().value_or(worker.scaling.maxReplicas);
     const auto running =
         std::ranges::count(load.select(plan::kWorkersTier), worker.name, &PodLoad::role);
-    // While the operator can still add workers, it will.
+    // There is no advice while the operator can still add workers by itself.
     if (!backlog || !growth || worker.singleton || worker.scaling.external || running < most) {
         return;
     }

@@ -1,8 +1,4 @@
-// The resources that can limit an application, how much of each is in use, and the step that adds more.
-//
-//   for (const advice::Check& check : advice::checksOf(app, load)) { check.pressure; }
-//
-// Thread safety: pure functions.
+// The resources that can limit an application, their usage, and the step that adds more of each.
 #pragma once
 
 #include <string>
@@ -14,30 +10,30 @@
 
 namespace cli::advice {
 
-// A step is due from this pressure on.
+// The `pressure` of a check from which its step is recommended.
 inline constexpr double kDue = 0.8;
 
 struct Change {
-    std::string pointer;  // below /spec
+    std::string pointer;  // a JSON pointer relative to /spec
     base::Json value;
 };
 
 struct Check {
-    std::string id;       // "WebCPU"
-    double pressure = 0;  // 1: at the limit
+    std::string id;       // for example "WebCPU"
+    double pressure = 0;  // the resource's usage; 1 means at its limit
     std::string evidence;
     std::string step = {};
-    std::vector<Change> changes = {};  // empty if the step is not one in the manifest
+    std::vector<Change> changes = {};  // empty if the step does not change the manifest
     bool isPrecaution = false;         // the step is suggested even while it is not due
 };
 
-// Leaves out what was not measured.
+// Returns a check for each resource that was measured.
 std::vector<Check> checksOf(const api::ScalableApp& app, const load::Load& load);
 
-// For the files of this folder.
+// Parts of checksOf() that are implemented in other files of this directory.
 void checkDatabase(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);
 void checkProxies(const api::ScalableApp& app, const load::Load& load, std::vector<Check>& out);
-// "95 % of the CPU limit of 200m"
+// Describes the pods' CPU usage, for example "95 % of the CPU limit of 200m".
 std::string cpuEvidence(const load::Pods& pods);
 
 }  // namespace cli::advice

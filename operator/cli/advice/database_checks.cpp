@@ -12,11 +12,11 @@
 namespace cli::advice {
 namespace {
 
-// From this share on, standbys or a cache take enough work off the primary.
+// The share of reads from which standbys or a cache take enough work off the primary.
 constexpr double kMostlyReads = 0.7;
-// Standbys with less than this share of the reads are not being used.
+// Standbys that get less than this share of the reads count as unused.
 constexpr double kUnusedStandbys = 0.1;
-// Up to here a larger primary is simpler than shards.
+// Up to this number of CPUs, a larger primary is simpler than sharding.
 constexpr double kLargePrimaryCpus = 8;
 constexpr int64_t kMostStandbys = 4;
 constexpr int64_t kSuggestedShards = 24;
@@ -111,7 +111,7 @@ void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     const auto standbys = load::standbysOf(cluster.members);
     const auto share = load::average(standbys, &load::PodLoad::cpuShare);
     const auto rate = load::transactionRate(cluster.app.lastStatus, standbys);
-    // A standby that is busy without queries replays the primary's writes.
+    // A standby that is busy without queries is only replaying the primary's writes.
     if (!share || !rate || *rate < 1) {
         return;
     }
@@ -131,7 +131,8 @@ void checkStandbys(const Cluster& cluster, std::vector<Check>& out) {
     out.push_back(std::move(check));
 }
 
-// In `Session` mode, each client needs a connection to the database.
+// Advises `Transaction` pooling, because `Session` mode needs a database connection for each
+// client.
 void adviseTransactionMode(Check& check) {
     check.step = "let clients share connections through a pooler in `Transaction` mode";
     check.changes = {{"/database/pooler/mode", api::kTransactionMode}};
@@ -167,7 +168,7 @@ void checkDisk(const Cluster& cluster, std::vector<Check>& out) {
     const double used = load::lastValue({fullest}, load::kDiskUsed).value_or(0);
     const auto& grows = cluster.database.maxSizeGiB;
     const auto size = grows.value_or(cluster.database.storage.sizeGiB);
-    // Volumes that grow by themselves are short of room only near their maximum.
+    // Volumes that grow automatically are short of space only near their maximum size.
     const double ofMaximum = used / (static_cast<double>(size) * 1024 * 1024 * 1024);
     out.push_back(
         {.id = "DatabaseDisk",
@@ -179,7 +180,8 @@ void checkDisk(const Cluster& cluster, std::vector<Check>& out) {
              {grows ? "/database/storage/maxSizeGiB" : "/database/storage/sizeGiB", size * 2}}});
 }
 
-// The shards of a cluster share its connections, so `poolSize` alone enlarges none of their pools.
+// Advises doubling the shards' pools. The shards of a cluster share its connections, so raising
+// `poolSize` alone would enlarge no pool.
 void adviseLargerShardPools(api::Database database, const plan::ShardMap& map, Check& check) {
     auto pools = plan::shardPools(database, map);
     check.evidence += "; " + plan::poolsText(pools);
@@ -213,7 +215,7 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
                std::vector<Check>& out) {
     const auto& pooler = *app.database->pooler;
     const auto waiting = load::meanValue(load.select(plan::kPoolerTier), load::kWaiting);
-    // More connections to a server without spare CPU only make each one slower.
+    // More connections to a server without spare CPU would only make each connection slower.
     if (!waiting || *waiting < 1 || busiestCpu >= kDue) {
         return;
     }
@@ -223,7 +225,7 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
                             " clients wait for one of the pooler's connections on average",
                 .step = "enlarge the pool",
                 .changes = {{"/database/pooler/poolSize", pooler.poolSize * 2}}};
-    // The default pool of that mode already has all the connections that the database can spare.
+    // In `Session` mode, the default pool already has all connections that the database can spare.
     if (pooler.mode == api::kSessionMode && !pooler.namesPoolSize) {
         adviseTransactionMode(check);
     } else if (app.database->sharding) {
@@ -232,7 +234,7 @@ void checkPool(const api::ScalableApp& app, const load::Load& load, double busie
     out.push_back(std::move(check));
 }
 
-// A hot shard matters only when its cluster is busy.
+// Advises moving a hot shard to its own cluster. The step is due only if its cluster is busy.
 void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
                    const load::Load& load, std::vector<Check>& out) {
     const auto map = plan::shardMapOf(app.lastStatus);
@@ -247,7 +249,7 @@ void checkHotShard(const api::ScalableApp& app, const api::Sharding& sharding,
     if (primary == nullptr || !primary->cpuShare || !placement) {
         return;
     }
-    // Ahead of the primary's own check, which has the same pressure and a blunter step.
+    // This check goes before the primary's, which has the same pressure but a less specific step.
     out.insert(
         out.begin(),
         {.id = "HotShard",

@@ -1,4 +1,4 @@
-// The CPU and the connections of the proxies, none of which has an autoscaler.
+// Checks the CPU and connection usage of the proxy tiers, none of which has an autoscaler.
 #include <algorithm>
 
 #include "cli/advice/checks.h"
@@ -16,14 +16,14 @@ struct ProxyStep {
 };
 
 struct ProxyTier {
-    std::string id;    // "Edge"
-    std::string name;  // "the edges"
+    std::string id;    // for example "Edge"
+    std::string name;  // for example "the edges"
     load::Pods pods;
     ProxyStep forCpu;
     ProxyStep forConnections;
 };
 
-// `most` is the bound of the field in the API.
+// Returns a step that doubles a field, up to `most`, which is the field's maximum in the API.
 ProxyStep doubledUpTo(int64_t most, const char* pointer, int64_t value, const std::string& what) {
     if (value >= most) {
         return {what + " is at its maximum: check the pods' `resources`, or split the application"};
@@ -58,7 +58,7 @@ ProxyTier poolersOf(const api::Pooler& pooler, const load::Load& load) {
     constexpr int64_t kMostPods = 16;
     auto more = doubledUpTo(kMostPods, "/database/pooler/replicas", pooler.replicas,
                             "the number of poolers");
-    // The default pool of `Session` mode follows the number of pods.
+    // In `Session` mode, the default pool size already adapts to the number of pooler pods.
     if (!more.changes.empty() && (pooler.namesPoolSize || pooler.mode != api::kSessionMode)) {
         const auto each =
             pooler.poolSize * pooler.replicas / std::min(pooler.replicas * 2, kMostPods);

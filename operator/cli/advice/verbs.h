@@ -1,4 +1,4 @@
-// Declares `advise`.
+// Declares the `advise` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::chrono::seconds kStaleAfter{4 * kSecondsBetweenReadings};
 
-// A server was restarted, or a standby was promoted and has other counters.
+// Whether the counters were reset, as after a server restart or the promotion of a standby.
 bool startsAnew(const Values& before, const Values& next) {
     return std::ranges::any_of(next, [&](const auto& value) {
         const auto old = before.find(value.first);

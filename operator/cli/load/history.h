@@ -1,10 +1,4 @@
-// The recent readings of one pod, and the rates and means that follow from them.
-//
-//   load::History history(10s);
-//   history.add(now, values);
-//   double rate = history.summary(now).perSecond[load::kRequests];
-//
-// Thread safety: none.
+// The recent readings of one pod's counters, and the rates and means that follow from them.
 #pragma once
 
 #include <chrono>
@@ -17,7 +11,7 @@ namespace cli::load {
 struct Summary {
     Values last = {};
     Values mean = {};
-    Values perSecond = {};  // the change of every value; needs two readings
+    Values perSecond = {};  // each value's rate of change; empty until there are two readings
 };
 
 class History {
@@ -27,7 +21,7 @@ class History {
     explicit History(std::chrono::seconds window) : window_(window) {}
 
     void add(Time at, Values values);
-    // Empty if the readings have stopped: old figures would make a lost pod look busy.
+    // Returns an empty summary if the readings have stopped, so that a lost pod does not look busy.
     Summary summary(Time now) const;
 
   private:

@@ -38,10 +38,12 @@ std::optional<double> firstOfBoth(std::optional<double> first, std::optional<dou
     return first && second ? shareOf(first, *first + *second) : std::nullopt;
 }
 
-// A pod that uses less than this, or than its request, is not what fills its node.
+// A pod that uses fewer CPUs than this, or than its request, is not the reason that its node is
+// full.
 constexpr double kLeastBusyCpus = 0.5;
 
-// Without a limit, a pod lacks CPU only if both it and its node are busy.
+// Returns how close a pod is to running out of CPU, where 1 is the maximum. Without a limit, a pod
+// lacks CPU only if both the pod and its node are busy.
 std::optional<double> cpuShareOf(const PodLoad& pod, std::optional<double> ofNode) {
     if (pod.cpuLimit) {
         return shareOf(pod.cpu, pod.cpuLimit);
@@ -84,7 +86,8 @@ std::optional<double> proxyCpuShareOf(const std::string& tier, const base::Json&
     return std::nullopt;
 }
 
-// In `Transaction` mode, the pooler follows each transaction with a reset, which PostgreSQL counts too.
+// Returns how many transactions PostgreSQL counts for each of the application's. In `Transaction`
+// mode, the pooler follows each transaction with a reset, which counts too.
 int countsPerTransaction(const base::Json& status) {
     const bool doubled = base::boolAt(status, "/pooler/bound") == true &&
                          base::viewAt(status, "/pooler/mode") == api::kTransactionMode;
@@ -132,7 +135,7 @@ PodLoad podLoadOf(const base::Json& app, const base::Json& pod, const Usage& usa
                 .ready = api::isReadyPod(pod),
                 .cpuRequest = quantityAt(main, "/resources/requests/cpu"),
                 .cpuLimit = quantityAt(main, "/resources/limits/cpu")};
-    // Not by the role label, which a primary on a lost node keeps.
+    // The primary is taken from the status, because a primary on a lost node keeps its role label.
     for (const auto& set : base::arrayAt(app, "/status/sets")) {
         out.primary = out.primary || base::textAt(set, "/primary") == out.name;
     }
@@ -217,7 +220,7 @@ std::optional<double> hitRate(const Pods& pods) {
 std::optional<double> readShare(const PodLoad& primary,
                                 std::optional<double> transactionsPerSecond) {
     const auto writes = shareOf(perSecond({&primary}, kWrites), transactionsPerSecond);
-    // A savepoint that writes has an ID too, so there can be more IDs than transactions.
+    // A savepoint that writes gets a transaction ID too, so the counted writes can exceed 100 %.
     return writes ? std::optional(std::max(0.0, 1 - *writes)) : std::nullopt;
 }
 

@@ -8,7 +8,7 @@ namespace cli::load {
 namespace {
 
 const std::string kMetricsApi = "/apis/metrics.k8s.io/v1beta1";
-// metrics-server has new figures every 15 s, and a large cluster has many nodes.
+// Nodes are read only as often as metrics-server updates, because a large cluster has many.
 constexpr std::chrono::seconds kBetweenNodeReadings{15};
 
 }  // namespace
@@ -70,7 +70,8 @@ Usage LoadReader::readUsage(const AppStatus& status, Load& load) {
     return out;
 }
 
-// Many users may not read nodes. Pods without a CPU limit then have no `cpuShare`.
+// Reads the nodes' CPU usage. If the user may not read nodes, pods without a limit get no
+// `cpuShare`.
 void LoadReader::readNodes(Usage& usage) {
     if (const auto now = std::chrono::steady_clock::now(); now >= nextNodeReading_) {
         nextNodeReading_ = now + kBetweenNodeReadings;

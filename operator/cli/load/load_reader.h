@@ -1,9 +1,5 @@
-// Keeps a meter on each server of an application, and adds what the metrics API knows.
-//
-//   load::LoadReader reader(session, globals, 10s);
-//   load::Load load = reader.read(status);   // rates need a second call, some seconds later
-//
-// Thread safety: none. Blocking: requests to the API server.
+// Measures an application's load with a Meter for each server and with the metrics API. Rates need
+// a second call of read(), some seconds after the first. It is not thread-safe.
 #pragma once
 
 #include <map>
@@ -17,7 +13,7 @@
 
 namespace cli::load {
 
-// Each one is a kubectl process on the user's machine.
+// The limit on meters. Each meter runs a kubectl process on the user's machine.
 inline constexpr size_t kMostMeters = 48;
 
 class LoadReader {

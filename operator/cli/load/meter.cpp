@@ -17,10 +17,10 @@ constexpr size_t kMostReadingBytes = size_t{1} << 20U;
 constexpr size_t kMostProblemBytes = 300;
 constexpr std::chrono::seconds kLongestBackoff{60};
 constexpr std::chrono::seconds kLongestSilence{20};
-// On an overloaded node, which is when people ask, `kubectl exec` takes long to start.
+// The extra time for the first reading. `kubectl exec` starts slowly on an overloaded node.
 constexpr std::chrono::seconds kTimeToStart{40};
 
-// False if the meter has to stop.
+// Sleeps for `time`. Returns false if the meter has to stop.
 bool pauseFor(std::chrono::milliseconds time, const std::stop_token& stop) {
     std::mutex mutex;
     std::unique_lock lock(mutex);
@@ -51,7 +51,8 @@ void Meter::run(const std::stop_token& stop) {
     std::chrono::seconds backoff{0};
     do {
         source_.port != 0 ? readEndpoint(stop) : readCommand(stop);
-        // A user who may not exec would otherwise fill the audit log with denials.
+        // Failures back off, or a user without the exec permission would fill the audit log with
+        // denials.
         backoff = summary().last.empty()
                       ? std::min(backoff * 2 + std::chrono::seconds(1), kLongestBackoff)
                       : std::chrono::seconds(0);

@@ -1,9 +1,7 @@
-// Reads one pod's counters every two seconds, through the user's kubectl.
-//
-// `kubectl port-forward` and `kubectl exec` work where a NetworkPolicy keeps the API server's proxy
-// out. Each meter has a thread, because both hang while the pod's node is lost.
-//
-// Thread safety: any thread. The destructor ends the thread and its kubectl.
+// Reads one pod's counters every two seconds with `kubectl port-forward` or `kubectl exec`, which
+// work even if a NetworkPolicy blocks the API server's proxy. Both hang while the pod's node is
+// lost, so each meter has a thread. A Meter is thread-safe, and its destructor ends the thread and
+// kubectl.
 #pragma once
 
 #include <mutex>
@@ -20,7 +18,7 @@ class Meter {
     Meter(Kubectl kubectl, std::string pod, Source source, std::chrono::seconds window);
 
     Summary summary() const;
-    // Why the last attempt brought no reading. Empty if it did, or if it is the first and not over.
+    // Returns why the last attempt failed. Empty after a success and during the first attempt.
     std::string problem() const;
 
   private:

@@ -30,7 +30,7 @@ namespace {
 
 constexpr int kReadingsPerCommand = 30;
 
-// The lines that end in `separator` and a number, by what is in front of that.
+// Parses the lines that consist of a name, `separator` and a number into a map from name to number.
 Values numbersIn(std::string_view text, char separator) {
     Values out;
     while (!text.empty()) {
@@ -62,7 +62,7 @@ Values parseRedis(std::string_view text) {
     if (!info.contains("keyspace_hits")) {
         return {};
     }
-    constexpr double kDataBytesPerMiB = 0.6 * 1024 * 1024;  // as in redis.sh
+    constexpr double kDataBytesPerMiB = 0.6 * 1024 * 1024;  // the ratio that redis.sh uses
     const auto room = plan::redisClientRoom(std::lround(info["maxmemory"] / kDataBytesPerMiB));
     // Redis does not count replication and AOF buffers against `maxmemory`.
     return {{kHits, info["keyspace_hits"]},
@@ -121,7 +121,7 @@ Values parseEdge(std::string_view text) {
 
 Values parseBroker(std::string_view text) {
     constexpr std::string_view kLabel = "queue=\"";
-    // A broker that leads no queue has still answered.
+    // The entry "queues" keeps the reading from being empty if the broker leads no queue.
     Values out{{"queues", 0}};
     for (const auto& [series, value] : numbersIn(text, ' ')) {
         const size_t label = series.find(kLabel);
@@ -134,7 +134,8 @@ Values parseBroker(std::string_view text) {
     return out;
 }
 
-// The scripts take the number of readings, the seconds between them and the text that ends each.
+// Appends the scripts' arguments: the number of readings, the seconds between them and the end
+// marker.
 std::vector<std::string> withArguments(std::vector<std::string> command) {
     command.insert(command.end(),
                    {std::to_string(kReadingsPerCommand), std::to_string(kSecondsBetweenReadings),
@@ -146,7 +147,8 @@ std::vector<std::string> shellScript(const std::string& script) {
     return withArguments({"/bin/sh", "-c", script, "sh"});
 }
 
-// The login replaces the arguments with those of redis-cli.
+// Returns a script that prints Redis INFO repeatedly. It saves its arguments first, because the
+// login code replaces them with those for redis-cli.
 std::string redisScript() {
     return std::string("left=$1 pause=$2 end=$3; shift 3; ") + kAsRedisApplication + kAsRedisAdmin +
            R"(while [ $((left -= 1)) -ge 0 ]; do redis-cli "$@" info; printf %s "$end"; sleep "$pause"; done)";
@@ -197,7 +199,7 @@ std::optional<Source> sourceOf(const base::Json& pod) {
                           {plan::kBundlePython, "-I", "-c", std::string(kLoadPgbouncerPy)}),
                       .parse = parseFields};
     }
-    // These tiers also have the pods of Jobs.
+    // Only StatefulSet members have counters. The database tiers also have the pods of Jobs.
     const bool isMember = api::controllerOf(pod).kind == "StatefulSet" &&
                           base::viewAt(api::mainContainer(pod), "/name") == "postgres";
     if ((tier == plan::kDatabaseTier || tier == plan::kShardingTier) && isMember) {

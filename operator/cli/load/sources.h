@@ -1,8 +1,4 @@
-// How to read a server's own counters, and what they are called here.
-//
-//   if (auto source = load::sourceOf(pod)) { Values values = source->parse(text); }
-//
-// Thread safety: pure functions.
+// Defines how to read each kind of server's counters, and the common names for those counters.
 #pragma once
 
 #include <cstdint>
@@ -16,61 +12,64 @@
 
 namespace cli::load {
 
-// A name that ends in "_total" is a counter, which only a restart lowers.
+// The values of one reading. A name that ends in "_total" is a counter, which only a restart
+// lowers.
 using Values = std::map<std::string, double>;
 
 inline constexpr int kSecondsBetweenReadings = 2;
-// Ends each reading in the output of a command.
+// The marker that ends each reading in the output of a command.
 inline constexpr std::string_view kEndOfReading = "end of reading\n";
 
-// Every server but RabbitMQ.
+// Values that every server except RabbitMQ reports.
 inline constexpr const char* kConnections = "connections";
 inline constexpr const char* kMaxConnections = "max_connections";
-// Edges and load balancers.
+// Values that edges and load balancers report.
 inline constexpr const char* kRequests = "requests_total";
 inline constexpr const char* kErrors = "errors_total";
 inline constexpr const char* kBytesSent = "bytes_total";
-inline constexpr const char* kNearlyFull = "nearly_full";  // 1 at 80 % of any of their limits
-// Load balancers, about the web pods behind them.
+inline constexpr const char* kNearlyFull = "nearly_full";  // 1 if the proxy is at 80 % of any limit
+// Values that load balancers report about the web pods behind them.
 inline constexpr const char* kWebRequests = "web_requests_total";
 inline constexpr const char* kWebErrors = "web_errors_total";
 inline constexpr const char* kWebSeconds = "web_seconds";
 inline constexpr const char* kWebInFlight = "web_in_flight";
-// Requests that visitors gave up while the web pods were overloaded. They are not among the errors.
+// Requests that visitors abandoned while the web pods were overloaded. They do not count as errors.
 inline constexpr const char* kAbandoned = "abandoned_total";
-// Edges and Redis.
+// Cache values that edges and Redis report.
 inline constexpr const char* kHits = "hits_total";
 inline constexpr const char* kMisses = "misses_total";
 inline constexpr const char* kEvictions = "evictions_total";
 inline constexpr const char* kMemoryUsed = "memory_used";
 inline constexpr const char* kMemoryAllowed = "memory_allowed";
-// PostgreSQL and PgBouncer.
+// Values that PostgreSQL and PgBouncer report.
 inline constexpr const char* kTransactions = "transactions_total";
 inline constexpr const char* kWrites = "writes_total";
 inline constexpr const char* kWaiting = "waiting";
 inline constexpr const char* kLagSeconds = "lag_seconds";
 inline constexpr const char* kDiskUsed = "disk_used";
 inline constexpr const char* kDiskFree = "disk_free";
-// RabbitMQ. Only the broker that leads a queue reports it.
+// Returns the value name for a RabbitMQ queue's backlog. Only the queue's leader reports it.
 std::string backlogName(const std::string& queue);
 
+// How to read a pod's counters: from an HTTP endpoint or from a command.
 struct Source {
-    // Either an HTTP endpoint of the pod,
+    // The pod's HTTP endpoint. The port is 0 if a command is used.
     int64_t port = 0;
     std::string path = {};
-    // or a command that prints readings for a minute. Nothing ends a command when its client
-    // disappears, so it has to end by itself.
+    // A command that prints readings for a minute. It has to end by itself, because Kubernetes does
+    // not stop a command when its client disappears.
     std::string container = {};
     std::vector<std::string> command = {};
-    // Empty if the text is not a reading.
+    // Parses one reading. Returns no values if the text is not a reading.
     Values (*parse)(std::string_view text) = nullptr;
-    bool reportsUsage = false;  // at plan::kProxyUsagePath of the same port
+    bool reportsUsage = false;  // the same port also serves plan::kProxyUsagePath
 };
 
-// Of that report. Empty if the text is not one.
+// Parses a response from plan::kProxyUsagePath. Returns no values if the text is not a usage
+// report.
 Values parseProxyUsage(const std::string& text);
 
-// Empty for pods without counters, such as web pods.
+// Returns how to read the pod's counters. Empty for pods without counters, such as web pods.
 std::optional<Source> sourceOf(const base::Json& pod);
 
 }  // namespace cli::load

@@ -12,7 +12,7 @@ namespace {
 constexpr size_t kLongestStatement = 300;
 constexpr size_t kEnd = std::string_view::npos;
 
-// Lists of words, each between blanks.
+// Keyword lists. Each word has a space on both sides, for whole-word searches.
 constexpr std::string_view kQueryWords = " select insert update delete merge with values table ";
 constexpr std::string_view kUtilityWords =
     " abort alter analyze begin call close cluster comment commit concurrently copy create database"
@@ -52,8 +52,8 @@ size_t lengthWhile(std::string_view sql, size_t from, bool (*belongs)(char)) {
     return from;
 }
 
-// Whether a backslash escapes a quote depends on the session and on the string's prefix, so a
-// string that has one before a quote takes the rest of the text with it.
+// Returns the length of the quoted token at the start of `sql`. Whether a backslash escapes a quote
+// depends on the session and the string's prefix, so such a string extends to the end of the text.
 size_t quotedLength(std::string_view sql) {
     for (size_t at = sql.find(sql[0], 1); at != kEnd; at = sql.find(sql[0], at + 2)) {
         if (sql[0] == '\'' && sql[at - 1] == '\\') {
@@ -164,7 +164,8 @@ std::string withoutConstants(std::string_view sql) {
         out += count == tokens.size() ? "" : count == 0 ? "..." : " ...";
     }
     if (out.size() > kLongestStatement) {
-        // An ORM's list of columns is long, and the table and the condition come after it.
+        // The middle is cut, because an ORM's long column list comes before the table and the
+        // condition.
         const auto boundary = [&](size_t at) {
             while (at < out.size() && (static_cast<unsigned char>(out[at]) & 0xC0U) == 0x80U) {
                 ++at;

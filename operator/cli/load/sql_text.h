@@ -1,9 +1,7 @@
-// The text of a statement, made safe to show.
+// Removes the values from an SQL statement, so that it is safe to show.
 //
 //   load::withoutConstants("SELECT * FROM users WHERE mail = 'a@b.c'");   // "... WHERE mail = ?"
 //   load::withoutConstants("ALTER ROLE app PASSWORD 'secret'");           // "ALTER ROLE ..."
-//
-// Thread safety: pure function.
 #pragma once
 
 #include <string>
@@ -11,9 +9,9 @@
 
 namespace cli::load {
 
-// One short line without strings, numbers and comments. Of a statement that is not a query, only
-// the leading keywords and the name of a table remain, because there a value may be a bare word.
-// The text may be cut off anywhere.
+// Returns one short line without strings, numbers and comments. A statement that is not a query
+// keeps only its leading keywords and table name, because its values may be bare words. The input
+// may be truncated anywhere.
 std::string withoutConstants(std::string_view sql);
 
 }  // namespace cli::load

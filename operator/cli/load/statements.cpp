@@ -104,7 +104,8 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
     StatementTally tally;
     for (const auto& [pod, output] : outputs) {
         if (!output) {
-            // That is the first line of the output, which is the script's own if it got that far.
+            // The error is the output's first line. If that line is JSON, the script had already
+            // started.
             const auto& why = output.error().message;
             out.problem = !why.contains("{\"")
                               ? base::withoutPasswords(why)
@@ -131,7 +132,7 @@ Statements statementsOf(const std::map<std::string, base::Result<std::string>>& 
 
 StatementReader::StatementReader(const base::Result<Kubectl>& kubectl,
                                  const std::vector<base::Json>& pods, std::chrono::seconds time) {
-    // LoadReader reports a missing kubectl, and servers beyond the limit.
+    // LoadReader already reports a missing kubectl, and servers beyond kMostMeters.
     if (!kubectl) {
         return;
     }

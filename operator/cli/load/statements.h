@@ -1,9 +1,5 @@
-// The statements that took most of the database's time, and those that waited for locks.
-//
-//   load::StatementReader reader(kubectl, status.pods, 30s);    // measures in the background
-//   load::Statements found = reader.finish();
-//
-// No text here has constants (sql_text.h). Thread safety: none. Blocking: finish().
+// Finds the SQL statements that took the most database time or waited for locks. Their texts have
+// no constants (sql_text.h). StatementReader measures in the background, and finish() blocks.
 #pragma once
 
 #include <chrono>
@@ -22,26 +18,26 @@ namespace cli::load {
 struct SlowStatement {
     std::string text;
     int64_t calls = 0;
-    double milliseconds = 0;  // of all calls
+    double milliseconds = 0;  // the total time of all calls
 };
 
 struct LockWait {
     std::string text;
-    std::string holder;  // the running or last statement of the session that it waits for
+    std::string holder;  // the current or last statement of the session that holds the lock
     bool holderIsIdle = false;
-    int64_t sessions = 0;  // the most at once
-    double seconds = 0;    // the longest
+    int64_t sessions = 0;  // the most sessions that waited at once
+    double seconds = 0;    // the longest wait
 };
 
 struct Statements {
     std::vector<SlowStatement> slowest = {};
     std::vector<LockWait> lockWaits = {};
-    std::string problem = {};  // why something is missing, and the remedy
-    // Calls since the statistics were reset, by the feature that needs a session: "LISTEN".
+    std::string problem = {};  // why measurements are missing, and the remedy
+    // The calls of each session feature, such as "LISTEN", since the statistics were reset.
     std::map<std::string, int64_t> sessionFeatures = {};
 };
 
-// What transaction pooling would break; empty: nothing is on record.
+// Describes what transaction pooling would break. Empty if no use of session features is recorded.
 std::string poolingObstacle(const Statements& statements);
 
 inline constexpr const char* kPoolingRemedy =
@@ -49,10 +45,11 @@ inline constexpr const char* kPoolingRemedy =
     "DATABASE_DIRECT_URL, or set such state up in each transaction; calls by the migration do not "
     "matter, because it connects directly";
 
-// To run in a member's container `postgres`. It ends by itself after `time`.
+// Returns the command to run in a member's `postgres` container. It ends by itself after `time`.
 Words statementsCommand(std::chrono::seconds time);
 
-// Of that command's output, by pod. `kubectl` is the command line for the remedy.
+// Combines each pod's output of statementsCommand(). `kubectl` is the command line shown in
+// remedies.
 Statements statementsOf(const std::map<std::string, base::Result<std::string>>& outputs,
                         const std::string& kubectl);
 

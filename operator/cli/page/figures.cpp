@@ -62,7 +62,7 @@ void addWebFigures(const Pods& balancers, Figures& out) {
     out.requests(balancers, load::kWebRequests, load::kWebErrors);
     const auto measured = std::ranges::count_if(
         balancers, [](const auto* pod) { return pod->counters.last.contains(load::kWebSeconds); });
-    // HAProxy's average is over the last 1,024 requests, however old they are.
+    // The time is shown only under traffic: HAProxy averages the last 1,024 requests, however old.
     if (measured > 0 && load::perSecond(balancers, load::kWebRequests).value_or(0) > 0) {
         const double sum = load::lastValue(balancers, load::kWebSeconds).value_or(0);
         out.number(sum * 1000 / static_cast<double>(measured), "ms to respond");
@@ -84,7 +84,8 @@ void addClientFigure(const Pods& pods, Figures& out) {
 void addDatabaseFigures(const base::Json& app, const Pods& members, Figures& out) {
     const auto rate = transactionsOfMembers(app, members);
     out.number(rate, "transactions/s");
-    // PostgreSQL publishes its count of transactions up to ten seconds later than their IDs.
+    // Writes are capped at the transaction rate, which PostgreSQL publishes up to ten seconds
+    // later.
     out.number(std::min(rate, load::perSecond(members, load::kWrites)), "writes/s");
     Figure lag;
     Figure disk;

@@ -1,6 +1,4 @@
-// The figures that the page shows for a row or a pod.
-//
-// Thread safety: pure functions.
+// The figures that the live page shows for a tier or a pod.
 #pragma once
 
 #include <string>
@@ -10,7 +8,7 @@
 
 namespace cli::page {
 
-// Both return a list of {value, label, bad}, without what was not measured.
+// Both functions return a list of {value, label, bad}, without the figures that were not measured.
 base::Json tierFigures(const base::Json& app, const load::Load& load, const std::string& tier,
                        const load::Pods& pods);
 base::Json podFigures(const base::Json& app, const load::PodLoad& pod);

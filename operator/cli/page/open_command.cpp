@@ -17,7 +17,7 @@ constexpr std::chrono::seconds kRateWindow{7};
 constexpr std::chrono::seconds kBetweenStates{1};
 constexpr size_t kMostFinishedRuns = 10;
 
-// A user who may not list events or chaos runs sees the page without them.
+// Reads events and chaos runs. A user who may not list them sees the page without them.
 class ActivityReader {
   public:
     explicit ActivityReader(kube::Client& client) : client_(client) {}
@@ -29,7 +29,8 @@ class ActivityReader {
         const auto uid = base::textAt(status.app, "/metadata/uid");
         out.events =
             list(kEvents, {.namespace_ = namespace_, .fieldSelector = "involvedObject.uid=" + uid});
-        // Finished runs are large and many, so only those that ran while we watched are read.
+        // Finished runs are large and many, so only those that were active during this session are
+        // read.
         out.chaosRuns =
             list(chaos::kChaosRuns, {.namespace_ = namespace_,
                                      .labelSelector = api::kChaosLabel + ("=" + status.view.name)});

@@ -19,7 +19,7 @@ using base::Json;
 
 struct Row : plan::TierRow {
     std::string tier;
-    const char* condition;  // the tier's own
+    const char* condition;  // the type of the tier's status condition
     std::string parent;
 
     std::string id() const { return set.empty() ? tier : tier + "/" + set; }
@@ -96,7 +96,7 @@ bool hasIncompleteSet(const Json& app, const std::string& tier) {
 }
 
 bool isPodOf(const Json& pod, const Row& row) {
-    // Finished Jobs of a tier, such as an upgrade's, serve nothing.
+    // The pods of a tier's Jobs, such as an upgrade, are left out because they serve no requests.
     return labelOf(pod, api::kTierLabel) == row.tier &&
            (row.set.empty() || labelOf(pod, api::kSetLabel) == row.set) &&
            api::controllerOf(pod).kind != "Job";

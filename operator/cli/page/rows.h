@@ -1,6 +1,5 @@
-// The request path as the page draws it: one row for each tier or replicated set, with its pods.
-//
-// Thread safety: pure functions.
+// The request path as the live page draws it: one row for each tier or replicated set, with its
+// pods.
 #pragma once
 
 #include "base/json.h"
@@ -9,7 +8,7 @@
 
 namespace cli::page {
 
-// In the order of a request. Each has a `parent`, the row that sends it traffic.
+// Returns the rows in the order of a request. A row's `parent` is the row that sends it traffic.
 base::Json rowsOf(const AppStatus& status, const load::Load& load,
                   const std::vector<plan::Tier>& tiers = plan::tiers());
 

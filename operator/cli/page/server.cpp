@@ -61,7 +61,7 @@ void PageServer::serve(const std::string& path, const char* type,
                        std::function<std::string()> body) {
     server_.handle(path, [this, type, body = std::move(body)](const auto& request) {
         auto host = base::lowerCase(request.host);
-        // Browsers leave the default port out.
+        // Browsers omit the default port from the Host header.
         host += host.find(':') == std::string::npos ? ":80" : "";
         const auto port = ":" + std::to_string(port_);
         if (host != "127.0.0.1" + port && host != "localhost" + port) {

@@ -1,9 +1,6 @@
-// Serves the page and its state on 127.0.0.1.
-//
-// Other users of the machine can connect to the port, so every path begins with a random token.
-// A web site can point its own name at 127.0.0.1, so the Host header has to be ours.
-//
-// Thread safety: `publish` from any thread.
+// Serves the live page and its state on 127.0.0.1. Other local users can connect to the port, so
+// every path begins with a random token. The Host header is checked to prevent DNS rebinding. Any
+// thread may call publish().
 #pragma once
 
 #include <atomic>
@@ -17,7 +14,7 @@ namespace cli::page {
 
 class PageServer {
   public:
-    // Returns the page's URL. `port` 0: any free one.
+    // Starts the server and returns the page's URL. A `port` of 0 picks a free port.
     base::Result<std::string> listen(uint16_t port);
     void publish(const base::Json& state);
 
@@ -27,7 +24,7 @@ class PageServer {
     std::mutex mutex_;
     std::string state_;
     std::atomic<uint16_t> port_{0};
-    runtime::HttpServer server_;  // last, because its thread uses the other members
+    runtime::HttpServer server_;  // declared last, because its thread uses the other members
 };
 
 }  // namespace cli::page

@@ -15,7 +15,7 @@ using base::textAt;
 
 constexpr size_t kMostEntries = 8;
 
-// Those of the spec come first, so that a zone without any pod keeps its column.
+// Returns the zone columns. The spec's zones come first, and keep their column even without pods.
 Json zonesOf(const Json& app, const Json& rows) {
     std::vector<std::string> names;
     for (const auto& zone : base::arrayAt(app, "/spec/zones")) {
@@ -53,7 +53,8 @@ Json inProgress(const Json& app, const Activity& activity) {
     for (const auto& operation : base::arrayAt(app, "/status/operations")) {
         const auto kind = textAt(operation, "/kind");
         const auto set = textAt(operation, "/set");
-        // A move follows below, from the field that every operator writes.
+        // Shard moves are added below, from `status.sharding.move`, which every operator version
+        // writes.
         if (const auto step = textAt(operation, "/step");
             step != "Succeeded" && step != "Failed" && kind != "Move" && kind != "Split") {
             add(textAt(operation, "/kind") + " of " + set.substr(0, set.find('/')) + ": " + step,
@@ -92,12 +93,12 @@ Json recent(const Activity& activity) {
     }
     std::ranges::stable_sort(out, std::greater(),
                              [](const Json& entry) { return textAt(entry, "/time"); });
-    // A rollout repeats a reason with each step, which would push out everything else.
+    // Only the newest entry of each title is kept, or a rollout's repeats would push out the rest.
     std::set<std::string> titles;
     std::erase_if(
         out, [&](const Json& entry) { return !titles.insert(textAt(entry, "/title")).second; });
     out.resize(std::min(out.size(), kMostEntries));
-    // Warnings from before the application last became Ready are over.
+    // Warnings from before the application last became Ready are no longer marked as bad.
     const auto isReady = [](const Json& entry) { return entry["title"] == "Ready"; };
     for (auto entry = std::ranges::find_if(out, isReady); entry != out.end(); ++entry) {
         (*entry)["bad"] = false;

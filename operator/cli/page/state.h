@@ -1,6 +1,4 @@
-// Everything that the page shows, as the JSON that it polls.
-//
-// Thread safety: pure functions.
+// Builds the JSON document that the live page polls, with everything that the page shows.
 #pragma once
 
 #include <vector>
@@ -13,7 +11,7 @@
 namespace cli::page {
 
 struct Activity {
-    std::vector<base::Json> events = {};  // of the ScalableApp
+    std::vector<base::Json> events = {};  // the ScalableApp's events
     std::vector<base::Json> chaosRuns = {};
 };
 

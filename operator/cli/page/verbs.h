@@ -1,4 +1,4 @@
-// Declares `open`.
+// Declares the `open` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -1,7 +1,5 @@
-// The cause behind a condition of a ScalableApp. It comes from `status.rootCause` and
-// `status.causes`. Messages are never parsed.
-//
-// Thread safety: pure functions.
+// Reads the cause behind a condition from `status.rootCause` and `status.causes`. Messages are
+// never parsed.
 #pragma once
 
 #include <string>
@@ -11,10 +9,10 @@
 
 namespace cli {
 
-// Why Ready is False. All fields are empty while it is True or missing.
+// Returns why Ready is False. All fields are empty while Ready is True or missing.
 plan::Told rootCauseOf(const base::Json& app);
 
-// Why `condition`, which belongs to `tier`, is as it is.
+// Returns the cause behind a tier's `condition`, or else the condition's own reason and message.
 plan::Told causeOfTier(const base::Json& app, const std::string& tier,
                        const api::Condition& condition);
 

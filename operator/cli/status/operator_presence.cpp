@@ -6,7 +6,7 @@
 namespace cli {
 namespace {
 
-// An operator that runs outside the cluster has a Lease and no Deployment.
+// Whether an operator holds its Lease. One that runs outside the cluster has no Deployment.
 bool operatorLeaseIsHeld(kube::Client& client, base::WallTime now) {
     const auto leases = client.list({"coordination.k8s.io", "v1", "leases", "Lease", true},
                                     {.fieldSelector = "metadata.name=scalableapp-operator"}, {});
@@ -24,7 +24,7 @@ bool operatorLeaseIsHeld(kube::Client& client, base::WallTime now) {
 }  // namespace
 
 OperatorPresence findOperator(kube::Client& client, base::WallTime now) {
-    // The Lease alone would raise a false alarm on a machine whose clock is ahead.
+    // Deployments are checked first, because the Lease looks expired if the local clock is ahead.
     const auto deployments =
         client.list({"apps", "v1", "deployments", "Deployment", true},
                     {.labelSelector =

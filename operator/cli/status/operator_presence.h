@@ -1,8 +1,4 @@
-// Whether an operator is running. Without one, an application's status keeps its last value.
-//
-//   view.operator_ = cli::findOperator(client, clock.wall());
-//
-// Thread safety: that of the client. Blocking: requests to the API server.
+// Checks whether an operator is running. Without one, an application's status keeps its last value.
 #pragma once
 
 #include "base/clock.h"

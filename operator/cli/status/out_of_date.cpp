@@ -11,10 +11,12 @@
 namespace cli {
 namespace {
 
-// Long enough for a reconcile, and for another replica of the operator to take over.
+// How long the status may lag: enough for a reconcile, and for another operator replica to take
+// over.
 constexpr std::chrono::seconds kLongestStatusLag{30};
 
-// Terminating is not enough: a StatefulSet counts such a pod for as long as it is ready.
+// Whether a pod has been unready since before `limit`. Terminating is not enough, because a
+// StatefulSet counts such a pod for as long as it is ready.
 bool wasUnreadyBefore(const base::Json& pod, base::WallTime limit) {
     const auto* ready = api::conditionOf(pod, "Ready");
     base::WallTime since;
@@ -44,7 +46,7 @@ std::string whyOutOfDate(const base::Json& app, const std::vector<base::Json>& p
     std::string out;
     for (const auto& [tier, counts] : tiers) {
         const auto stored = base::intAt(app, "/status/" + tier + "/ready").value_or(0);
-        // A missing pod alone proves nothing, because it may have gone this second.
+        // A missing pod alone proves nothing, because it may have been deleted just now.
         if (counts.longUnready > 0 && stored > counts.all - counts.longUnready) {
             out.append(out.empty() ? "ready pods: " : "; ")
                 .append(tier + " has " + std::to_string(counts.ready))

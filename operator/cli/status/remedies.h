@@ -1,9 +1,4 @@
-// What a person can do about a reason that the conditions of a ScalableApp give, as the planner's
-// table of failures and its tiers have it.
-//
-//   cli::remedyFor("ImagePullBackOff", {.namespace_ = "ns", .app = "shop", .tier = "web"});
-//
-// Thread safety: pure functions.
+// Looks up the remedy for a condition's reason in the planner's table of failures and in its tiers.
 #pragma once
 
 #include <string>
@@ -16,19 +11,19 @@ namespace cli {
 struct Where {
     std::string namespace_;
     std::string app;
-    std::string tier = {};       // empty: not about one
-    plan::Told told = {};        // the cause (causes.h): it tells more than the reason
-    std::string lastWords = {};  // of the program that ended; empty: not known
-    // One that fails so; null: none is known, and the command asks all of the tier.
+    std::string tier = {};       // empty if the problem is not about one tier
+    plan::Told told = {};        // the cause (causes.h), which is more specific than the reason
+    std::string lastWords = {};  // the last output of the program that ended, if known
+    // A pod with this failure. If null, the suggested command covers all pods of the tier.
     const base::Json* pod = nullptr;
 };
 
-// One line, with the command to type where there is one. Empty: nothing is to be done but to wait,
-// or the reason is somebody else's.
+// Returns a one-line remedy, with a command where there is one. Empty if the user only has to wait,
+// or if the reason is unknown.
 std::string remedyFor(const std::string& reason, const Where& where);
 
-// `POD -c CONTAINER --previous`, as far as the pod has it: what `kubectl logs` then shows is the
-// container that ended.
+// Returns the `kubectl logs` arguments that show the container that ended: `POD -c CONTAINER
+// --previous`, without the parts that do not apply.
 std::string logsOf(const base::Json& pod, const std::string& container);
 
 }  // namespace cli

@@ -30,7 +30,7 @@ std::set<std::string> secretsReadBy(const base::Json& pod) {
     return out;
 }
 
-// An object has no time of its last change, but each of its field managers has one.
+// Returns when the Secret's data was last written. Only the field managers record such a time.
 std::string lastWriteOf(const base::Json& secret) {
     auto out = base::textAt(secret, "/metadata/creationTimestamp");
     for (const auto& manager : base::arrayAt(secret, "/metadata/managedFields")) {
@@ -68,7 +68,8 @@ CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
     CheckedSecrets out;
     const auto folder = "/api/v1/namespaces/" + namespace_ + "/secrets/";
     for (const auto& name : secretsInEnvironment(pods)) {
-        // As text, because the client drops `managedFields` from the objects that it returns.
+        // The Secret is read as raw text, because the client drops `managedFields` from parsed
+        // objects.
         const auto text = client.getRaw(folder + name, {});
         const auto secret = base::parseJson(text ? *text : "");
         if (secret && hasChangedSinceStart(*secret, pods)) {

@@ -1,10 +1,5 @@
-// Secrets that changed after a pod read them as variables. The operator sees that only with the
-// chart's `watchSecrets`, but `status` can look with its user's permissions.
-//
-//   for (const auto& name : cli::secretsInEnvironment(pods)) { ... read it ... }
-//   if (cli::hasChangedSinceStart(secret, pods)) { ... }
-//
-// Thread safety: from any thread. Blocking: changedSecrets makes a request for each Secret.
+// Finds Secrets that changed after a pod read them as variables. The operator sees that only with
+// the chart's `watchSecrets`, but `status` can check with the user's permissions.
 #pragma once
 
 #include <set>
@@ -16,13 +11,15 @@
 
 namespace cli {
 
-// Of web pods and workers. A mounted Secret is updated by the kubelet.
+// Returns the Secrets that web pods and workers read as variables. The kubelet updates mounted
+// ones.
 std::set<std::string> secretsInEnvironment(const std::vector<base::Json>& pods);
 
-// False for the operator's own Secrets, which `rotate` changes once more after the rollout.
+// Whether the Secret changed after a pod that reads it started. Returns false for the operator's
+// own Secrets, which `rotate` changes once more after the rollout.
 bool hasChangedSinceStart(const base::Json& secret, const std::vector<base::Json>& pods);
 
-// Without those that the user may not read.
+// The names of the Secrets that have changed, and of those that the user may not read.
 struct CheckedSecrets {
     std::vector<std::string> changed;
     std::vector<std::string> forbidden;
@@ -30,7 +27,7 @@ struct CheckedSecrets {
 CheckedSecrets checkSecrets(kube::Client& client, const std::string& namespace_,
                             const std::vector<base::Json>& pods);
 
-// What follows "not checked".
+// Returns the text that follows "not checked" in a message about unreadable Secrets.
 std::string uncheckedSecretsText(const std::vector<std::string>& forbidden);
 
 std::string changedSecretWarning(const std::string& secret, const kube::ObjectKey& app);

@@ -1,4 +1,4 @@
-// `kubectl scalableapp status NAME [-w]`.
+// `kubectl scalableapp status NAME [-w]`: shows an application's health and the cause of a problem.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ struct StatusFlags {
     bool watch = false;
 };
 
-// Answers the exit code. With `watch` it returns only when the cluster says no.
+// Returns the exit code. With `watch`, it returns only when the API server refuses a request.
 int statusCommand(const Globals& globals, const StatusFlags& flags);
 
 }  // namespace cli

@@ -19,7 +19,7 @@
 namespace cli {
 namespace {
 
-// For a name server that does not answer.
+// The timeout of a DNS lookup.
 constexpr std::chrono::seconds kNamePatience{3};
 constexpr std::chrono::seconds kSecretsEvery{30};
 constexpr std::chrono::seconds kOperatorCheckEvery{10};
@@ -33,7 +33,7 @@ std::vector<base::Json> trees(const kube::ObjectList& list) {
     return out;
 }
 
-// People without the right to read nodes see the application all the same, zones aside.
+// Returns each node's zone. The map is empty if the user may not read nodes, which is not an error.
 std::map<std::string, std::string> zones(kube::Client& client) {
     std::map<std::string, std::string> out;
     auto nodes = client.list(chaos::kNodes, {}, {});
@@ -70,7 +70,8 @@ NameLookup lookUp(const std::string& host) {
     return out;
 }
 
-// The last lines of a program that ended. Empty: there are none, or they may not be read.
+// Returns the last log lines of a program that ended. Empty if there are none or they are
+// unreadable.
 std::string lastLines(kube::Client& client, const std::string& namespace_, const Program& program) {
     std::string target = "/api/v1/namespaces/" + namespace_ + "/pods/" + program.pod +
                          "/log?tailLines=5&limitBytes=4096";
@@ -107,7 +108,7 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     if (!pods) {
         return base::failWith(pods.error());
     }
-    // A node that the cluster autoscaler added after the start has a zone too.
+    // The zones are read again when a pod is on a new node, such as one that an autoscaler added.
     const auto onNewNode = [&](const kube::ObjectPtr& pod) {
         const auto node = base::textAt(pod->json(), "/spec/nodeName");
         return !node.empty() && seenNodes_.insert(node).second;
@@ -123,7 +124,7 @@ kube::ApiResult<AppStatus> StatusReader::read() {
     if (auto program = failingProgram(object, evidence.pods)) {
         evidence.log = lastLines(client_, key_.namespace_, *program);
     }
-    // Seldom in a watch, because audit logs record each read of a Secret.
+    // A watch checks the Secrets only rarely, because audit logs record each read of a Secret.
     if (const auto now = std::chrono::steady_clock::now(); now >= nextSecretCheck_) {
         nextSecretCheck_ = now + kSecretsEvery;
         secrets_ = checkSecrets(client_, key_.namespace_, evidence.pods);

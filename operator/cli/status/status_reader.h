@@ -1,9 +1,5 @@
-// Reads an application and its pods from the API server, for the verbs that show its state.
-//
-//   cli::StatusReader reader(client, {"ns", "shop"});
-//   auto seen = reader.read();
-//
-// Thread safety: none. Blocking: requests to the API server, and one DNS lookup.
+// Reads an application and its pods for the commands that show its state. A read blocks on API
+// requests and at most one DNS lookup. The reader is not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -40,7 +36,7 @@ class StatusReader {
     CheckedSecrets secrets_;
     std::chrono::steady_clock::time_point nextSecretCheck_;
     OperatorPresence operator_;
-    std::vector<ScheduleSummary> schedules_;  // read together with that
+    std::vector<ScheduleSummary> schedules_;  // refreshed together with `operator_`
     std::chrono::steady_clock::time_point nextOperatorCheck_;
 };
 

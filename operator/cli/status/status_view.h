@@ -1,10 +1,4 @@
-// What `status` shows, gathered from the objects themselves: a pure function from them to a view
-// and from the view to one screen of text or to JSON.
-//
-//   cli::AppView view = cli::viewOf(app, {.services = services, .pods = pods});
-//   std::cout << cli::text(view, clock.wall(), /*colour=*/true);
-//
-// Thread safety: plain values, pure functions.
+// Builds the view that `status` shows from the cluster's objects, and renders it as text or JSON.
 #pragma once
 
 #include <cstdint>
@@ -26,19 +20,19 @@ struct PodRow {
     std::string tier;
     std::string zone;
     std::string node;
-    std::string state;      // "Running", "ImagePullBackOff", "Terminating", ...
-    std::string createdAt;  // RFC 3339
+    std::string state;      // for example "Running", "ImagePullBackOff" or "Terminating"
+    std::string createdAt;  // an RFC 3339 time
     int64_t restarts = 0;
     bool ready = false;
-    std::string image = {};  // of its first container
+    std::string image = {};  // the image of the first container
 };
 
 using plan::Hop;
 
 struct OperatorPresence {
     bool missing = false;
-    std::string remedy = {};      // a command that shows why
-    std::string notChecked = {};  // why it is not known
+    std::string remedy = {};      // a command that shows why the operator is missing
+    std::string notChecked = {};  // why the operator's presence could not be checked
 };
 
 struct AppView {
@@ -47,56 +41,57 @@ struct AppView {
     std::string stage;
     bool deleting = false;
     bool ready = false;
-    std::string rootCause;  // empty: all is well or on its way, or nothing was reported yet
-    std::string progress;   // of what is on its way, with nothing in it that anybody has to mend
-    std::string lastWords;  // of the program that it is about; empty: it ended without any
-    std::string whatToDo;   // about it, or about the hop that is broken; empty: nothing is known
-    std::string rollback;   // the command, where a new image fails and an earlier one still serves
-    std::string errors;     // the message of `HighErrorRate`; empty: there is none
-    std::string errorsRemedy;  // with the command
-    std::string maintenance;   // the message of `InMaintenance`; empty: there is none
+    std::string rootCause;     // empty if nothing has failed, or no status is reported yet
+    std::string progress;      // describes a change in progress that needs no action
+    std::string lastWords;     // the last output of the failing program, if any
+    std::string whatToDo;      // the remedy for the root cause or the broken hop, if known
+    std::string rollback;      // the rollback command, if a new image fails while an old one serves
+    std::string errors;        // the message of the condition `HighErrorRate`, if any
+    std::string errorsRemedy;  // the remedy for `errors`, with a command
+    std::string maintenance;   // the message of the condition `InMaintenance`, if any
     std::vector<Hop> path;
-    std::string firstBroken;  // the name of a hop; empty: all work
+    std::string firstBroken;  // the first failing hop of `path`; empty if all work
     std::vector<PodRow> pods;
     api::Conditions conditions;
-    std::vector<base::Json> operations;              // as in the status
-    std::string notChecked;                          // for lack of a permission
-    std::vector<std::string> warnings;               // "web: pods request no CPU ..."
-    std::vector<std::string> singlePointsOfFailure;  // "web: one replica: ..."
+    std::vector<base::Json> operations;              // a copy of `status.operations`
+    std::string notChecked;                          // what a missing permission left unchecked
+    std::vector<std::string> warnings;               // lines of the form "TIER: MESSAGE"
+    std::vector<std::string> singlePointsOfFailure;  // lines such as "web: one replica: ..."
     OperatorPresence operator_ = {};
     std::string outOfDate = {};  // how the pods contradict the status (out_of_date.h)
     std::vector<ScheduleSummary> chaosSchedules = {};
 };
 
-// What the name that visitors ask for leads to, seen from here.
+// The result of resolving the application's public host name on this machine.
 struct NameLookup {
     std::string host;
     std::vector<std::string> addresses;
-    std::string problem;  // why there are none; empty: nobody could be asked
+    std::string problem;  // why there are no addresses; empty if the lookup timed out
 };
 
-// What there is beside the ScalableApp itself.
+// The inputs of viewOf() other than the ScalableApp itself.
 struct Evidence {
     std::vector<base::Json> services = {};
     std::vector<base::Json> pods = {};
     std::map<std::string, std::string> zoneOfNode = {};
     std::optional<NameLookup> lookup = {};
-    std::string log = {};                          // the last lines of failingProgram()
-    std::vector<std::string> changedSecrets = {};  // since a pod read them
+    std::string log = {};                          // the last log lines of failingProgram()
+    std::vector<std::string> changedSecrets = {};  // Secrets that changed after a pod read them
 };
 
-// A container that ends again and again, as the root cause has it.
+// The repeatedly crashing container that the root cause names.
 struct Program {
     std::string pod;
-    std::string container;     // empty: the pod has only one
-    bool endedBefore = false;  // and runs again
+    std::string container;     // empty if the pod has only one container
+    bool endedBefore = false;  // the container has restarted, so its previous log has the crash
 };
 std::optional<Program> failingProgram(const base::Json& app, const std::vector<base::Json>& pods);
 
-// The name to look up; empty: it is not reached by a name of its own.
+// Returns the host name to resolve. Empty if the application has no public host name.
 std::string publicName(const base::Json& app);
 
-// `tiers`: in their own order, the last of a request's way first.
+// Builds the view. `tiers` is in the order of plan::tiers(), which is the reverse of the request
+// path.
 AppView viewOf(const base::Json& app, const Evidence& evidence,
                const std::vector<plan::Tier>& tiers = plan::tiers());
 

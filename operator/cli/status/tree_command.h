@@ -1,4 +1,4 @@
-// `kubectl scalableapp tree NAME`: every object of the application, under what made it.
+// `kubectl scalableapp tree NAME`: lists every object of the application under its owner.
 #pragma once
 
 #include <string>
@@ -11,7 +11,6 @@ struct TreeFlags {
     std::string name;
 };
 
-// Answers the exit code.
 int treeCommand(const Globals& globals, const TreeFlags& flags);
 
 }  // namespace cli

@@ -1,10 +1,4 @@
-// An application's objects as a tree of owners, each with its state in a few words: a pure function
-// from the objects to the tree, and from the tree to text or JSON.
-//
-//   cli::TreeNode root = cli::treeOf(app, children);
-//   std::cout << cli::text(root);
-//
-// Thread safety: plain values, pure functions.
+// Arranges an application's objects as a tree of owners, and renders the tree as text or JSON.
 #pragma once
 
 #include <string>
@@ -17,12 +11,12 @@ namespace cli {
 struct TreeNode {
     std::string kind;
     std::string name;
-    std::string state;  // "3 of 3 ready"; empty: nothing worth a word
+    std::string state;  // a short summary such as "3 of 3 ready"; may be empty
     bool well = true;
     std::vector<TreeNode> children;
 };
 
-// `children` in any order; what an absent object owns hangs under the application itself.
+// Builds the tree from `children` in any order. An object with a missing owner goes under the root.
 TreeNode treeOf(const base::Json& app, const std::vector<base::Json>& children);
 
 std::string text(const TreeNode& root);
