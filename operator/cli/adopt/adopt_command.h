@@ -1,4 +1,4 @@
-// `kubectl scalableapp adopt deployment/NAME`: a ScalableApp in place of a Deployment that runs.
+// `kubectl scalableapp adopt deployment/NAME`: converts a running Deployment to a ScalableApp.
 #pragma once
 
 #include <string>
@@ -8,11 +8,11 @@
 namespace cli {
 
 struct AdoptFlags {
-    std::string workload;  // "deployment/shop"
-    std::string name;      // of the ScalableApp; empty: that of the Service
+    std::string workload;  // for example "deployment/shop"
+    std::string name;      // the ScalableApp's name; defaults to the Service's name
 };
 
-// Prints the manifest, and beside it the steps; changes nothing. Answers the exit code.
+// Prints the manifest and the migration steps, and returns the exit code. It changes nothing.
 int adoptCommand(const Globals& globals, const AdoptFlags& flags);
 
 }  // namespace cli

@@ -1,11 +1,5 @@
-// A Deployment that runs, with what belongs to it, as a ScalableApp that means the same, and the way
-// from the one to the other.
-//
-//   auto adoption = cli::adopt::adoptionOf(running, "");     // named as its Service is
-//   if (!adoption) { say(adoption.error().message); }
-//   std::cout << cli::toYaml(adoption->manifest);
-//
-// The manifest has passed the parser and makes all its objects. Thread safety: pure function.
+// Converts a running Deployment and its related objects to an equivalent ScalableApp, and lists the
+// migration steps. The resulting manifest passes the parser, and all its objects can be planned.
 #pragma once
 
 #include <string>
@@ -20,10 +14,11 @@ namespace cli::adopt {
 
 struct Adoption {
     base::Json manifest;
-    std::vector<std::string> notes;  // what it does not say
+    std::vector<std::string> notes;  // the settings that the manifest cannot express
     std::vector<Step> steps;
 };
 
+// Converts the Deployment. If `name` is empty, the ScalableApp gets the name of the Service.
 base::Result<Adoption> adoptionOf(const Running& running, const std::string& name);
 
 }  // namespace cli::adopt

@@ -1,9 +1,5 @@
-// A pod template without what the API server fills in where nobody says anything, so that two
-// templates can be compared by what people said.
-//
-//   auto said = cli::adopt::withoutDefaults(deployment["spec"]["template"]);
-//
-// Thread safety: pure function.
+// Removes the API server's default values from a pod template, so that two templates can be
+// compared by the fields that their authors set.
 #pragma once
 
 #include "base/json.h"

@@ -1,11 +1,7 @@
-// A ScalableApp that is written field by field, and never has what the parser refuses.
+// A ScalableApp manifest that is built field by field. It rejects each value that fails validation.
 //
-//   cli::adopt::Draft draft("ns", "shop", "shop:1");
-//   if (!draft.put("/spec/web/port", 8080)) { ... no ScalableApp can have that there ... }
-//   draft.put("/spec/web/env/-", variable);          // at the end of the list
-//   draft.note("...");                               // what the manifest does not say
-//
-// Thread safety: as for a plain value.
+//   draft.put("/spec/web/env/-", variable);   // appends to the list
+//   draft.note("...");                        // records a setting that the manifest cannot express
 #pragma once
 
 #include <string>
@@ -20,14 +16,14 @@ class Draft {
   public:
     Draft(const std::string& namespace_, const std::string& name, const std::string& image);
 
-    // False: it stays as it was.
+    // Sets a field. Returns false and changes nothing if the manifest would become invalid.
     bool put(const std::string& pointer, base::Json value);
     void note(std::string what) { notes_.push_back(std::move(what)); }
 
     const base::Json& manifest() const { return manifest_; }
     const api::ScalableApp& app() const { return app_; }
     const std::vector<std::string>& notes() const { return notes_; }
-    // Of the first three fields; empty: they are as they have to be.
+    // The validation error for the constructor's arguments. Empty if they are valid.
     const std::string& problem() const { return problem_; }
 
   private:

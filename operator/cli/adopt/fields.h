@@ -1,11 +1,6 @@
-// What of a pod the fields of `web` can say. Whatever they cannot stays out, for the patch.
-//
-//   cli::adopt::putProgram("/spec/web", container, draft);            // command, env, resources
-//   cli::adopt::putVolumes(pod, draft);                               // before who mounts them
-//   bool done = cli::adopt::putContainer("sidecars", container, draft);
-//
-// `pod`: a template without defaults, with the application's own container first. Thread safety:
-// pure functions.
+// Copies the settings of a pod template into the fields of `spec.web`. Settings without such a
+// field are left for the pod template patch. `pod` is a template without default values, with the
+// application's container first. Call putVolumes() before adding containers that mount volumes.
 #pragma once
 
 #include <string>
@@ -16,15 +11,16 @@
 
 namespace cli::adopt {
 
-// Of both kinds.
+// Returns the pod's init containers and regular containers.
 std::vector<base::Json*> containersOf(base::Json& pod);
 
 void putProgram(const std::string& at, const base::Json& container, Draft& draft);
 void putVolumes(const base::Json& pod, Draft& draft);
-// `list`: "initContainers" or "sidecars". False: it cannot be one.
+// Adds a container to `list`, which is "initContainers" or "sidecars". Returns false if the list
+// does not accept the container.
 bool putContainer(const std::string& list, const base::Json& container, Draft& draft);
 void putPorts(const base::Json& pod, Draft& draft);
-// Where the pods run, as whom, and what is written on them.
+// Copies the pod's labels, annotations, placement, service account and image pull secrets.
 void putOverrides(const base::Json& pod, Draft& draft);
 
 }  // namespace cli::adopt

@@ -1,11 +1,6 @@
-// How a pod says that it can serve, and how it ends, in the words of a ScalableApp.
-//
-//   cli::adopt::putHealth(pod, draft);             // `health` and `drainSeconds`
-//   cli::adopt::settleHealth(ours, pod, draft);    // then `pod` differs from ours in what was chosen
-//
-// A probe that the Deployment has stays, with every time that somebody chose for it. `pod`, `ours`:
-// templates without defaults, with the application's own container first, whose ports are named by
-// numbers. Thread safety: pure functions.
+// Converts a pod's probes and shutdown settings to `health` and `drainSeconds` of a ScalableApp.
+// The Deployment's probes are kept, with every timing that was set explicitly. `pod` and `ours` are
+// templates without default values, with the application's container first and with numeric ports.
 #pragma once
 
 #include "base/json.h"
@@ -14,6 +9,8 @@
 namespace cli::adopt {
 
 void putHealth(const base::Json& pod, Draft& draft);
+// Adjusts `pod` so that its probes and shutdown differ from the operator's template `ours` only in
+// the values that were set explicitly.
 void settleHealth(const base::Json& ours, base::Json& pod, Draft& draft);
 
 }  // namespace cli::adopt

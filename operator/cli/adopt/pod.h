@@ -1,10 +1,6 @@
-// The pods of a Deployment in the words of a ScalableApp: fields where there are any, and a patch of
-// the template for the rest, so that the new pods are what the old ones are.
-//
-//   cli::adopt::putPods(podTemplate, entrance, draft);
-//
-// What the template leaves to Kubernetes' defaults in probes is left to the operator's. Thread
-// safety: pure function.
+// Converts a Deployment's pod template to fields of a ScalableApp, plus a template patch for the
+// rest, so that the new pods match the old ones. Probe settings that were left at Kubernetes'
+// defaults get the operator's defaults.
 #pragma once
 
 #include "base/json.h"

@@ -1,9 +1,5 @@
-// A Deployment that runs without the operator, and what belongs to it.
-//
-//   cli::adopt::Running running{.deployment = deployment, .services = services};
-//   for (const auto* service : cli::adopt::servicesOf(running)) { ... }                 // those to its pods
-//
-// Thread safety: plain values, pure functions; what is returned refers to what was given.
+// A Deployment that runs without the operator, and functions that find its related objects.
+// Returned pointers and references point into the arguments.
 #pragma once
 
 #include <string>
@@ -13,7 +9,7 @@
 
 namespace cli::adopt {
 
-// As the API server gave them; of every kind all that the namespace has.
+// The Deployment, and all objects of the other kinds in its namespace, as read from the API server.
 struct Running {
     base::Json deployment;
     std::vector<base::Json> services = {};
@@ -25,23 +21,24 @@ struct Running {
 
 // Where requests to the Deployment's pods arrive.
 struct Entrance {
-    const base::Json* service = nullptr;  // null: none leads to them
-    std::string container;                // that answers them
-    int64_t port = 0;                     // that it listens on
+    const base::Json* service = nullptr;  // null if no Service selects the pods
+    std::string container;                // the container that serves the requests
+    int64_t port = 0;                     // the port that the container listens on
 };
 
 std::string nameOf(const base::Json& object);
-// Labels, annotations and the like; empty where there are none.
+// Returns the map at `pointer`, such as labels or annotations. The map is empty if it is missing.
 const base::Json& mapAt(const base::Json& object, const std::string& pointer);
 
-// `labels`: of pods. An empty selector selects nobody: somebody else fills in the addresses.
+// Whether a Service's selector matches a pod's labels. An empty selector matches no pod, because
+// the endpoints of such a Service are managed externally.
 bool selects(const base::Json& selector, const base::Json& labels);
 
 std::vector<const base::Json*> servicesOf(const Running& running);
 std::vector<const base::Json*> ingressesTo(const Running& running, const std::string& service);
 const base::Json* autoscalerOf(const Running& running);
 std::vector<const base::Json*> budgetsOf(const Running& running);
-// By name, those that have pods.
+// Returns the names of the Deployment's ReplicaSets that have pods.
 std::vector<std::string> replicaSetsOf(const Running& running);
 
 Entrance entranceOf(const Running& running);

@@ -1,10 +1,5 @@
-// How an application goes over from a Deployment to its ScalableApp without a lost request: what to
-// type, in this order, and how to take each step back.
-//
-//   for (const auto& step : cli::adopt::stepsOf(running, change)) { ... step.commands ... }
-//
-// The new pods serve before the Service changes over, and the old ones go last. Thread safety: pure
-// function.
+// The ordered commands that migrate a Deployment to a ScalableApp without losing a request. The new
+// pods serve before the Service switches to them, and the old pods are deleted last.
 #pragma once
 
 #include <string>
@@ -17,16 +12,16 @@ namespace cli::adopt {
 
 struct Step {
     std::string what;
-    std::vector<std::string> commands;  // for a shell
-    std::string back;                   // likewise; empty: it changes nothing
+    std::vector<std::string> commands;  // shell commands
+    std::string back;  // the shell command that undoes the step; empty if the step changes nothing
 };
 
-// What goes over to whom.
+// The new ScalableApp, and the existing objects that it takes over.
 struct Change {
     const api::ScalableApp& app;
-    const base::Json* service = nullptr;  // null: the application gets one of its own
+    const base::Json* service = nullptr;  // null if the application gets a new Service
     const base::Json* ingress = nullptr;
-    bool keepsAutoscaler = false;  // the present one goes on, for the ScalableApp
+    bool keepsAutoscaler = false;  // the existing autoscaler stays and scales the ScalableApp
 };
 
 std::vector<Step> stepsOf(const Running& running, const Change& change);

@@ -1,10 +1,4 @@
-// What tools write on objects to find them again, and how each of them is told to leave an object in
-// the cluster that is no longer in its source.
-//
-//   cli::adopt::isOfTool("meta.helm.sh/release-name");          // true: no meaning beyond the tool
-//   if (auto tool = cli::adopt::toolOf(service)) { ... tool->name, tool->keep ... }
-//
-// Thread safety: pure functions.
+// Recognizes the labels and annotations with which deployment tools such as Helm track objects.
 #pragma once
 
 #include <optional>
@@ -16,10 +10,11 @@ namespace cli::adopt {
 
 struct Tool {
     std::string name;
-    std::string keep;  // an annotation, as KEY=VALUE
+    std::string keep;  // the KEY=VALUE annotation that stops the tool from pruning an object
 };
 
-// Of the name of a label or an annotation.
+// Whether a label or annotation name is a deployment tool's own, such as
+// "meta.helm.sh/release-name".
 bool isOfTool(const std::string& name);
 
 std::optional<Tool> toolOf(const base::Json& object);

@@ -1,4 +1,4 @@
-// Declares `adopt`.
+// Declares the `adopt` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -1,10 +1,4 @@
-// How requests come to a Deployment from outside, in the words of `loadBalancer`, and how many pods
-// there are for them.
-//
-//   const auto* ingress = cli::adopt::putWayIn(running, service, draft);   // that goes over; or null
-//   bool stays = !cli::adopt::putCount(running, draft);   // its autoscaler goes by what we cannot
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// Converts a Deployment's external exposure and its replica count to fields of a ScalableApp.
 #pragma once
 
 #include "base/json.h"
@@ -13,10 +7,12 @@
 
 namespace cli::adopt {
 
-// `service`: the one that goes over. Any other Ingress goes on leading to it, as it is.
+// Fills in `loadBalancer` for the adopted `service`. Returns the Ingress in `running` that the
+// ScalableApp takes over, or null. Other Ingresses keep routing to the Service unchanged.
 const base::Json* putWayIn(const Running& running, const base::Json& service, Draft& draft);
 
-// False: the autoscaler has to go on, for the ScalableApp.
+// Sets `web.replicas` or `web.autoscaling`. Returns false if the spec cannot express the existing
+// autoscaler, which then has to stay and scale the ScalableApp.
 bool putCount(const Running& running, Draft& draft);
 
 }  // namespace cli::adopt

@@ -50,7 +50,7 @@ std::set<std::string> configReadBy(const Json& deployment) {
     return out;
 }
 
-// Those that the operator follows, and that the pods were started with.
+// Returns the versions with which the pods started, for the objects that the operator watches.
 ConfigVersions versionsNotedOn(const Json& deployment) {
     ConfigVersions out;
     std::istringstream words(plan::annotationOf(deployment, plan::kConfigAnnotation));
@@ -148,7 +148,8 @@ kube::ApiResult<std::vector<Json>> programDeployments(kube::Client& client,
     return out;
 }
 
-// As text, because the client drops `managedFields`, which have the time of the last write.
+// Reads the object as raw text, because the client drops `managedFields`, which has the write
+// times.
 Json ConfigChanges::read(const std::string& object) const {
     const auto slash = object.find('/');
     const auto* type = configTypeOf(object.substr(0, slash));
@@ -166,7 +167,8 @@ std::vector<std::string> ConfigChanges::replaced() const {
     return out;
 }
 
-// The times also tell of a change whose command was interrupted, or failed before the restart.
+// Whether the Deployment's pods have an old version of `object`. Comparing write times also finds a
+// change whose command was interrupted, or failed before the restart.
 bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& object,
                                  const Json& content) const {
     const auto then = templates_.find(textAt(deployment, "/metadata/name"));
@@ -174,7 +176,8 @@ bool ConfigChanges::isOutdatedIn(const Json& deployment, const std::string& obje
         return false;
     }
     auto pods = podsOf(client_, app_, selectorOfPods(deployment)).valueOr({});
-    // It gets new pods anyway, unless it returns to those that a failed release left serving.
+    // A changed template brings new pods, unless it reverts to those that a failed release left
+    // serving.
     if (!base::sameJson(then->second, podTemplateIn(deployment))) {
         std::erase_if(pods, [&](const Json& pod) {
             return api::isDeleting(pod) || !earlierPods_.contains(textAt(pod, "/metadata/uid"));
@@ -250,7 +253,7 @@ base::Result<std::vector<std::string>> ConfigChanges::restartReaders(const Json&
             std::cout << "Restarting " << name << " for " << objectsIn(outdated) << '\n';
             out.push_back(name);
         } else if (!plan::hasOnlyCurrentPods(deployment)) {
-            out.push_back(name);  // the status may not know yet that the operator has restarted it
+            out.push_back(name);  // the status may not show the operator's restart yet
         }
     }
     return out;

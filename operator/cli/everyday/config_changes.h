@@ -1,12 +1,10 @@
-// Brings changed ConfigMaps and Secrets into force. They change no generation of the application, so
-// its `Ready` says nothing about them.
+// Restarts pods for changed ConfigMaps and Secrets. Such changes do not change the application's
+// generation, so its `Ready` condition says nothing about them.
 //
 //   cli::ConfigChanges config(client, key, documents);   // before the documents are applied
 //   ... apply ...
 //   while (config.awaitsOperator(app)) { ... }
 //   auto deployments = config.restartReaders(app);
-//
-// Thread safety: none. Blocking: requests to the API server.
 #pragma once
 
 #include <chrono>
@@ -24,17 +22,17 @@ namespace cli {
 // The resourceVersion of each object, by "ConfigMap/NAME" and "Secret/NAME".
 using ConfigVersions = std::map<std::string, std::string>;
 
-// Null for a kind other than ConfigMap and Secret.
+// Returns the resource type for "ConfigMap" or "Secret", and null for any other kind.
 const kube::ResourceType* configTypeOf(const std::string& kind);
 
-// Of the web pods, the canary and the workers.
+// Lists the Deployments of the web pods, the canary and the workers.
 kube::ApiResult<std::vector<base::Json>> programDeployments(kube::Client& client,
                                                             const kube::ObjectKey& app);
 
 std::string selectorOfPods(const base::Json& deployment);
 
-// A merge patch that restarts the Deployment. It notes the versions, or the operator would restart
-// the pods once more.
+// Returns a merge patch that restarts the Deployment. The patch also records `versions`, so that
+// the operator does not restart the pods a second time.
 base::Json restartWithVersions(const base::Json& deployment, const ConfigVersions& versions);
 
 class ConfigChanges {
@@ -42,32 +40,36 @@ class ConfigChanges {
     ConfigChanges(kube::Client& client, kube::ObjectKey app,
                   const std::vector<base::Json>& documents);
 
-    // The operator restarts pods for a ConfigMap a few seconds after its change, which needs no
-    // permission of the user. False once it has, or should have.
+    // Whether the operator is still expected to restart pods for a changed ConfigMap. It does so
+    // within seconds, without needing the user's permissions. Returns false after a timeout.
     bool awaitsOperator(const base::Json& app);
 
-    // Restarts the pods that still have an earlier content of the documents, or warns if the spec
+    // Restarts the pods that still have an old version of the documents, or warns if the spec
     // forbids that. Returns the Deployments to wait for.
     base::Result<std::vector<std::string>> restartReaders(const base::Json& app);
 
     bool hasDocuments() const { return !before_.empty(); }
 
-    // Those of the documents' objects whose content was replaced, as "Secret/NAME".
+    // Returns the documents' objects whose content was replaced, as "Secret/NAME" or
+    // "ConfigMap/NAME".
     std::vector<std::string> replaced() const;
 
   private:
     base::Json read(const std::string& object) const;
     bool isOutdatedIn(const base::Json& deployment, const std::string& object,
                       const base::Json& content) const;
-    // Of the objects that it reads, with their present versions.
+    // Returns the current versions of the objects that have changed since the Deployment read them.
     ConfigVersions outdatedIn(const base::Json& deployment, const base::Json& app) const;
 
     kube::Client& client_;
     kube::ObjectKey app_;
-    ConfigVersions before_;                        // of the documents; empty text: it did not exist
-    std::map<std::string, base::Json> templates_;  // of the Deployments, at that time
-    std::set<std::string> earlierPods_;            // by UID, at that time
-    std::set<std::string> warnedOf_;               // Deployments; empty text: all of them
+    // The documents' versions before they were applied. A version is empty if the object did not
+    // exist.
+    ConfigVersions before_;
+    // the Deployments' pod templates before the apply
+    std::map<std::string, base::Json> templates_;
+    std::set<std::string> earlierPods_;  // the UIDs of the pods before the apply
+    std::set<std::string> warnedOf_;     // the Deployments already warned about; "" stands for all
     std::optional<std::chrono::steady_clock::time_point> operatorDeadline_;
 };
 

@@ -33,7 +33,7 @@ base::Status useImage(const std::string& image, Manifest& manifest) {
     return {};
 }
 
-// An application of the file, with what the cluster had before the file was applied.
+// An application in the file, with its state in the cluster before the file was applied.
 struct DeployedApp {
     kube::ObjectKey key;
     const Manifest& inFile;
@@ -49,8 +49,9 @@ bool keepsChangedConfig(const DeployedApp& deployed) {
     return !deployed.config.replaced().empty();
 }
 
-// The remedy of a failed migration may be a Secret or the data, which the operator does not see. So
-// a new deployment of the same release is a new attempt. Returns the deleted Jobs' UIDs.
+// Deletes a failed migration's Jobs so that they run again, and returns their UIDs. The fix may
+// have been in a Secret or the data, which the operator does not see, so each deploy is a new
+// attempt.
 std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& before) {
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore);
     if (!spec || !spec->migration || spec->management == api::Management::Observe ||
@@ -66,7 +67,7 @@ std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& 
                          .labelSelector = std::string(api::kAppLabel) + "=" + app.key.name + "," +
                                           api::kTierLabel + "=migration"},
                         {});
-    // The Jobs of a release's shards end with the same hash.
+    // The names of a release's migration Jobs end with the same hash for all shards.
     const auto name = plan::migrationName(*spec);
     const auto release = name.substr(name.rfind('-'));
     const auto warn = [](const kube::ApiError& error) {
@@ -92,7 +93,7 @@ std::vector<std::string> repeatFailedMigration(const NamedApp& app, const Json& 
     return deleted;
 }
 
-// The database, or an application that is not in the file, may read a Secret of the file.
+// Warns if the database, or an application outside the file, reads a Secret that the file changed.
 void warnOfOtherReaders(const NamedApp& app, const ConfigChanges& config,
                         const std::vector<Manifest>& inFile) {
     for (const auto& object : config.replaced()) {
@@ -158,7 +159,7 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
                       << key.name << " --image IMAGE`.\n";
         }
     }
-    // The release may need the file's ConfigMaps and Secrets, so it does not start without them.
+    // The other documents go first, because the release may need their ConfigMaps and Secrets.
     int applied = applyDocuments(*kubectl, manifests.others);
     if (applied == kOk) {
         applied = applyDocuments(*kubectl, objects);
@@ -179,7 +180,8 @@ int applyAndFollow(const Globals& globals, const Session& session, const Manifes
     return outcome;
 }
 
-// Gives each ScalableApp its namespace. The other documents belong beside the first one.
+// Sets each ScalableApp's namespace. ConfigMaps and Secrets default to that of the first
+// ScalableApp.
 base::Status settleNamespaces(const Globals& globals, const Session& session,
                               Manifests& manifests) {
     const auto differs = [&](const Json& document) {
@@ -242,7 +244,7 @@ int deployFile(const Globals& globals, const DeployFlags& flags) {
     return code == kOk ? applyAndFollow(globals, *session, manifests, flags.timeoutSeconds) : code;
 }
 
-// Another tool applies the manifest, and may have changed a ConfigMap that the operator follows.
+// Follows a rollout that another tool applies. That tool may also have changed a watched ConfigMap.
 int followImage(const Globals& globals, const DeployFlags& flags) {
     return withApp(globals, flags.name, [&](const NamedApp& app) {
         ConfigChanges config(app.client, app.key, {});

@@ -23,7 +23,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// As the API server stores them.
+// Returns the values of a ConfigMap or Secret, encoded as the API server stores them.
 std::map<std::string, std::string> storedValuesOf(const Json& object) {
     std::map<std::string, std::string> out;
     for (const std::string field : {"/data", "/binaryData", "/stringData"}) {
@@ -39,7 +39,8 @@ std::map<std::string, std::string> storedValuesOf(const Json& object) {
     return out;
 }
 
-// kubectl removes only keys that it has applied before, and none that came from `stringData`.
+// Describes which keys applying the document sets, removes or keeps. kubectl removes only keys that
+// it has applied before, and none that came from `stringData`.
 std::string keysThatChange(const Json& document, const Json& live) {
     const auto wanted = storedValuesOf(document);
     auto present = storedValuesOf(live);
@@ -117,7 +118,7 @@ std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& 
 int applyDocuments(const Kubectl& kubectl, std::vector<Json> documents) {
     std::ranges::stable_partition(
         documents, [](const Json& one) { return base::viewAt(one, "/kind") == "Namespace"; });
-    // kubectl refuses a document of another namespace than the one that it was given.
+    // Each namespace gets its own call, because kubectl refuses documents of another namespace.
     for (auto begin = documents.begin(); begin != documents.end();) {
         const auto own = textAt(*begin, "/metadata/namespace");
         const auto end = std::find_if(begin, documents.end(), [&](const Json& one) {
@@ -140,7 +141,8 @@ std::string withoutQuotedDocuments(const std::string& output, const std::vector<
     std::string out;
     std::istringstream lines(output);
     for (std::string line; std::getline(lines, line);) {
-        // As JSON or as a Go map, from its first bracket to its last.
+        // kubectl quotes a document as JSON or as a Go map. It is masked from first to last
+        // bracket.
         const auto begin = std::min({line.find("{\""), line.find("{\\\""), line.find("map[")});
         const auto end = line.find_last_of("}]");
         if (begin != std::string::npos) {
@@ -149,7 +151,7 @@ std::string withoutQuotedDocuments(const std::string& output, const std::vector<
         }
         out += base::withoutPasswords(line) + '\n';
     }
-    constexpr size_t kShortestSecret = 6;  // anything shorter would also match ordinary words
+    constexpr size_t kShortestSecret = 6;  // shorter values would also match ordinary words
     for (const auto& document : documents) {
         const Json leaves =
             base::viewAt(document, "/kind") == "Secret" ? document.flatten() : Json::object();

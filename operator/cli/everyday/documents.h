@@ -11,16 +11,17 @@
 
 namespace cli {
 
-// For the documents beside the ScalableApp. Of a ConfigMap or a Secret it names the keys that change,
-// and no values. `namespace_` is that of documents that name none.
+// Returns the changes for the file's documents other than ScalableApps. For a ConfigMap or Secret,
+// it names the changed keys but no values. `namespace_` is the default namespace.
 std::vector<Change> changesOfDocuments(kube::Client& client, const std::string& namespace_,
                                        const std::vector<base::Json>& documents);
 
-// Through kubectl, whose annotation removes the fields that a manifest has dropped. Namespaces come
-// first. Returns the exit code.
+// Applies the documents, Namespaces first, and returns the exit code. It uses `kubectl apply`,
+// whose last-applied annotation removes the fields that a manifest has dropped.
 int applyDocuments(const Kubectl& kubectl, std::vector<base::Json> documents);
 
-// kubectl's errors quote the whole patch or object, with its secrets.
+// Masks the documents in kubectl's output. Its errors quote the whole patch or object, with
+// secrets.
 std::string withoutQuotedDocuments(const std::string& output,
                                    const std::vector<base::Json>& documents);
 

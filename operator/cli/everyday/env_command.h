@@ -1,4 +1,5 @@
-// `kubectl scalableapp env`: the variables of a process with their sources, and no secret's value.
+// `kubectl scalableapp env`: lists a process's variables with their sources, and hides secret
+// values.
 #pragma once
 
 #include <functional>
@@ -18,14 +19,15 @@ struct EnvFlags {
 
 struct ListedVariable {
     std::string source;
-    std::optional<std::string> value = {};  // empty: it is secret, or known only in the pod
+    std::optional<std::string> value = {};  // empty if it is secret or known only in the pod
 };
 
-// The `data` of a Secret or a ConfigMap, or why it cannot be read.
+// A function that returns the `data` of a Secret or a ConfigMap, or why it cannot be read.
 using ReadData =
     std::function<base::Result<base::Json>(const std::string& kind, const std::string& name)>;
 
-// By name, as the kubelet resolves them: `env` wins over `envFrom`, and a later source over an earlier one.
+// Resolves a container's variables as the kubelet does: `env` overrides `envFrom`, and a later
+// source overrides an earlier one.
 std::map<std::string, ListedVariable> variablesOfContainer(const base::Json& container,
                                                            const ReadData& read);
 
@@ -33,7 +35,7 @@ int envCommand(const Globals& globals, const EnvFlags& flags);
 
 struct NamedApp;
 
-// Reads from the application's namespace. `app` has to outlive the result.
+// Returns a function that reads from the application's namespace. `app` has to outlive the result.
 ReadData dataOfCluster(const NamedApp& app);
 
 }  // namespace cli

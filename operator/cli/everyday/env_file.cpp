@@ -23,7 +23,7 @@ std::string_view withoutTrailingBlanks(std::string_view text) {
     return text.substr(0, text.find_last_not_of(kEnvBlanks) + 1);
 }
 
-// Some parsers remove these like spaces, and others keep them.
+// Whether the text begins or ends with unusual whitespace, which only some .env parsers remove.
 bool hasUnusualSpaceAtAnEnd(std::string_view text) {
     static constexpr std::array kSpaces{
         "\v",     "\f",     "\x1c",   "\x1d",   "\x1e",   "\x1f",   "\xc2\x85", "\u00a0", "\u1680",
@@ -70,7 +70,8 @@ base::Result<EnvValue> takeQuotedValue(std::string_view& rest) {
     if (end == std::string_view::npos) {
         return base::fail("has a quote that is never closed");
     }
-    // Only python-dotenv decodes all of these. Node's own --env-file does not even decode \r.
+    // Parsers disagree on these escapes. Only python-dotenv decodes all, and Node's --env-file does
+    // not even decode \r.
     const std::string_view disputed = quote == '"' ? "\\'\"abfrtv" : "\\'";
     EnvValue out{.text = {}, .wasQuoted = true};
     for (size_t i = 1; i < end; ++i) {
@@ -92,7 +93,7 @@ base::Result<EnvValue> takeQuotedValue(std::string_view& rest) {
     return out;
 }
 
-// `rest` begins after the equals sign.
+// Reads a quoted or unquoted value from `rest`, which begins after the equals sign.
 base::Result<EnvValue> takeEnvValue(std::string_view& rest) {
     const auto start = withoutLeadingBlanks(rest);
     const bool isQuoted = start.starts_with('"') || start.starts_with('\'');
@@ -101,11 +102,11 @@ base::Result<EnvValue> takeEnvValue(std::string_view& rest) {
     if (!out) {
         return out;
     }
-    // python-dotenv expands it even between single quotes.
+    // python-dotenv expands ${...} even between single quotes.
     if (out->text.find('}', out->text.find("${")) != std::string::npos) {
         return parsersDisagree("${...}", std::string("write the value out, or ") + kSetItAlone);
     }
-    // dumpJson() replaces what is not UTF-8.
+    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
     if (base::parseJson(base::dumpJson(out->text)).valueOr(base::Json()) != out->text) {
         return base::fail("is not UTF-8: save the file as UTF-8");
     }

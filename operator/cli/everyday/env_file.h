@@ -1,6 +1,5 @@
 // Reads a .env file as python-dotenv and Node's dotenv do. A line that they read differently is
-// refused, because a guess would silently store another value than the program had.
-// No error quotes the input. Thread safety: pure functions.
+// refused, because a guess could silently store a wrong value. No error quotes the input.
 #pragma once
 
 #include <map>
@@ -19,10 +18,11 @@ struct EnvValue {
 
 using EnvValues = std::map<std::string, EnvValue>;
 
-// Whether Kubernetes accepts it as a key of a Secret.
+// Whether Kubernetes accepts the text as a key of a Secret.
 bool isSecretKey(std::string_view text);
 
-// `text` has no byte-order mark. Error: the line's number, the cause and the remedy.
+// Parses a file without a byte-order mark. An error gives the line number, the cause and the
+// remedy.
 base::Result<EnvValues> parseEnvFile(const std::string& text);
 
 }  // namespace cli

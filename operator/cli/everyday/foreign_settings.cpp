@@ -16,13 +16,14 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Without the defaults that the API server has added, which change nothing when they are removed.
+// Returns the fields of `web` and `migration` that only the live spec has. Defaults that the API
+// server added are left out, because removing them changes nothing.
 std::vector<std::string> addedFieldsOfPrograms(const Json& live, const api::ScalableApp& parsed,
                                                const Json& inFile) {
     std::vector<std::string> out;
     for (const auto& change : Json::diff(inFile.at("spec"), live.at("spec"))) {
         auto path = textAt(change, "/path");
-        // `kubectl scale` sets the replicas.
+        // `web.replicas` is ignored, because `kubectl scale` sets it.
         if (base::viewAt(change, "/op") != "add" || path == "/web/replicas" ||
             !(path.starts_with("/web/") || path.starts_with("/migration/"))) {
             continue;
@@ -41,7 +42,8 @@ std::vector<std::string> addedFieldsOfPrograms(const Json& live, const api::Scal
     return out;
 }
 
-// kubectl removes only the fields that it has applied before.
+// Returns the live settings that the file lacks. kubectl removes only fields that it applied
+// before.
 std::set<std::string> settingsNotInFile(const Json& live, const Manifest& inFile) {
     const auto parsed = api::parseScalableApp(live, api::UnknownFields::Ignore);
     if (!parsed) {
@@ -59,7 +61,7 @@ std::set<std::string> settingsNotInFile(const Json& live, const Manifest& inFile
     return out;
 }
 
-// The operator keeps the variables that only other field managers own.
+// Returns the variables that only other field managers own. The operator keeps such variables.
 std::set<std::string> foreignVariablesOf(const Json& deployment) {
     std::set<std::string> out;
     std::set<std::string> own;
@@ -68,7 +70,7 @@ std::set<std::string> foreignVariablesOf(const Json& deployment) {
         if (containers == nullptr) {
             continue;
         }
-        // Of the managers, only the operator sets the selector.
+        // The operator is the only field manager that sets the selector.
         auto& names = base::at(entry, "/fieldsV1/f:spec/f:selector") != nullptr ? own : out;
         for (const auto& container : *containers) {
             const auto variables = container.value("f:env", Json::object());
@@ -104,7 +106,7 @@ void warnOfForeignSettings(const NamedApp& app, const Manifest& inFile) {
     const auto& type = *reconcile::childType("apps/v1", "Deployment");
     for (const auto& deployment : programDeployments(app.client, app.key).valueOr({})) {
         const auto name = textAt(deployment, "/metadata/name");
-        // As text, because the client drops `managedFields`.
+        // The Deployment is read as raw text, because the client drops `managedFields`.
         const auto text = app.client.getRaw(type.path({app.key.namespace_, name}), {});
         const auto names = foreignVariablesOf(base::parseJson(text.valueOr("")).valueOr(Json()));
         if (!names.empty()) {

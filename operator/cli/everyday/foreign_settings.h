@@ -1,5 +1,4 @@
-// Names the settings that are in force after `deploy -f`, although its file lacks them.
-// Blocking: one request for each Deployment, none of which writes.
+// Warns about settings that stay in effect after `deploy -f`, although the file lacks them.
 #pragma once
 
 #include "cli/common/lookup.h"
@@ -7,7 +6,7 @@
 
 namespace cli {
 
-// Prints a warning for the spec, and one for each Deployment.
+// Prints at most one warning for the spec, and one for each Deployment.
 void warnOfForeignSettings(const NamedApp& app, const Manifest& inFile);
 
 }  // namespace cli

@@ -13,7 +13,7 @@
 namespace cli {
 namespace {
 
-// A line of the template that begins with [PART] is only for that part.
+// Returns the manifest template. A line that begins with [PART] is kept only if PART is in `parts`.
 std::string templateWith(const std::set<std::string>& parts) {
     std::string out;
     std::istringstream lines{std::string(kEverydayInitTemplate)};
@@ -26,7 +26,8 @@ std::string templateWith(const std::set<std::string>& parts) {
     return out;
 }
 
-// A backup between 00:00 and 03:59, and a rehearsal two hours later on one day of the week.
+// Derives two cron schedules from a hash of the name: a daily backup between 00:00 and 03:59, and a
+// weekly restore rehearsal two hours later.
 std::pair<std::string, std::string> spreadSchedules(const std::string& name) {
     constexpr int kHex = 16;
     const auto hash = std::stoull(plan::intentHash(base::Json(name)), nullptr, kHex);

@@ -15,7 +15,7 @@ struct InitFlags {
     std::string secret = {};
 };
 
-// A pure function. Error: the name or the image is not valid.
+// Returns the manifest as YAML. Fails if the name or the image is not valid.
 base::Result<std::string> firstManifest(const InitFlags& flags);
 
 int initCommand(const Globals& globals, const InitFlags& flags);

@@ -18,7 +18,7 @@ std::map<std::string, base::Json> processTemplates(const api::ScalableApp& app) 
         if (tier == "web" || tier == "migration") {
             out.try_emplace(tier, *pod);
         } else if (tier == "workers" || tier == "jobs") {
-            // Their objects are named APP-worker-NAME and APP-job-NAME.
+            // Workers and jobs have objects named APP-worker-NAME and APP-job-NAME.
             auto name = base::textAt(object, "/metadata/name").substr(app.name.size() + 1);
             out.try_emplace(name.replace(name.find('-'), 1, "/"), *pod);
         }

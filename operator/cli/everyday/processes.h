@@ -1,4 +1,4 @@
-// The pod templates of the application's own programs. Thread safety: a pure function.
+// The pod templates of the application's own programs.
 #pragma once
 
 #include <map>
@@ -9,7 +9,7 @@
 
 namespace cli {
 
-// By "web", "migration", "worker/NAME" and "job/NAME".
+// Returns the pod templates with the keys "web", "migration", "worker/NAME" and "job/NAME".
 std::map<std::string, base::Json> processTemplates(const api::ScalableApp& app);
 
 }  // namespace cli

@@ -23,7 +23,8 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// The pods of a release that has failed stay until the Deployment's controller has made new ones.
+// Reduces `pods` to those of the Deployment's newest revision. The pods of a failed release stay
+// until the Deployment controller has created new ones.
 void keepNewestRevision(const Json& deployment, std::vector<Json>& pods) {
     if (pods.empty() || plan::countAt(&deployment, "/status/updatedReplicas") == 0 ||
         plan::countAt(&deployment, "/status/observedGeneration") <
@@ -75,10 +76,11 @@ class RolloutFollower {
   private:
     using Step = RolloutState::Step;
 
-    // The status may describe the pods from before a restart for a moment.
+    // A failure must last this many polls, because the status may briefly describe the replaced
+    // pods.
     static constexpr int kPollsUntilFailure = 3;
     static constexpr int64_t kMostRestarts = 2;
-    // The kubelet looks for a missing Secret every 10 to 15 s.
+    // The shortest wait for a retry. The kubelet looks for a missing Secret every 10 to 15 s.
     static constexpr std::chrono::seconds kShortestRetry{20};
     static constexpr std::chrono::seconds kLongestBackOff{320};
 
@@ -108,7 +110,8 @@ class RolloutFollower {
             return judgeCause(now, {.message = state.message, .cause = cause},
                               state.step == Step::Failed);
         }
-        // `Ready` and `Stalled` are then about the server, and say nothing of the release.
+        // If an unrelated server has failed, `Ready` and `Stalled` describe that server, not the
+        // release.
         if (isOthers && !goal_.image.empty()) {
             if (lastReleaseOf(now).contains("heldBy")) {
                 return judgeHeldRelease(now);
@@ -123,7 +126,8 @@ class RolloutFollower {
             return std::nullopt;
         }
         if (!unfinished && !awaitsConfig_) {
-            // Only the end of the rollout shows which of the earlier pods stay.
+            // The config is checked once more, because only the rollout's end shows which old pods
+            // stay.
             if (goal_.config != nullptr && goal_.config->hasDocuments() && !checkedConfigAgain_) {
                 checkedConfigAgain_ = true;
                 awaitsConfig_ = true;
@@ -136,7 +140,8 @@ class RolloutFollower {
             reportRollout(app_, before_, now, !goal_.image.empty());
             return kOk;
         }
-        // A hold has just ended, and the next poll shows whether the operator restarts pods.
+        // The release was held until just now. The next poll shows whether the operator restarts
+        // pods.
         if (!unfinished && !held_ && !goal_.config->awaitsOperator(now)) {
             return std::nullopt;
         }
@@ -145,7 +150,8 @@ class RolloutFollower {
                                        false);
     }
 
-    // The release serves already, so this wait ends before --timeout would fail the command.
+    // Whether to keep waiting for the check of the shards' schema. The release already serves, so
+    // this wait ends before --timeout would fail the command.
     bool awaitsShardCheck(const Json& now) {
         constexpr std::chrono::seconds kLongestWait{60};
         constexpr std::chrono::seconds kReserve{5};
@@ -172,7 +178,7 @@ class RolloutFollower {
             outcome == "MigrationFailed" || outcome == "Withdrawn" || imageIsRefused(cause));
     }
 
-    // No retry gets past a 403, so it ends the wait after this poll.
+    // Records a 403, which ends the wait after this poll because retrying cannot help.
     void noteIfForbidden(const kube::ApiError& error) {
         if (error.is(kube::ErrorKind::Forbidden)) {
             forbidden_ = error;
@@ -203,7 +209,8 @@ class RolloutFollower {
         return changed.empty() ? "" : "another deployment has changed " + changed;
     }
 
-    // When a hold ends, the Deployments get the release one plan after the status says so.
+    // Restarts the pods with outdated config once the release is applied. After a hold ends, the
+    // Deployments get the release one reconcile later than the status shows.
     base::Status restartOnceApplied(const Json& now) {
         const bool wasHeld = std::exchange(held_, releaseIsHeld(now));
         if (!awaitsConfig_ || held_ || wasHeld || goal_.config->awaitsOperator(now)) {
@@ -218,8 +225,8 @@ class RolloutFollower {
         return {};
     }
 
-    // The status names one cause, which may be another one or older than the restart. For a user who
-    // may not list pods it has to do.
+    // Looks for a failure in the Deployment's pods. The status names only one cause, which may be
+    // unrelated or older than the restart, but it is the fallback if the user may not list pods.
     std::optional<int> judgePods(const Json& now, const Json& deployment) {
         const auto selector = selectorOfPods(deployment);
         auto pods = selector.empty() ? std::vector<Json>()
@@ -266,7 +273,7 @@ class RolloutFollower {
             return ++failedPolls_ < kPollsUntilFailure ? std::nullopt : std::optional(fail());
         }
         failedPolls_ = 0;
-        // The whole cause is printed once, at the end.
+        // Progress lines stay short, because the whole cause is printed once at the end.
         if (last_.isEarlier && (hasFailed || isCrash(cause))) {
             show(cause.tier + ": had failed before this command; waiting for the next attempt");
         } else if (isCrash(cause) && isInRelease(cause)) {
@@ -277,7 +284,8 @@ class RolloutFollower {
         return std::nullopt;
     }
 
-    // A failure from before the command may have had its remedy, which shows only at the next attempt.
+    // Returns how long to wait before accepting a failure. A failure from before the command may
+    // already be fixed, which shows only at the next attempt.
     std::chrono::seconds patience(const Json& now) const {
         const auto& cause = last_.cause;
         const std::chrono::seconds deadline(deadlineSecondsOf(now));
@@ -298,7 +306,8 @@ class RolloutFollower {
         return cause.reason == "CreateContainerConfigError" ? kShortestRetry : backOffOf(cause.pod);
     }
 
-    // The kubelet doubles its pause, which therefore is about as long as the pod has failed.
+    // Estimates a pod's back-off. The kubelet doubles the delay, so it is about as long as the
+    // pod's age.
     std::chrono::seconds backOffOf(const std::string& name) const {
         const auto pod = listOrGet(app_.client, podType(), {app_.key.namespace_, name});
         base::WallTime created;
@@ -319,7 +328,8 @@ class RolloutFollower {
         std::cout << std::flush;
     }
 
-    // Only the log of a migration that this command has seen unfinished, or that is newer than it.
+    // Prints new log lines of a migration that this command saw running, or that ended after it
+    // began.
     void showMigration(const Json& now) {
         const auto job = textAt(now, "/status/migration/job");
         const auto* migrated = api::conditionOf(now, "Migrated");
@@ -329,7 +339,8 @@ class RolloutFollower {
         }
         const bool runs = !api::hasCondition(now, "Migrated");
         if (runs || migrationRan_ || (job != job_ && hasEndedSinceStart(job))) {
-            // The pods of a failed attempt have the same Job name, and go only a moment later.
+            // The pods of a failed attempt are excluded. They have the same Job name and remain
+            // briefly.
             auto selector = "batch.kubernetes.io/job-name=" + job;
             for (const auto& uid : goal_.deletedJobs) {
                 selector += ",batch.kubernetes.io/controller-uid!=" + uid;
@@ -340,7 +351,7 @@ class RolloutFollower {
         job_ = job;
     }
 
-    // A return to an earlier release finds that release's completed Job.
+    // Whether the Job completed after this command began. A rollback finds an old, completed Job.
     bool hasEndedSinceStart(const std::string& name) const {
         const auto job = listOrGet(app_.client, *reconcile::childType("batch/v1", "Job"),
                                    {app_.key.namespace_, name});
@@ -349,7 +360,8 @@ class RolloutFollower {
                ended + waited() + std::chrono::seconds(2) >= base::systemClock().wall();
     }
 
-    // Restarts count only while the pod is the cause: before that it may have lacked its database.
+    // Whether the cause's pod has restarted too often. Restarts count only while that pod is the
+    // cause, because it may have lacked its database before.
     bool keepsCrashing(const plan::Told& cause, bool isEarlier) {
         if (!isInRelease(cause)) {
             restarts_.clear();
@@ -360,7 +372,8 @@ class RolloutFollower {
         }
         const auto found = listOrGet(app_.client, podType(), {app_.key.namespace_, cause.pod});
         if (!found) {
-            // For a pod that is only starting, the status is enough.
+            // A 403 matters only for a crash. For a pod that is just starting, the status is
+            // enough.
             if (isCrash(cause)) {
                 noteIfForbidden(found.error());
             }
@@ -371,11 +384,12 @@ class RolloutFollower {
                                                     : api::containerStatus(pod, cause.container);
         const auto more =
             status.restarts - restarts_.try_emplace(cause.pod, status.restarts).first->second;
-        // The pause of a pod that has failed for long is five minutes, so one attempt has to do.
+        // A pod that has failed for long has a five-minute back-off, so one more failure is enough.
         return more >= kMostRestarts || (isEarlier && more > 0 && !status.running);
     }
 
-    // One that cannot be read counts as unfinished, and has only its name.
+    // Returns the first Deployment that is still rolling out. An unreadable Deployment counts as
+    // unfinished, and is returned with only a name.
     std::optional<Json> unfinishedDeployment() {
         for (const auto& name : deployments_) {
             const auto found =
@@ -440,7 +454,7 @@ int followEdit(const Globals& globals, const NamedApp& app, const Json& written,
     if (globals.output != "text") {
         std::cout.rdbuf(std::cerr.rdbuf());
     }
-    // The end of a hold also lets the operator restart pods for a ConfigMap that changed meanwhile.
+    // When a held release proceeds, the operator also restarts pods for ConfigMaps that changed.
     ConfigChanges config(app.client, app.key, {});
     const int code = followRollout(app, {.image = textAt(written, "/spec/web/image"),
                                          .timeoutSeconds = timeoutSeconds,

@@ -22,7 +22,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// What the spec asks for, or visitors need, and `Ready` does not wait for.
+// Returns warnings about problems in the status that the `Ready` condition does not cover.
 std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
     std::vector<std::string> out;
     const auto add = [&](const char* type, std::string_view status) {
@@ -63,7 +63,7 @@ std::vector<std::string> gapsInStatus(const Json& before, const Json& now) {
     return out;
 }
 
-// A worker may finish its work for a long time, with the earlier image and secrets.
+// Reports pods that still use the old image and secrets. A worker can take long to finish its work.
 void tellOfEarlierPods(const NamedApp& app, const std::vector<Json>& pods) {
     const auto stopping = std::ranges::count_if(pods, [](const Json& pod) {
         return api::isDeleting(pod) && api::mainContainerStatus(pod).running;
@@ -93,13 +93,15 @@ std::string addressOfSite(const Json& app) {
     return out;
 }
 
-// The kubelet may have restarted the container and removed the ended one, before the pod's status
-// shows that. The next one then has the same crash, but may not have written its log yet.
+// Reads a crashed container's log, trying the current and the previous container in turn. The
+// kubelet may replace the container before the status shows it, and the new one may have no log
+// yet.
 kube::ApiResult<std::string> logOfEndedContainer(kube::Client& client, const kube::ObjectKey& pod,
                                                  const std::string& container, bool isCurrent) {
     constexpr int kMostAttempts = 10;
     for (int attempt = 1;; ++attempt, isCurrent = !isCurrent) {
-        // One more than are shown, because the excerpt of a long log drops its first line.
+        // This requests one more line than is shown, because the excerpt drops a long log's first
+        // line.
         auto log = client.getRaw(podType().path(pod) + "/log?tailLines=21&container=" + container +
                                      (isCurrent ? "" : "&previous=true"),
                                  {});
@@ -125,7 +127,8 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     const auto pod = (*found)->json();
     const auto status = cause.container.empty() ? api::mainContainerStatus(pod)
                                                 : api::containerStatus(pod, cause.container);
-    // The kubelet can lose the last state together with the container that it removes.
+    // The restart count is checked too, because the kubelet can lose a removed container's last
+    // state.
     if (!status.exit && !status.lastExit && status.restarts == 0) {
         return;
     }
@@ -143,7 +146,7 @@ void printLogOfCrash(const NamedApp& app, const plan::Told& cause) {
     }
 }
 
-// The status quotes a line of the log, for those who have not seen it.
+// Removes the migration log line that the status message quotes, since the log was already printed.
 std::string withoutMigrationLog(std::string text, const Json& app) {
     for (const auto& line : base::arrayAt(app, "/status/migration/lastLogLines")) {
         const auto quoted = ": " + textAt(line, "") + ";";
@@ -175,7 +178,7 @@ void reportRollout(const NamedApp& app, const Json& before, const Json& now, boo
         std::cerr << "warning: " << gap << '\n';
     }
     const auto pods = podsOf(app.client, app.key, selectorOfTiers(programTiers())).valueOr({});
-    // Another tool may have written them.
+    // The Secrets are checked because another tool may have changed them.
     const auto secrets = checkSecrets(app.client, app.key.namespace_, pods);
     for (const auto& secret : secrets.changed) {
         std::cerr << "warning: " << changedSecretWarning(secret, app.key) << '\n';

@@ -1,4 +1,4 @@
-// The last lines of a command that has followed a rollout.
+// Prints the final report of a command that has followed a rollout.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace cli {
 
-// Warns of all that is not in force, and ends with one line that has the address.
-// `isRelease`: the command has not only restarted pods.
+// Warns about settings that are not in effect, and ends with one line that has the site's address.
+// `isRelease` is false if the command only restarted pods.
 void reportRollout(const NamedApp& app, const base::Json& before, const base::Json& now,
                    bool isRelease);
 
@@ -18,8 +18,8 @@ struct RolloutFailure {
     std::string prefix = {};
     std::string message = {};  // the cause with its fix
     plan::Told cause = {};
-    bool isEarlier = false;  // it began before the command, and nothing was tried since
-    bool wasShown = false;   // `message` is the last line of the progress
+    bool isEarlier = false;  // the failure predates the command, with no attempt since
+    bool wasShown = false;   // `message` was already printed as the last progress line
     bool migrationLogWasShown = false;
 };
 

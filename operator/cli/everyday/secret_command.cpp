@@ -21,7 +21,7 @@ namespace {
 using base::Json;
 
 struct SecretChange {
-    Json data = Json::object();  // a merge patch
+    Json data = Json::object();  // a merge patch for the Secret's `data`
     std::vector<std::string> results;
     std::vector<std::string> warnings;
 };
@@ -34,7 +34,7 @@ std::string namesWithCommas(const std::vector<std::string>& names) {
     return out;
 }
 
-// The readers of each changed key, once the change is made.
+// Returns the processes that will read each changed key once `patch` is applied.
 std::map<std::string, KeyReaders> readersAfter(const NamedApp& app, const SecretTarget& target,
                                                const Json& patch) {
     auto data = target.data.value_or(Json::object());
@@ -54,7 +54,7 @@ std::map<std::string, KeyReaders> readersAfter(const NamedApp& app, const Secret
     return out;
 }
 
-// Base64 ends with equals signs, so a value whose key was forgotten looks like KEY=.
+// Whether the input looks like a value whose key was forgotten. Base64 text parses as "KEY=".
 bool isValueWithoutKey(const EnvValues& values, const SecretTarget& target) {
     const auto& [key, value] = *values.begin();
     return values.size() == 1 && !value.wasQuoted &&
@@ -103,7 +103,7 @@ base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTar
     SecretChange out;
     for (size_t i = 0; i < flags.keys.size(); ++i) {
         if (!target.data->contains(flags.keys[i])) {
-            // By its position, because the word may be a value.
+            // The error names the key by its position, because the argument may be a secret value.
             std::string keys;
             for (const auto& item : target.data->items()) {
                 keys += " " + item.key();
@@ -130,7 +130,7 @@ base::Result<SecretChange> changeThatUnsets(const NamedApp& app, const SecretTar
     return out;
 }
 
-// Returns the Secret's new resourceVersion.
+// Creates or patches the Secret, and returns its new resourceVersion.
 base::Result<std::string> writeSecretData(const NamedApp& app, const SecretTarget& target,
                                           const Json& data) {
     auto& client = app.client;
@@ -286,10 +286,10 @@ bool couldNameAnObject(const std::string& text) {
     return text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string::npos;
 }
 
-// With --secret, the application need not exist: its `json` is then null.
+// Like withApp(), but with --secret the application need not exist. Its `json` is then null.
 int withAppOrSecret(const Globals& globals, const SecretFlags& flags,
                     const std::function<int(const NamedApp&)>& use) {
-    // A value in the place of a name would reach the API server's log as part of a URL.
+    // A secret value typed in place of a name would reach the API server's log as part of a URL.
     if (!couldNameAnObject(flags.name) || !couldNameAnObject(flags.secret)) {
         return complain(std::string(couldNameAnObject(flags.name)
                                         ? "--secret takes the name of a Secret; "

@@ -16,10 +16,10 @@ inline constexpr const char* kValueAsArgument =
 
 struct SecretFlags {
     std::string name;
-    std::string key;                // of `set`; empty: the input is a .env file
-    std::vector<std::string> keys;  // of `unset`
-    std::string secret;             // empty: the only one
-    std::string file;               // empty: standard input
+    std::string key;                // for `set`; if empty, the input is a .env file
+    std::vector<std::string> keys;  // for `unset`
+    std::string secret;             // the Secret's name; defaults to the application's only one
+    std::string file;               // the input file; defaults to standard input
     int timeoutSeconds = kDefaultRolloutSeconds;
 };
 

@@ -1,4 +1,4 @@
-// Which processes get a key of a Secret. Thread safety: pure functions, apart from what `read` does.
+// Finds the processes that read a key of a Secret.
 #pragma once
 
 #include <map>
@@ -14,11 +14,13 @@ struct KeyReaders {
     bool any = false;
     // Processes whose pods do not start without the key.
     std::vector<std::string> requiredBy;
-    // Processes that take the whole Secret as variables and get this one from elsewhere, by source.
+    // The processes that import the whole Secret but get this variable from another source, by
+    // source.
     std::map<std::string, std::vector<std::string>> otherSources;
 };
 
-// `processes`: pod templates by name. `read` answers with the Secret as it is after the change.
+// Returns the readers of `key`. `processes` maps process names to pod templates. `read` has to
+// return the Secret as it is after the change.
 KeyReaders readersOfKey(const std::map<std::string, base::Json>& processes,
                         const std::string& secret, const std::string& key, const ReadData& read);
 

@@ -69,7 +69,8 @@ std::map<std::string, Json> processesOfBothReleases(kube::Client& client,
 
 bool resemblesOneOf(const std::vector<std::string>& secrets, const std::string& name,
                     const std::string& app) {
-    // A long common prefix would make all of an application's Secrets look alike.
+    // The application's name is stripped, because that prefix would make all its Secrets look
+    // alike.
     const auto rest = [&](const std::string& one) {
         return one.substr(one.starts_with(app + "-") ? app.size() : 0);
     };
@@ -120,7 +121,7 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
     auto processes = processesOfBothReleases(app.client, *parsed);
     std::set<std::string> own;
     for (const auto& process : processes) {
-        // An earlier release's Secret has to be named, so that it makes no choice ambiguous.
+        // A Secret that only an earlier release reads is a candidate only if the user names it.
         for (const auto& one : plan::secretsOf(process.second)) {
             if (!generated.contains(one) && !holdsPassphrase(app.json, one) &&
                 (one == named || !process.first.ends_with(" release"))) {
@@ -147,7 +148,8 @@ base::Result<SecretTarget> secretOfApplication(const NamedApp& app, const std::s
     return out;
 }
 
-// A mistyped application must not change the Secret of another one, whose pods would not restart.
+// Checks whether other applications use the Secret. A mistyped application name must not change
+// another application's Secret, because those pods would not restart.
 base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
     const auto& secret = target.key.name;
     const auto all =
@@ -185,7 +187,8 @@ base::Status checkOtherApplications(const NamedApp& app, SecretTarget& target) {
     return {};
 }
 
-// Controllers such as External Secrets and Sealed Secrets own the Secrets that they write.
+// Returns the controller or tool that writes the Secret, if any. Controllers such as External
+// Secrets and Sealed Secrets own the Secrets that they write.
 std::string otherWriterOf(const Json& secret) {
     if (const auto owner = api::controllerOf(secret); !owner.name.empty()) {
         return std::string(owner.kind) + " " + std::string(owner.name);
@@ -205,7 +208,8 @@ base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::stri
     if (const auto found = app.client.get(secretType(), out->key, {})) {
         const auto secret = (*found)->json();
         if (!labelOf(secret, api::kTierLabel).empty()) {
-            return base::fail(generatedSecretRefusal(out->key.name));  // for another application
+            // another application's Secret
+            return base::fail(generatedSecretRefusal(out->key.name));
         }
         out->data = secret.value("data", Json::object());
         out->writer = otherWriterOf(secret);

@@ -1,5 +1,5 @@
-// The Secret that `secret set` and `secret unset` change, and whether they may.
-// Blocking: a few requests, none of which writes.
+// Chooses the Secret that `secret set` or `secret unset` changes, and checks that it may be
+// changed.
 #pragma once
 
 #include <map>
@@ -14,17 +14,17 @@ namespace cli {
 
 struct SecretTarget {
     kube::ObjectKey key;
-    std::optional<base::Json> data;  // empty: the Secret does not exist yet
-    // The pod templates that read it, by process, including those of a release that serves while
-    // the spec's is held.
+    std::optional<base::Json> data;  // empty if the Secret does not exist yet
+    // The pod templates that read the Secret, by process name. While the spec's release is held,
+    // they include those of the serving release.
     std::map<std::string, base::Json> readers;
-    // About other workloads that may read the Secret, and are not restarted.
+    // Warnings about other workloads that may read the Secret and are not restarted.
     std::vector<std::string> warnings;
-    std::string writer = {};  // the controller or the tool that sets its content; empty: none
+    std::string writer = {};  // the controller or tool that writes the Secret, if any
 };
 
-// `app.json` is null if the application does not exist yet. `named` is the value of --secret.
-// Error: why that Secret may not be changed, or which ones there are.
+// Finds the Secret. `named` is the value of --secret, and `app.json` is null if the application
+// does not exist yet. An error says why the Secret may not be changed, or lists the candidates.
 base::Result<SecretTarget> findSecretTarget(const NamedApp& app, const std::string& named);
 
 }  // namespace cli

@@ -15,7 +15,7 @@ base::Result<std::string> readWithoutEcho(const std::string& prompt) {
     termios before{};
     tcgetattr(STDIN_FILENO, &before);
     auto silent = before;
-    // Ctrl-C ends the line instead of the process, which has to turn the echo on again.
+    // Ctrl-C ends the line instead of the process, so that the echo can be turned on again.
     silent.c_lflag &= ~static_cast<tcflag_t>(ECHO | ISIG);
     silent.c_cc[VEOL] = before.c_cc[VINTR];
     tcsetattr(STDIN_FILENO, TCSAFLUSH, &silent);
@@ -31,7 +31,7 @@ base::Result<std::string> readWithoutEcho(const std::string& prompt) {
     return line;
 }
 
-// Without the byte-order mark and the line end that editors and `echo` add.
+// Removes the byte-order mark and the final line end that editors and `echo` add.
 base::Result<std::string> typedValue(std::string text) {
     if (text.contains('\0')) {
         return base::fail(
@@ -59,7 +59,7 @@ base::Result<std::string> readSecretInput(const std::string& file, const std::st
         return base::fail("the input is larger than the 1 MiB that a Secret can hold");
     }
     if (!input.eof()) {
-        // Not its name, which may be the value itself.
+        // The error omits the file name, which may be the secret value typed by mistake.
         return base::fail(file.empty() ? "cannot read standard input"
                                        : "cannot read the file that --from-file names");
     }
@@ -77,7 +77,7 @@ base::Result<EnvValues> readSecretValues(const std::string& file, const std::str
         return base::failWith(input.error());
     }
     auto out = key.empty() ? parseEnvFile(*input) : EnvValues{{key, {.text = *input}}};
-    // As from a variable that a pipeline has not set.
+    // Empty input is refused, because it usually comes from an unset CI variable.
     if (out && (out->empty() || input->empty())) {
         return base::fail(
             "the input is empty: to set an empty value, give the line KEY=\"\" and name no key");

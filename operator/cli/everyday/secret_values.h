@@ -1,4 +1,4 @@
-// The input of `secret set`. No error quotes it. Blocking: it reads a file or standard input.
+// Reads the input of `secret set`. No error message quotes the input.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace cli {
 
-// Reads `file`, or standard input if that is empty. A terminal is asked for one line, without echo.
-// With a `key`, the input is its value. Without one, it is a .env file.
+// Reads `file`, or standard input if `file` is empty. From a terminal, it reads one line without
+// echo. With a `key`, the input is that key's value. Without one, the input is a .env file.
 base::Result<EnvValues> readSecretValues(const std::string& file, const std::string& key);
 
 }  // namespace cli

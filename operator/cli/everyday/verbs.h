@@ -1,4 +1,4 @@
-// The verbs `init`, `deploy`, `env` and `secret`.
+// Declares the commands `init`, `deploy`, `env` and `secret`.
 #pragma once
 
 #include "cli/common/command_line.h"

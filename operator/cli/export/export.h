@@ -1,18 +1,12 @@
-// An application's edge as configuration of commercial CDNs, and as DNS records: text that a person
-// reviews and applies with the provider's own tool. Nothing is sent anywhere.
+// Exports an application's caching rules as configuration for commercial CDNs, and as DNS records.
+// The user reviews the text and applies it with the provider's tool. Nothing is sent anywhere.
 //
-//   cli::Export made = cli::exportCdn(app, provider, {.host = "shop.example", ...});
-//   std::cout << made.text;                       // for `made.howTo`
-//   for (const auto& note : made.notes) { ... }   // what the provider cannot express
-//
-// Decisions:
-// - The first path that matches counts, as on our own edges, whatever order the provider has.
-// - A stored response was fetched without credentials. CloudFront and Fastly withhold other headers
-//   from the origin, and Cloudflare stores no response to a request that had any. Google Cloud can do
-//   neither, so it stores only what the origin declares shared. A path whose key a provider cannot
-//   make goes through whole.
-// - A clause without a counterpart is named, never dropped in silence.
-// Thread safety: pure functions.
+// - The first matching path applies, as on the operator's edges, whatever order the provider uses.
+// - Only responses fetched without credentials are cached. CloudFront and Fastly withhold other
+//   headers from the origin, and Cloudflare caches no response to a request that had any. Google
+//   Cloud can do neither, so it caches only what the origin declares shared.
+// - A path bypasses the cache if the provider cannot build its cache key.
+// - A setting that the provider cannot express is reported in a note, never dropped silently.
 #pragma once
 
 #include <functional>
@@ -30,25 +24,26 @@
 namespace cli {
 
 struct ExportNames {
-    std::string host;    // that visitors ask for
-    std::string origin;  // where the provider finds this application
-    std::string target;  // of the region's DNS record: an address or a host name; may be empty
-    std::string healthCheck = {};  // of that record in Route 53; may be empty
+    std::string host;    // the public host name
+    std::string origin;  // the host name at which the provider reaches the application
+    std::string target;  // the address or host name in the region's DNS record; may be empty
+    std::string healthCheck = {};  // the Route 53 health check for that record; may be empty
 };
 
 struct Export {
     std::string text;
-    std::string howTo;  // the command that takes it
+    std::string howTo;  // the provider's command that applies `text`
     std::vector<std::string> notes;
 };
 
 Export exportCdn(const api::ScalableApp& given, const api::CdnProvider& provider,
                  const ExportNames& names);
-// What a provider has in a second document: how long which answers are kept. None: it has one only.
+// Returns the provider's second document, which sets how long responses are cached. Returns nothing
+// if the provider needs only one document.
 std::optional<Export> exportAnswers(const api::ScalableApp& app, const api::CdnProvider& provider,
                                     const ExportNames& names);
 
-// By provider: its configuration, and what it cannot express of ours.
+// For each provider, its configuration and the notes on the settings that it cannot express.
 base::Json cloudFrontConfig(const api::ScalableApp& app, const ExportNames& names);
 std::vector<std::string> cloudFrontNotes(const api::Cdn& cdn);
 base::Json cloudflareRules(const api::ScalableApp& app, const ExportNames& names);
@@ -59,25 +54,26 @@ std::vector<std::string> fastlyNotes(const api::Cdn& cdn);
 std::vector<base::Json> googleCloudConfig(const api::ScalableApp& app, const ExportNames& names);
 std::vector<std::string> googleCloudNotes(const api::Cdn& cdn);
 
-// Of these notes, those that apply.
+// Returns the notes whose condition is true.
 std::vector<std::string> applying(std::initializer_list<std::pair<bool, const char*>> notes);
-// Whether the test holds for one of the paths that keep answers.
+// Whether `test` holds for any path whose responses are cached.
 bool anyKept(const api::Cdn& cdn, const std::function<bool(const api::CdnPath&)>& test);
 bool anyKeyHas(const api::Cdn& cdn, const std::string& header);
-// Those of the key, but for some that the provider treats in its own way; in any letter case.
+// Returns the cache key's headers except `others`, which the provider treats specially. Ignores
+// case.
 base::Json headersBut(const api::CacheKey& key, std::initializer_list<const char*> others);
-// Returns the headers that a request may have if its response is stored: those of our edges, of the
-// key and of the provider, in lower case.
+// Returns, in lower case, the request headers that still allow a response to be cached: those that
+// the operator's edges allow, those of the cache key, and `ofProvider`.
 std::set<std::string> sharedRequestHeaders(const api::CacheKey& key,
                                            std::initializer_list<const char*> ofProvider);
-// Kept by a provider that cannot keep answers apart by cookie, which is all but Fastly: Cloudflare
-// and Google Cloud know cookies by name, and CloudFront gives those that an answer sets to others.
+// Whether a provider that cannot vary its cache by cookie may cache this path. Only Fastly can:
+// Cloudflare and Google Cloud need cookie names, and CloudFront would share Set-Cookie headers.
 bool keptForAll(const api::CdnPath& path);
 bool hasBypassCookies(const api::CdnPath& path);
-// For providers that cannot bypass their cache by a cookie.
+// Whether a provider that cannot bypass its cache by cookie may cache this path.
 bool keptWithoutCookieRules(const api::CdnPath& path);
 
-// What several of them lack.
+// Notes on the limitations that several providers share.
 inline constexpr const char* kNoBypassByCookie =
     "bypassCookies: no rule can depend on a cookie, so such a path bypasses the cache for all";
 inline constexpr const char* kNoKeyOfCookies =
@@ -96,8 +92,8 @@ struct DnsExport {
     std::vector<std::string> notes;
 };
 
-// A DNSEndpoint of ExternalDNS: weighted records for the providers, and this region's for the
-// origin. Error: what is missing, and where it belongs.
+// Returns a DNSEndpoint for ExternalDNS, with weighted records for the providers and this region's
+// record for the origin. An error says which setting is missing.
 base::Result<DnsExport> exportDns(const api::ScalableApp& app, const ExportNames& names);
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// `kubectl scalableapp export cdn|dns NAME`, or from a file without a cluster with -f.
+// `kubectl scalableapp export cdn|dns NAME`. With -f, it reads a file and needs no cluster.
 #pragma once
 
 #include <string>
@@ -8,14 +8,14 @@
 namespace cli {
 
 struct ExportFlags {
-    std::string name;      // of the ScalableApp; may be empty with a file that has one only
-    std::string file;      // empty: asks the cluster
-    std::string provider;  // empty: the only one
-    std::string host;      // empty: `loadBalancer.host`
-    std::string origin;    // empty: "origin." and the host
+    std::string name;      // the ScalableApp's name; optional if the file has only one
+    std::string file;      // if empty, the application is read from the cluster
+    std::string provider;  // optional if there is only one provider
+    std::string host;      // defaults to `loadBalancer.host`
+    std::string origin;    // defaults to "origin." followed by the host
     std::string target;
     std::string healthCheck;
-    bool answers = false;  // the provider's second document
+    bool answers = false;  // print the provider's second document, on caching responses
 };
 
 int exportCdnCommand(const Globals& globals, const ExportFlags& flags);

@@ -1,4 +1,4 @@
-// Declares `export`.
+// Declares the `export` command.
 #pragma once
 
 #include "cli/common/command_line.h"

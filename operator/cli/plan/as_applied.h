@@ -1,11 +1,6 @@
-// What `kubectl apply` makes of a manifest where the object is there already: fields that the last
-// applied manifest had and this one has not go, and fields that others have set stay.
-//
-//   manifest.object["spec"] = cli::specAsApplied(live, manifest.object);
-//
-// Where nobody has applied it that way before, another tool is assumed to replace the whole spec,
-// unless `byKubectl` is set.
-// Thread safety: pure.
+// Computes the spec that `kubectl apply` would leave on an existing object: fields dropped since
+// the last applied manifest are removed, and fields set by others stay. If the object was never
+// applied with kubectl and `byKubectl` is false, another tool is assumed to replace the whole spec.
 #pragma once
 
 #include "base/json.h"

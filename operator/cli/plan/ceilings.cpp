@@ -14,7 +14,8 @@ namespace {
 
 using Ceilings = std::vector<PassedCeiling>;
 
-// Each balancer gets an equal, whole share of a pod's bulkhead.
+// Warns if the bulkhead admits fewer requests than the autoscaler's target. Each load balancer gets
+// an equal share of a pod's bulkhead, rounded down.
 void addBulkheadCeiling(const api::ScalableApp& app, const api::Bulkhead& bulkhead, Ceilings& out) {
     const int64_t balancers = app.loadBalancer.replicas;
     const int64_t share = std::max<int64_t>(bulkhead.maxConcurrentRequests / balancers, 1);

@@ -1,7 +1,5 @@
-// Finds the parts of a valid spec that are past a known ceiling (docs/sizing.md), for `plan` and
+// Finds the parts of a valid spec that exceed a known limit (docs/sizing.md), for `plan` and
 // `check`.
-//
-// Thread safety: a pure function.
 #pragma once
 
 #include <string>

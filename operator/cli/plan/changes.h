@@ -1,10 +1,5 @@
-// What applying a ScalableApp would do to a cluster, told for people: which objects, which fields,
-// and what that means for running pods.
-//
-//   cli::Change change = cli::changeOf(intent, &live, cli::Action::Change);
-//   change.effect;    // "restarts 3 pods"
-//
-// Thread safety: plain values, pure functions.
+// Describes what applying a ScalableApp would do: which objects and fields change, and how that
+// affects running pods.
 #pragma once
 
 #include <cstdint>
@@ -15,14 +10,15 @@
 
 namespace cli {
 
-// Apply: a document of the file that was not compared. Unknown: the user may not read the object.
+// What happens to an object. Apply is for a document of the file that was not compared, and Unknown
+// for an object that the user may not read.
 enum class Action { Make, Change, Keep, Remove, Refuse, Apply, Unknown };
 
 struct FieldChange {
-    std::string path;  // "spec.template.spec.containers[web].image"
-    std::string from;  // compact JSON; empty: not there
+    std::string path;  // for example "spec.template.spec.containers[web].image"
+    std::string from;  // the old value as compact JSON; empty if the field is absent
     std::string to;
-    // The same with the values that may be secret. Only `revealValues` gets them into any output.
+    // `from` and `to` without masked secrets. Only revealValues() puts these into any output.
     std::string plainFrom = {};
     std::string plainTo = {};
 };
@@ -32,23 +28,24 @@ struct Change {
     std::string kind;
     std::string name;
     std::vector<FieldChange> fields;
-    std::string effect;  // empty: none worth a word
-    bool later = false;  // after a migration, or when what takes over serves
+    std::string effect;  // for example "restarts 3 pods"; empty if there is no notable effect
+    bool later = false;  // the change waits for a migration, or until a replacement serves
 };
 
-// The number of pods that the spec fixes is no part of an object's intent: it is added here.
+// Adds a change of the replica count to `change`. Planned objects do not contain that count.
 void addCount(Change& change, const base::Json& live, int64_t wanted);
 
-// With `web.rollout: Recreate`, web pods and workers are not replaced a few at a time.
+// Describes the change for `web.rollout: Recreate`, which replaces all web pods and workers at
+// once.
 void describeAsRecreated(Change& change, const base::Json& live);
 
-// Fields of `intent` that `live` has otherwise; what only `live` has belongs to others.
+// Returns the fields of `intent` that differ in `live`. Fields that only `live` has are ignored.
 std::vector<FieldChange> fieldChanges(const base::Json& intent, const base::Json& live);
 
-// `live` is null for Make and given otherwise.
+// Describes the action on `object`. `live` is the object in the cluster, or null for Action::Make.
 Change changeOf(const base::Json& object, const base::Json* live, Action action);
 
-// The whole application, and why.
+// Returns a change that reports the refusal of the whole application, with the reason.
 Change refusalOf(const std::string& app, const std::string& why);
 
 void revealValues(std::vector<Change>& changes);

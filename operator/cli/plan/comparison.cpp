@@ -46,7 +46,8 @@ std::string patroniImageIn(const base::Json& statefulSet) {
     return "";
 }
 
-// How the operator was started is not known here: what it made tells.
+// Infers the operator's settings from the objects it created, since the plugin cannot see its
+// flags.
 reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children) {
     reconcile::ExposureSettings out;
     out.metricsReaders = plan::metricsReadersSeen(children);
@@ -80,7 +81,7 @@ reconcile::ExposureSettings settingsSeen(const std::vector<base::Json>& children
     return out;
 }
 
-// The objects with a planned name, including those that belong to something else.
+// Reads the live objects that have a planned name, including those with another owner.
 kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& steps,
                                          const kube::Meta& app,
                                          std::set<std::string>& forbiddenKinds) {
@@ -109,7 +110,8 @@ kube::ApiResult<LiveObjects> liveObjects(kube::Client& client, const Steps& step
     return out;
 }
 
-// Those that their owners have given to the app are compared like its own. False: there is none.
+// Treats objects that were handed over to the application as its own. Returns whether there are
+// any.
 bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& seen) {
     bool any = false;
     for (auto& [identity, live] : objects) {
@@ -122,19 +124,19 @@ bool takeGiven(const std::string& app, LiveObjects& objects, plan::Observed& see
     return any;
 }
 
-// Of the errors of a dry run only those count that tell of the object: rights on it, or a kind that
-// is not there, are the operator's to have.
+// Whether a dry-run error means that the object itself is refused. Missing permissions and missing
+// kinds do not count, because those concern the operator and not the user.
 bool refuses(const kube::ApiError& error) {
     bool ofObject = error.is(kube::ErrorKind::Invalid) || error.is(kube::ErrorKind::BadRequest) ||
                     error.message.contains("not declared in schema");
-    // The operator recreates such an object.
+    // A change of an immutable field is not a refusal, because the operator recreates the object.
     bool replaced = error.message.contains("immutable") ||
                     error.message.contains("updates to statefulset spec");
     bool nowhere = error.is(kube::ErrorKind::NotFound) && error.message.starts_with("namespaces ");
     return (ofObject && !replaced) || nowhere;
 }
 
-// As it would be applied: without what a server has added to it.
+// Returns the object as it would be applied, without the status and server-generated metadata.
 base::Json bare(const base::Json& object, const std::string& namespace_) {
     base::Json out{{"apiVersion", object.value("apiVersion", "")},
                    {"kind", object.value("kind", "")},
@@ -152,9 +154,9 @@ base::Json bare(const base::Json& object, const std::string& namespace_) {
     return out;
 }
 
-// As the server would judge `kubectl apply`. Our own apply leaves fields of the former manifest
-// beside the new ones, which may exclude each other: then the whole object is tried. `live`: as it
-// is, or an empty object.
+// Dry-runs the ScalableApp as `kubectl apply` would write it. Server-side apply keeps old fields
+// that may conflict with new ones, so an Invalid result is retried as an update of the whole
+// object. `live` is the current object, or empty.
 kube::ApiResult<kube::ObjectPtr> tryApp(kube::Client& dryRun, const Manifest& manifest,
                                         const base::Json& live) {
     auto app =
@@ -167,7 +169,7 @@ kube::ApiResult<kube::ObjectPtr> tryApp(kube::Client& dryRun, const Manifest& ma
     return dryRun.update(reconcile::scalableApps(), whole, {});
 }
 
-// The API server's own words for a verb that RBAC does not grant. A quota or a policy says others.
+// Whether RBAC denied the write. Quotas and policies also return 403, but with other messages.
 bool lacksPermission(const kube::ApiError& error) {
     return error.is(kube::ErrorKind::Forbidden) &&
            (error.message.contains(" cannot patch resource ") ||
@@ -175,8 +177,8 @@ bool lacksPermission(const kube::ApiError& error) {
             error.message.contains(" cannot update resource "));
 }
 
-// The API server's schema and its admission know better than any plan what they take. Returns the
-// kinds that the user may not try.
+// Dry-runs the changes, because the API server's schema and admission have the final say, and marks
+// the refused ones. Returns the kinds that the user may not write.
 std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
                                 const base::Json& live, const Steps& steps,
                                 std::vector<Change>& changes) {
@@ -214,7 +216,7 @@ std::set<std::string> askServer(kube::Client& dryRun, const Manifest& manifest,
     return untried;
 }
 
-// A team may not list GatewayClasses, which must not make the plan refuse its Gateway.
+// Assumes that a GatewayClass exists if the user may not list them, so the Gateway is not refused.
 void allowForHiddenGatewayClass(kube::Client& client, const base::Json& live,
                                 plan::Environment& environment,
                                 std::set<std::string>& forbiddenKinds) {
@@ -250,7 +252,7 @@ void noteSharedHosts(kube::Client& client, const Manifest& manifest, const base:
     }
 }
 
-// The operator may not change a Secret.
+// Returns a note if `commonMetadata` changes, because the operator may not update existing Secrets.
 std::string noteOnKeptSecrets(const api::ScalableApp& app, const base::Json& live) {
     const auto before = api::commonMetadataOf(live);
     if (!live.contains("spec") ||
@@ -278,7 +280,7 @@ kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Clien
     plan::Observed seen;
     std::set<std::string> forbiddenKinds;
     base::Json before = live ? (*live)->json() : base::Json::object();
-    // The API server still judges the resource itself.
+    // The fallback if the user may not read the child objects. The ScalableApp is still validated.
     const auto withoutObjects = [&](const kube::ApiError& error) -> kube::ApiResult<Comparison> {
         if (!error.is(kube::ErrorKind::Forbidden)) {
             return base::failWith(error);

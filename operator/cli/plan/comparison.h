@@ -1,6 +1,4 @@
 // Compares a manifest with the cluster, for `plan --diff` and the preview of `deploy`.
-//
-// Thread safety: any thread. Blocking: a few requests for each object.
 #pragma once
 
 #include <string>
@@ -15,11 +13,11 @@ namespace cli {
 struct Comparison {
     std::vector<Change> changes;
     std::vector<std::string> notes = {};
-    // False: the user may not read a kind without which no object can be planned.
+    // False if the user may not read a kind without which no object can be planned.
     bool isComplete = true;
 };
 
-// `byKubectl`: the manifest will be applied with `kubectl apply`.
+// Returns the changes. `byKubectl` means that the manifest will be applied with `kubectl apply`.
 kube::ApiResult<Comparison> compareWithCluster(kube::Client& client, kube::Client& dryRun,
                                                Manifest manifest, bool byKubectl);
 

@@ -7,7 +7,7 @@ namespace {
 
 using base::Json;
 
-// Each costs a plan.
+// The most empty fields that are checked. Each one requires planning the whole application.
 constexpr size_t kMostEmptyFields = 64;
 
 struct EmptyField {
@@ -25,7 +25,7 @@ void findEmptyFields(const Json& value, const EmptyField& at, std::vector<EmptyF
         }
     } else if (value.is_object()) {
         for (const auto& item : value.items()) {
-            // In a patch, null removes a field.
+            // A `podTemplatePatch` is skipped, because null removes a field there.
             if (item.key() != "podTemplatePatch") {
                 const auto path = at.path + (at.path.empty() ? "" : ".") + item.key();
                 findEmptyFields(item.value(), {at.pointer / item.key(), path}, out);

@@ -1,9 +1,5 @@
-// Finds fields without a value, such as `backup:`, that would turn a feature on as `backup: {}`. YAML
-// reads them as null, and the API server drops them, so only `plan` can see them.
-//
-//   for (const auto& warning : cli::emptyFieldWarnings(manifest)) { std::cerr << warning; }
-//
-// Thread safety: a pure function.
+// Finds fields without a value, such as `backup:`, that would turn a feature on as `backup: {}`.
+// YAML reads them as null, and the API server drops them, so only `plan` can see them.
 #pragma once
 
 #include <string>

@@ -61,7 +61,7 @@ Change changeOfSpecOnly(const Json& manifest, const Json& live, const std::strin
     const Json wanted{{"spec", manifest.at("spec")}};
     const Json present{{"spec", live.at("spec")}};
     out.fields = fieldChanges(wanted, present);
-    // The other way round, a field that the file removes looks like a new one.
+    // In the reverse comparison, a field that the file removes shows up as a new field.
     for (auto& field : fieldChanges(present, wanted)) {
         if (field.from.empty() &&
             std::ranges::count(out.fields, field.path, &FieldChange::path) == 0) {

@@ -1,7 +1,4 @@
-// What a comparison with the cluster says of the objects that the user may not read. They must never
-// look unchanged, new or kept.
-//
-// Thread safety: pure functions.
+// Reports the objects that the user may not read, so that they never look unchanged, new or kept.
 #pragma once
 
 #include <set>
@@ -13,12 +10,12 @@
 
 namespace cli {
 
-// Marks the changes of those kinds as unknown, and adds the objects that only `live`, the resource in
-// the cluster, asks for.
+// Marks the changes of the unreadable `kinds` as unknown, and adds the objects of those kinds that
+// only the `live` ScalableApp needs.
 void markNotCompared(const std::set<std::string>& kinds, const base::Json& live,
                      std::vector<Change>& changes);
 
-// If no object can be compared: the change of the spec itself, and whether it can delete data.
+// Describes the spec's change and whether it can delete data, for when no object can be compared.
 Change changeOfSpecOnly(const base::Json& manifest, const base::Json& live, const std::string& why);
 
 }  // namespace cli

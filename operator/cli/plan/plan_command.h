@@ -1,4 +1,4 @@
-// `kubectl scalableapp plan -f FILE [--diff]`: offline the objects, with a cluster the difference.
+// `kubectl scalableapp plan -f FILE`: prints the generated objects, or with --diff their changes.
 #pragma once
 
 #include <string>
@@ -16,15 +16,15 @@ struct PlanFlags {
     bool showValues = false;
 };
 
-// Prints their errors and warnings, and returns the exit code.
+// Prints the manifests' errors and warnings, and returns the exit code.
 int checkManifests(const Manifests& manifests);
 
-// As `plan --diff`, but an account that may not read the application's objects only gets a warning.
+// Works like `plan --diff`, but only warns if the user may not read the application's objects.
 // `ofOthers` are the changes of the file's other documents.
 int previewChanges(const Globals& globals, const Manifests& manifests,
                    const std::vector<Change>& ofOthers, bool showValues);
 
-// Answers the exit code: 1 for an app that breaks a rule, 2 for a file that cannot be read.
+// Returns the exit code: 1 for an invalid application, and 2 for a file that cannot be read.
 int planCommand(const Globals& globals, const PlanFlags& flags);
 
 }  // namespace cli

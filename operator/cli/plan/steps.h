@@ -1,11 +1,5 @@
-// What a change of a spec does to a cluster as a whole: what happens at once, and what follows when
-// that which takes over serves (a Service that moves, Deployments that go).
-//
-//   cli::Steps steps = cli::stepsOf(app, seen);
-//   for (const auto* object : steps.objects()) { live[cli::identityOf(*object)] = ...; }
-//   std::cout << cli::text("shop in ns", cli::changesOf(app, steps, seen, live));
-//
-// Thread safety: plain values, pure functions.
+// Plans a spec change in two stages: what happens at once, and what follows when the replacements
+// serve, such as switching a Service or deleting old Deployments.
 #pragma once
 
 #include <map>
@@ -18,7 +12,7 @@
 
 namespace cli {
 
-// The effect of a Job that is kept.
+// The effect that is shown for a failed migration Job that the change keeps.
 inline constexpr const char* kFailedMigrationStays =
     "the migration has failed; `deploy` runs it again";
 
@@ -27,11 +21,11 @@ struct Steps {
     plan::Plan end;
     bool interrupts = false;  // the serving release stops before the new one starts
 
-    // What to look up in the cluster before they can be compared with it.
+    // Returns the planned objects of both stages, which have to be looked up in the cluster.
     std::vector<const base::Json*> objects() const;
 };
 
-// An object of the cluster that has the name of one that is wanted.
+// An object in the cluster that has the name of a planned object.
 struct Live {
     base::Json object;
     bool ours = false;
@@ -39,7 +33,7 @@ struct Live {
 
 using LiveObjects = std::map<std::string, Live>;
 
-std::string identityOf(const base::Json& object);  // "Deployment/shop-web"
+std::string identityOf(const base::Json& object);  // returns a key such as "Deployment/shop-web"
 
 Steps stepsOf(const api::ScalableApp& app, plan::Observed seen);
 

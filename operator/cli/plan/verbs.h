@@ -1,4 +1,4 @@
-// Declares `plan`.
+// Declares the `plan` command.
 #pragma once
 
 #include "cli/common/command_line.h"

@@ -1,4 +1,4 @@
-// The options of `logs` that choose lines. Thread safety: const members from any thread.
+// The options of `logs` that select lines.
 #pragma once
 
 #include <regex.h>
@@ -13,7 +13,7 @@
 
 namespace cli {
 
-// Of "90s", "1h30m" or "2d". Empty: it is no such duration.
+// Parses a duration such as "90s", "1h30m" or "2d". Returns nothing if the text is not valid.
 std::optional<int64_t> durationSeconds(std::string_view text);
 
 // An extended regular expression, as in `grep -E`. std::regex would overflow the stack on long lines.
@@ -21,7 +21,7 @@ class LinePattern {
   public:
     static base::Result<LinePattern> compile(const std::string& expression);
 
-    // Without an expression, every line does.
+    // Whether the line matches. A default-constructed pattern matches every line.
     bool matches(const std::string& line) const;
 
   private:

@@ -26,12 +26,12 @@ namespace {
 
 // A container that has a log.
 struct LogSource {
-    std::string key;  // differs between pods of the same name
+    std::string key;  // the pod's UID and the container's name, since pod names can be reused
     std::string pod;
     std::string tier;
     std::string container;
-    std::string label;  // printed before its lines
-    std::string url;    // ends inside the query
+    std::string label;  // the prefix of each printed line
+    std::string url;    // the log's URL, to which further query parameters can be appended
     bool running = false;
     int64_t restarts = 0;
 };
@@ -51,7 +51,8 @@ std::string selectorOfLogs(const LogsFlags& flags) {
     if (!flags.request.empty()) {
         const auto proxies = proxyTiers();
         tiers.insert(tiers.end(), proxies.begin(), proxies.end());
-        // Applications can put the ID into an SQL comment.
+        // The database is included, because applications can put the request ID into an SQL
+        // comment.
         tiers.insert(tiers.end(), {plan::kDatabaseTier, plan::kShardingTier});
     }
     return selectorOfTiers(tiers);
@@ -105,7 +106,8 @@ std::string sinceTimeQuery(base::WallTime time) {
     return "&sinceTime=" + kube::percentEncode(base::formatTime(time));
 }
 
-// Empty for a line without a time stamp: the kubelet's own remark that a log is gone.
+// Parses a log line. Returns nothing without a time stamp, as in the kubelet's note on a missing
+// log.
 std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view line) {
     if (line.ends_with('\r')) {
         line.remove_suffix(1);
@@ -118,7 +120,7 @@ std::optional<LogLine> parseLogLine(const LogSource& source, std::string_view li
     return base::parseTime(out.stamp, out.time) ? std::optional(out) : std::nullopt;
 }
 
-// As a whole word, so that an ID does not find the longer ones that contain it.
+// Whether a line passes --grep and --request. The request ID has to match as a whole word.
 bool isWanted(const LogLine& line, const LogsFlags& flags) {
     if (!flags.grep.matches(line.text)) {
         return false;
@@ -166,7 +168,8 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
         base::WallTime latest;
         for (std::string raw; std::getline(text, raw);) {
             if (auto line = parseLogLine(source, raw); line && isWanted(*line, flags)) {
-                // The sort must not reorder the lines of one container.
+                // A container's times are made monotonic, so that the sort does not reorder its
+                // lines.
                 line->time = latest = std::max(latest, line->time);
                 lines.push_back(std::move(*line));
             }
@@ -185,7 +188,7 @@ int printLogs(const Globals& globals, const NamedApp& app, const LogsFlags& flag
     return outcome;
 }
 
-// Streams the log of one container on a thread, and resumes after the last line when asked again.
+// Streams one container's log on a thread. A later follow() resumes after the last line.
 class LogFollower {
   public:
     LogFollower(const Globals& globals, const NamedApp& app, const LogsFlags& flags,
@@ -216,7 +219,8 @@ class LogFollower {
         return last_ ? sinceTimeQuery(*last_) : tailQuery(tail_, flags_.sinceSeconds);
     }
 
-    // sinceTime counts whole seconds, so a resumed stream repeats lines up to `printed`.
+    // Prints a line if it is newer than `printed`. A resumed stream repeats lines, because
+    // sinceTime counts whole seconds.
     void take(const LogSource& source, std::string_view raw,
               const std::optional<base::WallTime>& printed) {
         auto line = parseLogLine(source, raw);
@@ -241,7 +245,8 @@ class LogFollower {
         auto end = app_.session.transport->stream(
             request, [&](std::string_view raw) { take(source, raw, printed); }, stop);
         if (!end && end.error().is(kube::ErrorKind::Malformed)) {
-            // A stream drops a last line that has no line feed, as a crash may leave it.
+            // A stream drops a last line without a line feed, as after a crash, so that line is
+            // fetched.
             printed = last_;
             std::istringstream rest(
                 app_.client.getRaw(source.url + resumeQuery(), stop).valueOr(""));
@@ -264,7 +269,7 @@ class LogFollower {
     std::mutex& output_;
     int tail_;
     std::optional<std::pair<int64_t, bool>> followed_;
-    // The thread owns these two while `streaming_` is set.
+    // The thread owns `last_` and `failed_` while `streaming_` is set.
     std::optional<base::WallTime> last_;
     bool failed_ = false;
     std::atomic<bool> forbidden_ = false;
@@ -305,7 +310,8 @@ int followLogs(const Globals& globals, const NamedApp& app, const LogsFlags& fla
 
 void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed) {
-    constexpr size_t kLongestLine = 1000;  // an excerpt drops a line that fills it
+    // logExcerpt() drops a line that fills its whole size limit
+    constexpr size_t kLongestLine = 1000;
     const auto spec = api::parseScalableApp(app.json, api::UnknownFields::Ignore).valueOr({});
     std::vector<LogSource> sources;
     for (const auto& pod : podsOf(app.client, app.key, selector).valueOr({})) {
@@ -323,7 +329,7 @@ void printNewLogLines(const NamedApp& app, const std::string& selector,
         for (std::string raw; std::getline(text, raw);) {
             if (auto line = parseLogLine(source, raw); line && line->time > before) {
                 last = std::max(last, line->time);
-                // Redacted, because a pipeline keeps this output.
+                // The line is redacted, because CI systems store this output.
                 const auto shown = plan::logExcerpt(spec, base::cutUtf8(line->text, kLongestLine));
                 line->text = shown.empty() ? "" : shown.front();
                 printLogLine({}, *line);

@@ -16,21 +16,20 @@ namespace cli {
 
 struct LogsFlags {
     std::string name;
-    std::vector<std::string> tiers;  // empty: those that run the application's own programs
-    std::string container;           // empty: all
-    std::string request;             // only lines with this request ID; empty: all
-    int tail = 100;                  // lines of each container; -1: all
+    std::vector<std::string> tiers;  // defaults to the tiers of the application's programs
+    std::string container;           // empty selects all containers
+    std::string request;             // if set, only lines with this request ID are shown
+    int tail = 100;                  // the number of lines for each container; -1 shows all
     bool follow = false;
     bool previous = false;
-    int64_t sinceSeconds = 0;  // 0: from the beginning
+    int64_t sinceSeconds = 0;  // the maximum age of a line; 0 means no limit
     LinePattern grep = {};
 };
 
-// For a command that polls. `printed` has the time of the last line of each container.
+// Prints the log lines that are new since the last call. `printed` has each container's last time.
 void printNewLogLines(const NamedApp& app, const std::string& selector,
                       std::map<std::string, base::WallTime>& printed);
 
-// Returns the exit code.
 int logsCommand(const Globals& globals, const LogsFlags& flags);
 
 }  // namespace cli

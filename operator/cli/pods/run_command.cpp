@@ -17,7 +17,7 @@
 namespace cli {
 namespace {
 
-// A pod that is deleted when this object goes.
+// A pod that is deleted when this object is destroyed.
 class OneOffPod {
   public:
     OneOffPod(const Target& target, const kube::Object& created)
@@ -39,7 +39,7 @@ class OneOffPod {
     const std::string& name() const { return key_.name; }
     std::string container() const { return base::textAt(api::mainContainer(json_), "/name"); }
 
-    // A transient error keeps what was read before.
+    // Reads the pod again. A transient error keeps the previous copy.
     base::Status refresh() {
         auto found = target_.client.get(podType(), key_, {});
         if (found) {
@@ -50,13 +50,15 @@ class OneOffPod {
         return {};
     }
 
-    // Of the command's container: "running", "terminated" or "waiting". Null: it is in another one.
+    // Returns the main container's state `which`, such as "running", or null if it is in another
+    // state.
     const base::Json* state(const std::string& which) const {
         const auto* status = api::mainContainerStatusEntry(json_);
         return status == nullptr ? nullptr : base::at(*status, "/state/" + which);
     }
 
-    // containerd reports a missing program as an end with StartError, CRI-O as a reason to wait.
+    // Whether the program could not be started. containerd reports that as a termination with
+    // StartError, and CRI-O as a reason for waiting.
     bool couldNotExecute() const {
         const auto* now = state("terminated") != nullptr ? state("terminated") : state("waiting");
         const auto reason = now == nullptr ? "" : base::textAt(*now, "/reason");
@@ -66,7 +68,7 @@ class OneOffPod {
 
     bool hasFailed() const { return base::textAt(json_, "/status/phase") == "Failed"; }
 
-    // The pod will not start unless somebody changes something.
+    // Whether the pod cannot start without a change by the user.
     bool isStuck() const {
         constexpr std::array<std::string_view, 4> kReasons{"ImagePullBackOff", "InvalidImageName",
                                                            "ErrImageNeverPull",
@@ -75,7 +77,7 @@ class OneOffPod {
                std::ranges::find(kReasons, podState(json_)) != kReasons.end();
     }
 
-    // "Unschedulable: 0/3 nodes are available ..."
+    // Describes the pod's state, for example "Unschedulable: 0/3 nodes are available ...".
     std::string description() const {
         if (auto reason = base::stringAt(json_, "/status/reason")) {
             return *reason + ": " + base::textAt(json_, "/status/message");
@@ -116,7 +118,7 @@ base::Result<std::unique_ptr<OneOffPod>> createPod(const Target& target,
     return std::make_unique<OneOffPod>(target, **created);
 }
 
-// Until the command's container has started. It may have ended since.
+// Waits until the command's container has started. The container may already have ended.
 base::Status awaitStart(OneOffPod& pod, const RunFlags& flags) {
     const auto begin = std::chrono::steady_clock::now();
     std::string reported;
@@ -144,7 +146,8 @@ base::Status awaitStart(OneOffPod& pod, const RunFlags& flags) {
                       std::to_string(flags.startTimeoutSeconds) + " s): " + pod.description());
 }
 
-// Says why the pod ended, where the exit code alone would not: a deadline, an eviction.
+// Returns `code`. If a signal ended the pod, as for a deadline or an eviction, it prints the
+// reason.
 int explainedExit(OneOffPod& pod, int code) {
     if (code > 128 && !interrupted() && pod.refresh() && pod.hasFailed()) {
         complain("pod " + pod.name() + " ended: " + pod.description());
@@ -166,7 +169,8 @@ int awaitExitCode(OneOffPod& pod) {
     return failWith({"lost the connection to pod " + pod.name() + " before the command ended"});
 }
 
-// The command starts before anybody can attach, so its output comes from the log.
+// Runs the command in an image without a shell. The command starts before kubectl can attach, so
+// its output comes from the log.
 int runWithoutShell(const Target& target, const RunFlags& flags) {
     const bool terminal = hasTerminal();
     auto made = createPod(
@@ -195,7 +199,8 @@ int runWithoutShell(const Target& target, const RunFlags& flags) {
     return awaitExitCode(pod);
 }
 
-// The pod's init container uses a server's image, and only the operator knows its defaults.
+// Copies the images of the running servers into the target. The pod's init container uses a
+// server's image, and only the operator knows the default images.
 Target withImagesOfServers(Target target) {
     auto& app = target.app;
     const auto follow = [&](auto& server, const std::string& tier) {
@@ -218,7 +223,8 @@ Target withImagesOfServers(Target target) {
     return target;
 }
 
-// The pod would prolong the interruption, or run beside the migration. After a failure it may be needed.
+// Whether a Recreate release has stopped the application. A new pod would prolong the downtime or
+// run beside the migration. After a failed migration it is allowed, since a repair may need it.
 bool isStoppedForRelease(const api::ScalableApp& app) {
     const auto step = base::viewAt(app.lastStatus, "/recreate/step");
     return step == "StoppingWeb" ||

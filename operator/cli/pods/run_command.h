@@ -1,5 +1,5 @@
-// `kubectl scalableapp run NAME -- COMMAND`: a command in a pod of its own, with the image, the
-// environment and the bindings of the application. The pod is deleted afterwards.
+// `kubectl scalableapp run NAME -- COMMAND`: runs a command in a new pod with the application's
+// image, environment and bindings. The pod is deleted afterwards.
 #pragma once
 
 #include <string>

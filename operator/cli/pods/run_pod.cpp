@@ -9,14 +9,15 @@
 namespace cli {
 namespace {
 
-// The kubelet sends the image's STOPSIGNAL to process 1 only, which then gives the command SIGTERM
-// and waits for it. In a shared process namespace it is not process 1, and signals nobody.
+// The idle container's script. The kubelet sends STOPSIGNAL only to process 1, so the script passes
+// SIGTERM on to the command and waits. In a shared process namespace it is not process 1, and sends
+// none.
 constexpr const char* kIdleScript =
     "trap '[ $$ = 1 ] && kill -TERM -1 && while kill -0 -1; do sleep 1; done; exit 0' "
     "TERM INT QUIT HUP USR1 USR2 WINCH; "
     "exec 2>/dev/null; while read -r line; do :; done";
 
-// Kubernetes expands $(NAME) in a command and reduces $$ to $.
+// Escapes each $, because Kubernetes expands $(NAME) in a command and reduces $$ to $.
 std::string unexpanded(const std::string& word) {
     std::string out;
     for (const char c : word) {
@@ -48,7 +49,8 @@ base::Result<base::Json> podRunning(const api::ScalableApp& app, int64_t timeout
     metadata.erase("name");
     metadata["generateName"] = app.name + "-run-";
     api::addCommonMetadata(app.commonMetadata, metadata);
-    // It still goes with the application. Blocking that deletion would take more rights.
+    // The pod is still deleted with the application. blockOwnerDeletion would need more
+    // permissions.
     if (metadata.contains("ownerReferences")) {
         metadata["ownerReferences"][0].erase("controller");
         metadata["ownerReferences"][0].erase("blockOwnerDeletion");

@@ -1,11 +1,6 @@
-// The pod of `kubectl scalableapp run`: that of a job, under the tier `run`.
-//
-//   auto pod = cli::idlePod(app, 3600);                        // the command is exec'ed into it
-//   auto pod = cli::commandPod(app, 3600, {"bin/report"}, false);   // an image without a shell
-//
-// It has the application's label, which the servers' NetworkPolicies admit. No Service selects its
-// tier, and it has no controller, so the operator neither counts nor deletes it. Thread safety: pure
-// functions.
+// Builds the pod of `kubectl scalableapp run`, which is a job's pod with the tier `run`. It has the
+// application's label, so the servers' NetworkPolicies admit it. No Service selects its tier, and
+// it has no controller, so the operator neither counts nor deletes it.
 #pragma once
 
 #include <cstdint>
@@ -20,15 +15,15 @@ namespace cli {
 
 inline constexpr const char* kIdleShell = "/bin/sh";
 
-// Of the values of --env.
+// Parses the NAME=VALUE arguments of --env.
 base::Result<std::vector<api::EnvVar>> variablesOfRun(const std::vector<std::string>& assignments);
 
-// Its container only waits. An exec loses no early output and keeps stdout and stderr apart, which
-// neither attach nor logs can do. `direct`: it bypasses the pooler.
+// Returns a pod that only waits, for the command to be run with exec. Unlike attach and logs, exec
+// loses no early output and keeps stdout and stderr apart. `direct` bypasses the pooler.
 base::Result<base::Json> idlePod(const api::ScalableApp& app, int64_t timeoutSeconds,
                                  bool direct = false);
 
-// Its container runs the command, with standard input open for one attach.
+// Returns a pod that runs the command itself, for images without a shell. Stdin allows one attach.
 base::Result<base::Json> commandPod(const api::ScalableApp& app, int64_t timeoutSeconds,
                                     const std::vector<std::string>& command, bool terminal,
                                     bool direct = false);

@@ -9,7 +9,7 @@
 namespace cli {
 namespace {
 
-// "a, b and c"
+// Joins words as in "a, b and c".
 std::string enumerated(const std::vector<std::string>& words) {
     std::string out;
     for (const auto& word : words) {
@@ -21,7 +21,7 @@ std::string enumerated(const std::vector<std::string>& words) {
     return out;
 }
 
-// Both search the whole logs, unless --tail is given too.
+// Adds --since and --grep. Both search the whole logs, unless --tail is given too.
 void addLineFilters(CLI::App& command, LogsFlags& flags, const CLI::Option* tail) {
     command
         .add_option_function<std::string>(

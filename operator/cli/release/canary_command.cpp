@@ -82,7 +82,7 @@ int canaryStatusCommand(const Globals& globals, const CanaryFlags& flags) {
     });
 }
 
-// Empty: the operator will follow the request.
+// Returns why the operator would not act on the request. Empty if it would.
 std::string whyNotRequest(const NamedApp& app, const CanaryRecord& record,
                           const std::string& verb) {
     if (base::viewAt(app.json, "/spec/management") == "Observe") {

@@ -1,7 +1,5 @@
-// `kubectl scalableapp release status|promote|abort|retry`: the test of a release (`web.canary`).
-//
-// The last three leave a request on the canary's Deployment and do not change the spec, so a GitOps
-// tool does not revert them.
+// `kubectl scalableapp release status|promote|abort|retry`: shows or controls a canary release. The
+// last three annotate the canary's Deployment, not the spec, so GitOps tools do not revert them.
 #pragma once
 
 #include "cli/common/command_line.h"

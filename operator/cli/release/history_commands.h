@@ -18,7 +18,7 @@ struct HistoryFlags {
     int timeoutSeconds = kDefaultRolloutSeconds;
 };
 
-// `status.web.releases` as a table.
+// Formats `status.web.releases` as a table.
 std::string releasesTable(const base::Json& app);
 
 int releaseListCommand(const Globals& globals, const HistoryFlags& flags);

@@ -35,7 +35,7 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
         return refuse("it has " + std::to_string(page->size()) + " bytes; use a page of 1 to " +
                       std::to_string(api::kLongestMaintenancePage));
     }
-    // dumpJson replaces bytes that are not UTF-8.
+    // dumpJson() replaces invalid UTF-8, so a round trip through JSON detects it.
     const auto again = base::parseJson(base::dumpJson(*page));
     if (page->contains('\0') || !again || *again != *page) {
         return refuse("it is not UTF-8 text; save it as UTF-8");
@@ -43,7 +43,8 @@ base::Result<std::string> readMaintenancePage(const std::string& file) {
     return page;
 }
 
-// Empty: no load balancer that gets new connections sends the page.
+// Returns a progress message while an active load balancer sends the maintenance page. Otherwise
+// empty.
 kube::ApiResult<std::string> progressOfRemovingPage(const NamedApp& app) {
     kube::ListOptions options;
     options.namespace_ = app.key.namespace_;
@@ -71,7 +72,7 @@ void warnIfNotReady(const std::string& name, const Json& app) {
     }
 }
 
-// Empty: the change is in force.
+// Returns what the maintenance change still waits for. Empty once the change is in effect.
 kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named, const Json& app,
                                                  int64_t generation, bool enabled) {
     if (base::intAt(app, "/status/observedGeneration").value_or(0) < generation) {
@@ -85,7 +86,7 @@ kube::ApiResult<std::string> maintenanceProgress(const NamedApp& named, const Js
     if (condition->status == api::kTrue) {
         return std::string();
     }
-    // A held release keeps `Ready` False although the previous one serves.
+    // Ready web pods are enough, since a held release keeps `Ready` False while the old one serves.
     const bool canServe = !enabled && base::intAt(app, "/status/web/ready").value_or(0) > 0;
     if (canServe) {
         return progressOfRemovingPage(named);

@@ -1,4 +1,5 @@
-// `kubectl scalableapp pause NAME` and `resume NAME`: whether the operator takes care of it.
+// `kubectl scalableapp pause|resume NAME`: stops or resumes the operator's changes to an
+// application.
 #pragma once
 
 #include <string>
@@ -11,7 +12,7 @@ struct PauseFlags {
     std::string name;
 };
 
-// Both answer the exit code; doing again what is done already is no error.
+// Both commands return the exit code. Repeating either command is not an error.
 int pauseCommand(const Globals& globals, const PauseFlags& flags);
 int resumeCommand(const Globals& globals, const PauseFlags& flags);
 

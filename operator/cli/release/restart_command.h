@@ -1,6 +1,6 @@
-// `kubectl scalableapp restart NAME`: new pods of the same release, for the web tier and the
-// workers, a quarter at a time as in every rollout. With `--tier database|cache|queue` the operator
-// replaces that tier's servers one at a time, with its current pod template.
+// `kubectl scalableapp restart NAME`: replaces the web and worker pods, a quarter at a time,
+// without changing the release. With `--tier database|cache|queue`, the operator replaces that
+// tier's servers one at a time, using its current pod template.
 #pragma once
 
 #include <string>
@@ -12,22 +12,22 @@ namespace cli {
 
 struct RestartFlags {
     std::string name;
-    std::string tier;  // empty: web and workers
+    std::string tier;  // defaults to the web pods and the workers
     bool pending = false;
     bool allNamespaces = false;
     bool dryRun = false;
-    int timeoutSeconds = 3600;  // for each tier
+    int timeoutSeconds = 3600;  // the timeout for each tier
 };
 
-// A merge patch for a workload of that tier.
+// Returns the merge patch that restarts a workload of that tier.
 base::Json restartPatch(const std::string& tier);
 
-// Returns the names of the Deployments or StatefulSets.
+// Requests a restart of the tier, and returns the names of its Deployments or StatefulSets.
 base::Result<std::vector<std::string>> restartWorkloads(kube::Client& client,
                                                         const kube::ObjectKey& app,
                                                         const std::string& tier);
 
-// Answers the exit code. It does not wait until the pods are there.
+// Requests the restart and returns the exit code, without waiting for the new pods.
 int restartCommand(const Globals& globals, const RestartFlags& flags);
 
 }  // namespace cli

@@ -44,7 +44,7 @@ kube::ApiResult<std::vector<Json>> workloadsToRestart(kube::Client& client,
     return out;
 }
 
-// In the order of `restart --tier`, which has the database before its pooler.
+// Returns the tiers with a pending restart, in restart order: the database comes before its pooler.
 std::vector<std::string> pendingTiersOf(const std::vector<Json>& workloads) {
     auto out = restartableTiers();
     std::erase_if(out, [&](const std::string& tier) {
@@ -55,7 +55,7 @@ std::vector<std::string> pendingTiersOf(const std::vector<Json>& workloads) {
     return out;
 }
 
-// Empty: it is Ready.
+// Returns why the application is not Ready. Empty if it is Ready.
 std::string whyNotReadyNow(const Json& app) {
     if (api::hasCondition(app, "Ready")) {
         return "";
@@ -64,10 +64,10 @@ std::string whyNotReadyNow(const Json& app) {
     return "it is not Ready" + (ready == nullptr ? "" : ": " + base::textAt(*ready, "/message"));
 }
 
-// The tier whose restart has left the application not Ready. Empty: none. A request ends
-// RestartPending at once, so the next run would otherwise go on and break one more application.
+// Returns the tier whose restart has left the application not Ready, if any. A request clears
+// RestartPending at once, so a second run would otherwise go on and break another application.
 std::string unfinishedTierOf(const Json& app, const std::vector<Json>& workloads) {
-    // Requests stay on their workloads, and must not be blamed for a much later failure.
+    // Restart annotations stay on their workloads, and must not be blamed for a much later failure.
     constexpr double kMostSecondsApart = 3600;
     const auto* ready = api::conditionOf(app, "Ready");
     base::WallTime since;
@@ -106,7 +106,7 @@ class PendingRestarts {
     PendingRestarts(kube::Client& client, const RestartFlags& flags, std::ostream& progress)
         : client_(client), flags_(flags), progress_(progress) {}
 
-    // Returns the application's line of the report.
+    // Restarts one application's pending tiers, and returns its entry for the report.
     Json restart(const kube::ObjectKey& key, const std::string& place) {
         Json out{{"namespace", key.namespace_}, {"name", key.name}, {"tiers", Json::array()}};
         const auto end = [&](const char* result, const std::string& message) {
@@ -115,7 +115,7 @@ class PendingRestarts {
             out["message"] = message;
             return out;
         };
-        // Read again, because earlier applications may have taken hours.
+        // The application is read again, because the earlier restarts may have taken hours.
         const auto app = client_.get(reconcile::scalableApps(), key, {});
         if (!app) {
             return app.error().is(kube::ErrorKind::NotFound) ? end("Current", "it was deleted")
@@ -164,7 +164,8 @@ class PendingRestarts {
                                          .append(why));
             }
             done.push_back(tier);
-            // A pooler follows the members' bundle, so it is pending only after their restart.
+            // The list is read again: a pooler's restart is pending only after the database has
+            // restarted.
             const auto now = workloadsToRestart(client_, key);
             if (!now) {
                 return end("Failed", now.error().message);
@@ -186,12 +187,13 @@ class PendingRestarts {
         return asked ? awaitTier(key, tier) : asked.error().message;
     }
 
-    // Empty: the tier has only new pods, and the application is Ready. Otherwise, why not.
+    // Waits until the tier has only new pods and the application is Ready. Returns an error or "".
     std::string awaitTier(const kube::ObjectKey& key, const std::string& tier) {
         const auto until =
             std::chrono::steady_clock::now() + std::chrono::seconds(flags_.timeoutSeconds);
         while (true) {
-            // In this order: a Ready that is read first could be the one from before the restart.
+            // The workloads are read first, or `Ready` could be a stale value from before the
+            // restart.
             const auto workloads = workloadsToRestart(client_, key);
             const auto app = client_.get(reconcile::scalableApps(), key, {});
             for (const auto* error :
@@ -222,7 +224,7 @@ class PendingRestarts {
     std::ostream& progress_;
 };
 
-// Those with an unfinished restart come first.
+// Lists the applications that need a restart. Those with an unfinished restart come first.
 base::Result<std::vector<kube::ObjectKey>> appsWithPendingRestart(const Session& session,
                                                                   const RestartFlags& flags) {
     kube::ListOptions options;

@@ -15,7 +15,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Null if the status was lost.
+// Returns the release's entry in `status.web.releases`, or null if the status was lost.
 const Json* entryOfRelease(const Json& app, int64_t number) {
     for (const auto& entry : base::arrayAt(app, "/status/web/releases")) {
         if (base::intAt(entry, "/number") == number) {
@@ -42,7 +42,7 @@ void noteSkippedReleases(const Json& app, SettingsRollback& out) {
     }
 }
 
-// Sets `field` of a program, or of the spec, to its value in the record.
+// Sets `field` of a program or of the spec to its value in the recorded settings `then`.
 void restoreField(Json& object, const std::string& prefix, const std::string& field,
                   const Json& then) {
     auto value = then.value(prefix + field, Json());
@@ -65,7 +65,8 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
         }
         const auto field = path.substr(prefix.size());
         restoreField(program, prefix, field, then);
-        // The present count stays, unless the worker is added or is counted in another way.
+        // The current replica count stays, unless the worker is re-added or its kind of scaling
+        // changes.
         if (field == "name" || field == "queue" || field == "redis" || field == "singleton") {
             restoreField(program, prefix, "replicas", then);
             restoreField(program, prefix, "scaling", then);
@@ -73,7 +74,8 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
     }
 }
 
-// `list` is "workers" or "jobs". A short record (`hasAllSettings`) cannot add or remove one.
+// Restores `list`, which is "workers" or "jobs". Items are added or removed only if the record is
+// complete (plan::hasAllSettings).
 void restorePrograms(Json& spec, const std::string& list, const std::vector<std::string>& paths,
                      const Json& then) {
     const bool complete = plan::hasAllSettings(then);
@@ -126,7 +128,8 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
     return spec;
 }
 
-// What was added since then stays, because removing it could delete data.
+// Adds a running data tier's databases, roles and queues back to `tier`. Parts that were added
+// later stay, because removing them could delete data.
 void restorePartsOfTier(const Json& running, Json& tier) {
     for (const std::string list : {"databases", "roles", "queues"}) {
         for (const auto& item : base::arrayAt(running, "/" + list)) {
@@ -142,8 +145,8 @@ void restorePartsOfTier(const Json& running, Json& tier) {
     }
 }
 
-// Those of the release `then` that run on, because the release that drops them is held or not
-// rolled out yet.
+// Restores the data tiers of the release `then` that still run, because the release that drops them
+// is held or not rolled out yet.
 void restoreRunningTiers(const Json* store, const Json& then, Json& spec) {
     for (const auto& release : {plan::servingReleaseIn(store), plan::outgoingReleaseIn(store)}) {
         if (!release || !release->rawSpec) {
@@ -252,7 +255,7 @@ base::Result<SettingsRollback> rollbackTo(const Json& app, const Json& now,
         }
     }
     for (const std::string tier : {"database", "cache", "queue", "bucket"}) {
-        // A data tier alone makes no other release.
+        // A difference in a data tier alone does not make a different release.
         if (!out.changes.empty() && !base::sameJson(app.at("spec").value(tier, Json()),
                                                     restored.at("spec").value(tier, Json()))) {
             out.changes.push_back(tier + ": restored");

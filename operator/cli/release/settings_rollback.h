@@ -1,9 +1,4 @@
-// Decides what `release rollback` changes.
-//
-//   auto rollback = cli::planRollback(app, plan::recordedReleases(store), 0);
-//   client.patch(type, key, kube::PatchType::JsonPatch, rollback->patch, {});
-//
-// Thread safety: pure functions.
+// Computes the spec changes of `release rollback`.
 #pragma once
 
 #include <cstdint>
@@ -19,18 +14,17 @@ namespace cli {
 struct SettingsRollback {
     int64_t number = 0;
     std::string image = {};
-    // "web.image: shop:2 -> shop:1". Variables and arguments have no values: they may be secret.
+    // The changes, as in "web.image: shop:2 -> shop:1". Values that may be secret are left out.
     std::vector<std::string> changes = {};
-    std::vector<std::string> notes = {};  // what it does not undo
-    int64_t brokenBy = 0;  // a later release whose migration broke the statements of this one
-    std::string missingTiers =
-        {};  // "`cache`, `queue`": the release had them, and the spec does not
-    base::Json patch = base::Json::array();  // RFC 6902; it fails if the spec has changed since
+    std::vector<std::string> notes = {};  // what the rollback does not undo
+    int64_t brokenBy = 0;  // a later release whose migration broke this release's queries, or 0
+    std::string missingTiers = {};  // the data tiers that the release had and the spec lacks
+    base::Json patch = base::Json::array();  // a JSON patch that fails if the spec has changed
 };
 
-// `number` 0: the newest release that was rolled out, not rolled back, and differs from the spec.
-// `store` (plan/release/stored.h) has the settings of dropped data tiers while these still run.
-// Error: there is no such release, it would change nothing, or the spec would be invalid.
+// Plans the rollback to release `number`. 0 selects the newest release that was rolled out, was not
+// rolled back, and differs from the spec. `store` has the settings of dropped data tiers that still
+// run. Fails if there is no such release, nothing would change, or the spec would be invalid.
 base::Result<SettingsRollback> planRollback(const base::Json& app,
                                             const std::vector<plan::RecordedRelease>& releases,
                                             int64_t number, const base::Json* store = nullptr);

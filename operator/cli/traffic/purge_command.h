@@ -1,10 +1,4 @@
-// `kubectl scalableapp purge NAME`: no edge gives out anything that it kept before; waits until all
-// have said so.
-//
-//   auto patch = cli::purgePatch(app, token);
-//   cli::PurgeProgress progress = cli::purgeProgress(app, generation);    // until progress.done
-//
-// Thread safety: pure functions, but for the command (blocks until it is done or the time is over).
+// `kubectl scalableapp purge NAME`: invalidates every edge's cache, and waits until all confirm it.
 #pragma once
 
 #include <cstdint>
@@ -23,14 +17,14 @@ struct PurgeFlags {
 
 struct PurgeProgress {
     bool done = false;
-    std::string text;  // "4 of 6 edges on epoch 5e8d..."
+    std::string text;  // for example "4 of 6 edges on epoch 5e8d..."
     std::string epoch;
 };
 
-// Error: it has no edges, or nobody takes care of it.
+// Returns the patch that starts a purge. Fails if the application has no edges or is paused.
 base::Result<base::Json> purgePatch(const base::Json& app, const std::string& token);
 
-// Where the app stands, `generation` being that of the purge.
+// Returns the purge's progress. `generation` is the application's generation after the patch.
 PurgeProgress purgeProgress(const base::Json& app, int64_t generation);
 
 int purgeCommand(const Globals& globals, const PurgeFlags& flags);

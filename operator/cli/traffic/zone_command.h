@@ -1,12 +1,6 @@
-// kubectl scalableapp zone drain|undrain NAME ZONE: takes a zone out of service by its weight, and
-// brings it back.
-//
-//   auto patch = cli::drainPatch(app, "z2");      // a merge patch of the ScalableApp
-//
-// Draining sets the zone's weight to 0 and remembers the one it had in an annotation, for undrain
-// to give it back. The patch carries the version it was made of: a change by somebody else in
-// between is refused by the server and not lost: the patch is made anew of what is there then.
-// Thread safety: the patches are pure functions; the command blocks on two requests and more.
+// `kubectl scalableapp zone drain|undrain NAME ZONE`. Draining sets the zone's weight to 0 and
+// saves the old weight in an annotation, from which `undrain` restores it. The patches carry the
+// resourceVersion, so a concurrent change causes a conflict and a retry instead of being lost.
 #pragma once
 
 #include <optional>
@@ -23,9 +17,9 @@ struct ZoneFlags {
     std::string zone;
 };
 
-// Error: the app names no such zone, or it is the last one that is not drained.
+// Returns the merge patch that drains a zone. Fails for an unknown zone or the last active zone.
 base::Result<base::Json> drainPatch(const base::Json& app, const std::string& zone);
-// Error: the app names no such zone.
+// Returns the merge patch that restores a zone's weight. Fails for an unknown zone.
 base::Result<base::Json> undrainPatch(const base::Json& app, const std::string& zone);
 
 int drainCommand(const Globals& globals, const ZoneFlags& flags);
