@@ -224,11 +224,12 @@ function(sa_layer)
 endfunction()
 
 #   sa_test(<name> SOURCES <files> LINK <layers or libraries> [LABEL unit|component|e2e] [TOGETHER] [GROUPS <expressions>]
-#           [COMPONENT <GoogleTest filter>])
+#           [COMPONENT <GoogleTest filter>] [LONG <tests>] [MAY_SKIP <tests>])
+# LONG, MAY_SKIP: the tests that get the label long or may-skip (tests/README.md), as Suite.Name, in which * matches any text.
 # COMPONENT: the tests that belong to the stage component instead, because they first build a server.
 # TOGETHER: one process runs them all, where each would else prepare the same at length.
 function(sa_test name)
-  cmake_parse_arguments(T "TOGETHER" "LABEL;COMPONENT" "SOURCES;LINK;PROPERTIES;GROUPS" ${ARGN})
+  cmake_parse_arguments(T "TOGETHER" "LABEL;COMPONENT" "SOURCES;LINK;PROPERTIES;GROUPS;LONG;MAY_SKIP" ${ARGN})
   if(NOT T_LABEL)
     set(T_LABEL unit)
   endif()
@@ -240,7 +241,9 @@ function(sa_test name)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   sa_use_precompiled(${name} sa_precompiled_tests)
   sa_batch(${name} ${T_GROUPS})
-  if(T_TOGETHER)
+  if(T_TOGETHER AND (T_LONG OR T_MAY_SKIP))
+    message(FATAL_ERROR "${name} is one test for ctest: label it with sa_label")
+  elseif(T_TOGETHER)
     add_test(NAME ${T_LABEL}.${name} COMMAND ${name})
     set_tests_properties(${T_LABEL}.${name} PROPERTIES LABELS ${T_LABEL} ${T_PROPERTIES})
     return()
@@ -251,6 +254,8 @@ function(sa_test name)
   endif()
   # The names alone: values of parameters have addresses in them, other ones in every run.
   sa_discover_tests(${name} ${T_LABEL} NO_PRETTY_VALUES ${filter} PROPERTIES LABELS ${T_LABEL} TIMEOUT 120 ${T_PROPERTIES})
+  sa_label_discovered(${name} ${T_LABEL} long ${T_LONG})
+  sa_label_discovered(${name} ${T_LABEL} may-skip ${T_MAY_SKIP})
 endfunction()
 
 add_subdirectory(operator)
@@ -270,6 +275,7 @@ if(BUILD_TESTING)
   find_package(GTest REQUIRED)
   include(GoogleTest)
   include(tests/programs.cmake)
+  include(tests/labels.cmake)
   sa_precompile(sa_precompiled_tests -fPIE LINK sa_base GTest::gtest GTest::gmock Threads::Threads
                 HEADERS <gmock/gmock.h> <gtest/gtest.h> "\"base/json.h\"" ${sa_extern_templates})
   add_subdirectory(tests)

@@ -1,5 +1,6 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-sa_test(api_test SOURCES ${sources} LINK sa_definitions)
+sa_test(api_test SOURCES ${sources} LINK sa_definitions
+        LONG Defects/Planted.*)
 target_compile_definitions(api_test PRIVATE CASES="${CMAKE_CURRENT_SOURCE_DIR}/cases"
                                             CRDS="${PROJECT_SOURCE_DIR}/crds"
                                             EXAMPLES="${PROJECT_SOURCE_DIR}/examples/stages")

@@ -5,7 +5,9 @@ target_link_libraries(flaky_server PUBLIC sa_probe Boost::headers)
 pkg_check_modules(RABBITMQ REQUIRED IMPORTED_TARGET librabbitmq)
 sa_test(chaos_probe_test SOURCES histogram_test.cpp samples_test.cpp recorder_test.cpp url_test.cpp
         load_test.cpp ramp_test.cpp turns_test.cpp visitors_test.cpp stall_test.cpp ledger_test.cpp ledger_queue_test.cpp burst_test.cpp
-        journeys_test.cpp pile_up_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300)
+        journeys_test.cpp pile_up_test.cpp LINK sa_ledger flaky_server test_processes PkgConfig::RABBITMQ PROPERTIES TIMEOUT 300
+        MAY_SKIP RampSteps.TheProbeStopsAfterTheStepThatFails  # on a machine that is too busy to generate the load
+        LONG QueueLedger.LosesNothingInACrash)
 target_compile_definitions(chaos_probe_test PRIVATE PROBE="$<TARGET_FILE:scalableapp-probe>")
 sa_test(chaos_run_test SOURCES selection_test.cpp respelling_test.cpp evidence_test.cpp predict_test.cpp verdict_test.cpp
         machine_test.cpp sight_test.cpp isolation_test.cpp window_test.cpp measure_test.cpp exclusion_test.cpp steady_test.cpp
@@ -22,7 +24,17 @@ sa_test(chaos_controller_test SOURCES reconciler_test.cpp faults_test.cpp deleti
         gray_test.cpp load_step_test.cpp pod_reader_test.cpp support/injectors.cpp support/twin.cpp
         start_time_test.cpp start_time_property_test.cpp standing_test.cpp dependency_test.cpp journey_run_test.cpp
         one_release_test.cpp controls_test.cpp namespaces_test.cpp
-        LINK sa_cli sa_test_apiserver http_stub PROPERTIES TIMEOUT 600)
+        LINK sa_cli sa_test_apiserver http_stub PROPERTIES TIMEOUT 600
+        LONG All/EachFault.SurvivesACrashAfterEveryWrite/ContainerKill All/EachFault.SurvivesACrashAfterEveryWrite/Dependency
+             All/EachFault.SurvivesACrashAfterEveryWrite/Freeze All/EachFault.SurvivesACrashAfterEveryWrite/LoadStep
+             All/EachFault.SurvivesACrashAfterEveryWrite/Network* All/EachFault.SurvivesACrashAfterEveryWrite/NodeStop
+             All/EachFault.SurvivesACrashAfterEveryWrite/OperatorKill All/EachFault.SurvivesACrashAfterEveryWrite/PodKillAbrupt
+             All/EachFault.SurvivesACrashAfterEveryWrite/PodKillInTurn All/EachFault.SurvivesACrashAfterEveryWrite/ZoneOutage*
+             All/Interrupted.TheLeaderChangesInTheMiddle/ContainerKill All/Interrupted.TheLeaderChangesInTheMiddle/Dependency
+             All/Interrupted.TheLeaderChangesInTheMiddle/Freeze All/Interrupted.TheLeaderChangesInTheMiddle/LoadStep
+             All/Interrupted.TheLeaderChangesInTheMiddle/Network* All/Interrupted.TheLeaderChangesInTheMiddle/NodeStop
+             All/Interrupted.TheLeaderChangesInTheMiddle/OperatorKill All/Interrupted.TheLeaderChangesInTheMiddle/PodKillAbrupt
+             All/Interrupted.TheLeaderChangesInTheMiddle/PodKillInTurn All/Interrupted.TheLeaderChangesInTheMiddle/ZoneOutage*)
 target_compile_definitions(chaos_controller_test PRIVATE REPORT_DIR="${CMAKE_CURRENT_BINARY_DIR}"
                            CRD_FILE="${PROJECT_SOURCE_DIR}/crds/chaosruns.yaml")
 add_test(NAME unit.ChaosFlags.WrongUsageIsOneLineAndTwo
@@ -37,7 +49,7 @@ endforeach()
 
 foreach(site django rails)
   add_test(NAME unit.ChaosPrograms.Orders.${site} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/sites_test.py $<TARGET_FILE:scalableapp-probe> ${site})
-  set_tests_properties(unit.ChaosPrograms.Orders.${site} PROPERTIES LABELS unit TIMEOUT 1200 SKIP_RETURN_CODE 77)
+  set_tests_properties(unit.ChaosPrograms.Orders.${site} PROPERTIES LABELS "unit;long" TIMEOUT 1200 SKIP_RETURN_CODE 77)
 endforeach()
 
 foreach(case Journeys ClosingCheck Responses Relay)

@@ -20,4 +20,6 @@ foreach(group Table Stories)
            COMMAND ${PROJECT_SOURCE_DIR}/tests/cluster/api-server 1.34 python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/deploy/deploy_test.py
                    $<TARGET_FILE:kubectl-scalableapp> $<TARGET_FILE:scalableapp-operator> ${word})
   set_tests_properties(component.Deploy.${group} PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
+  sa_label(may-skip component.Deploy.${group})  # without micromamba
 endforeach()
+sa_label(long component.Deploy.Table)

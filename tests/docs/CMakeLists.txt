@@ -11,3 +11,4 @@ string(REGEX MATCH "1\\.[0-9]+" oldest "${promised}")
 add_test(NAME component.Install.AcceptsTheManifestsOfTheManual
          COMMAND ${PROJECT_SOURCE_DIR}/tests/cluster/api-server ${oldest} ${python} ${CMAKE_CURRENT_SOURCE_DIR}/manifests.py server)
 set_tests_properties(component.Install.AcceptsTheManifestsOfTheManual PROPERTIES LABELS component SKIP_RETURN_CODE 77 TIMEOUT 900)
+sa_label(may-skip component.Install.AcceptsTheManifestsOfTheManual)  # without micromamba

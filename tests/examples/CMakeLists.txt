@@ -28,4 +28,4 @@ set_tests_properties(unit.ShopWithItsStores PROPERTIES LABELS unit TIMEOUT 300 C
                      SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
 # Its first run builds versitygw.
 add_test(NAME component.ShopWithItsBucket COMMAND shop_stores_test --gtest_filter=ShopPictures.*)
-set_tests_properties(component.ShopWithItsBucket PROPERTIES LABELS component TIMEOUT 900 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
+set_tests_properties(component.ShopWithItsBucket PROPERTIES LABELS "component;long" TIMEOUT 900 SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")

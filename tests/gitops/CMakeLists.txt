@@ -5,3 +5,4 @@ add_test(NAME unit.GitOps.Flux COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/flux)
 add_test(NAME unit.GitOps.Policies COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/policies_test.py $<TARGET_FILE:kubectl-scalableapp>)
 set_tests_properties(unit.GitOps.Kustomize unit.GitOps.Flux unit.GitOps.Policies
                      PROPERTIES LABELS unit SKIP_RETURN_CODE 77 TIMEOUT 600)
+sa_label(may-skip unit.GitOps.Kustomize unit.GitOps.Flux)  # without micromamba

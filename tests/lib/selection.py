@@ -1,7 +1,7 @@
 """Chooses the tests of tests/run --changed and --resume. Run from the top of the tree.
 
     selection.py begin STATE SETTINGS [COMMIT]   hashes the tree into the file STATE; with COMMIT, prints what has changed
-    selection.py pending STATE [PASSED]          reads test names; prints "POSITION NAME" for those that have to run
+    selection.py pending STATE LONG [PASSED]     reads test names; prints "POSITION NAME" for those that have to run. LONG lists long tests
     selection.py stamp STATE                     reads test names; prints "NAME KEY" for the file of --resume
 
 The tree is hashed once, before the build, so a file that is edited during the run does not count as tested."""
@@ -11,7 +11,7 @@ import pathlib
 import sys
 from typing import Any
 
-from areas import SHARED, Areas, any_of, changed_since
+from areas import SHARED, Areas, changed_since
 
 State = dict[str, Any]
 
@@ -40,10 +40,9 @@ def key_of(areas: Areas, state: State, test: str) -> str:
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:16]
 
 
-def pending(areas: Areas, state: State, tests: list[str], passed: str) -> list[tuple[int, str]]:
+def pending(areas: Areas, state: State, tests: list[str], long: str, passed: str = "") -> list[tuple[int, str]]:
     passes = {tuple(line.split()[1:]) for line in passed.splitlines()}
-    lines = (areas.tree / "tests/long").read_text(encoding="utf-8").splitlines()
-    long = any_of(" ".join(line for line in lines if not line.startswith("#")))
+    long_tests = set(long.split())
 
     def has_to_run(test: str) -> bool:
         if (test, key_of(areas, state, test)) in passes:
@@ -51,7 +50,7 @@ def pending(areas: Areas, state: State, tests: list[str], passed: str) -> list[t
         if state["selected"] is None:
             return True
         own = areas.of_test(test)
-        return not own.isdisjoint(state["selected"]) if own else not long.fullmatch(test.partition(".")[2])
+        return not own.isdisjoint(state["selected"]) if own else test not in long_tests
 
     # A name ends at its first blank: GoogleTest appends the value of a parameter.
     return [(position, test) for position, test in enumerate(tests, 1) if has_to_run(test.split()[0])]
@@ -68,7 +67,7 @@ def main(verb: str, state_file: str, *rest: str) -> None:
         for test in tests:
             print(test, key_of(areas, state, test))
     else:
-        for position, test in pending(areas, state, tests, pathlib.Path(rest[0]).read_text(encoding="utf-8") if rest else ""):
+        for position, test in pending(areas, state, tests, *(pathlib.Path(path).read_text(encoding="utf-8") for path in rest)):
             print(position, test)
 
 

@@ -15,9 +15,14 @@ beginSelection() {
     ! isNarrowed || selection begin "$1" ${changed:+"$changed"}
 }
 
-# patternOf FILE: one regular expression for the test names that a file such as tests/long lists.
-patternOf() {
-    echo "^[a-z0-9]+\.($(grep -v '^#' "$1" | paste -sd '|'))\$"
+# testsWith CTEST_OPTION...: the names of the tests that these options choose, without fixtures.
+testsWith() {
+    ctest --test-dir "$build" -N -FA '.*' "$@" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p'
+}
+
+# All tests of these stages are long, so naming the stage is enough to run them.
+isLongStage() {
+    [[ $1 =~ ^(soak|cluster)$ ]]
 }
 
 # The check of the chart needs the Helm that the stage component builds.
@@ -31,26 +36,29 @@ labelsOutsideLint() {
 # choice STAGE: ctest's arguments for the tests that -k names, or all but the long ones.
 # STAGE can be several, as in unit+bundle. A test that lint shares with another stage runs once.
 choice() {
+    local excluded=none  # one expression, because several -LE exclude only the tests that match them all
     printf '%s\n' -L "^(${1//+/|})\$"
     case $1 in
-        component) ! wants lint || printf '%s\n' -LE '^lint$' ;;
-        lint) printf '%s\n' -LE "^($(labelsOutsideLint))\$" ;;
+        component) ! wants lint || excluded=lint ;;
+        lint) excluded=$(labelsOutsideLint) ;;
     esac
     if [ -n "$filter" ]; then
         printf '%s\n' -R "$filter"
     elif [ -n "${stalest:-}" ]; then
-        [[ $1 =~ ^(soak|cluster)$ ]] || printf '%s\n' -R "$(patternOf tests/long)"
-    elif [ -z "${long:-}" ]; then
-        printf '%s\n' -E "$(patternOf tests/long)"
+        printf '%s\n' -L '^long$'
+    elif [ -z "${long:-}" ] && ! isLongStage "$1"; then
+        excluded+='|long'
     fi
+    printf '%s\n' -LE "^($excluded)\$"
 }
 
 # pending STAGE: lines "<position> <name>" of the tests that have to run. Fixtures have no position: ctest adds them itself.
 pending() {
-    local chosen
+    local chosen longTests=
     mapfile -t chosen < <(choice "$1")
-    ctest --test-dir "$build" -N -FA '.*' "${chosen[@]}" 2>/dev/null | sed -nE 's/^ *Test *#[0-9]+: //p' |
-        if isNarrowed; then selection pending ${resume:+"$resume"}; else awk '{ print NR, $0 }'; fi | onlyStalest
+    [ -z "${changed:-}" ] || isLongStage "$1" || longTests=$(testsWith -L '^long$')
+    testsWith "${chosen[@]}" |
+        if isNarrowed; then selection pending <(echo "$longTests") ${resume:+"$resume"}; else awk '{ print NR, $0 }'; fi | onlyStalest
 }
 
 onlyStalest() {

@@ -18,7 +18,6 @@ FILES = {
     "tests/areas": "[database]\nsources = db/[^/]*\ntests = tests/db_test.cpp\n"
                    "[backup]\nneeds = database\nsources = db/backup/.*\nnames = Restore\n"
                    "[other]\nsources = README.md\n",
-    "tests/long": "# comment\nSlow.*\n",
     "tests/db_test.cpp": "TEST_P(Db,\n       Starts) {}\n",
     "db/pods.cpp": "", "db/backup/job.cpp": "", "base.cpp": "", "README.md": "",
 }
@@ -49,7 +48,7 @@ class OnASmallTree(unittest.TestCase):
 
     def pending(self, commit: str = "", passed: str = "", settings: str = "dev") -> list[str]:
         found = areas.Areas(self.tree)
-        return [test for _, test in selection.pending(found, selection.begin(found, settings, commit), TESTS, passed)]
+        return [test for _, test in selection.pending(found, selection.begin(found, settings, commit), TESTS, SLOW, passed)]
 
     def all_passed(self) -> str:
         found = areas.Areas(self.tree)
@@ -101,12 +100,12 @@ class Durations(unittest.TestCase):
 
 
 class Stalest(unittest.TestCase):
-    RECORD = ("# comment\ne2e.Old 2027-01-01T00:00Z passed 600\ne2e.Newer 2027-01-02T00:00Z passed 60\n"
-              "unit.Newest 2027-01-03T00:00Z passed 1\n")
+    RECORD = ("# comment\ne2e.Never 120\ne2e.Old 5 2027-01-01T00:00Z passed 600\ne2e.Newer - 2027-01-02T00:00Z passed 60\n"
+              "unit.Newest - 2027-01-03T00:00Z passed 1\n")
 
     def chosen(self, minutes: int, *unrecorded: str) -> list[str]:
-        entries = stalest.parse(self.RECORD)
-        return stalest.choose([*entries, *unrecorded], entries, {"e2e.Never": 120}, minutes)
+        known, entries = durations.parse(self.RECORD)
+        return stalest.choose([*entries, *unrecorded], entries, known, minutes)
 
     def test_those_that_never_ran_come_first_and_then_the_oldest(self) -> None:
         self.assertEqual(self.chosen(13, "unit.Never", "e2e.Never"), ["e2e.Never", "unit.Never", "e2e.Old"])
@@ -117,17 +116,16 @@ class Stalest(unittest.TestCase):
         self.assertEqual(self.chosen(5), ["e2e.Old"])
 
     def test_only_long_tests_that_did_not_fail_are_recorded(self) -> None:
-        results = """<testsuite><testcase name="e2e.Slow.A  # 1" time="61.6" status="run"/><testcase name="e2e.B" time="1" status="run"/>
-            <testcase name="e2e.Slow.C" time="1" status="fail"/>
-            <testcase name="e2e.Slow.D" time="0" status="notrun"><skipped message="SKIP_RETURN_CODE=77"/></testcase>
-            <testcase name="e2e.Slow.E" time="0" status="notrun"><skipped message="Unable to find executable"/></testcase></testsuite>"""
-        entries = stalest.entries_in(results, "# comment\nSlow.*\n", "now")
-        self.assertEqual(entries, {"e2e.Slow.A": stalest.Entry("now", "passed", 62), "e2e.Slow.D": stalest.Entry("now", "skipped", 0)})
-        self.assertEqual(stalest.parse(stalest.render(entries)), entries)
-
-    def test_every_test_of_the_stages_soak_and_cluster_is_recorded(self) -> None:
-        cases = "".join(f'<testcase name="{stage}.a" time="1" status="run"/>' for stage in ("soak", "cluster", "lint"))
-        self.assertEqual(set(stalest.entries_in(f"<testsuite>{cases}</testsuite>", "Slow.*\n", "now")), {"soak.a", "cluster.a"})
+        long = '<properties><property name="cmake_labels" value="e2e;long"/></properties>'
+        results = f"""<testsuite><testcase name="e2e.A  # 1" time="61.6" status="run">{long}</testcase>
+            <testcase name="e2e.B" time="1" status="run">{long.replace(";long", "")}</testcase>
+            <testcase name="e2e.C" time="1" status="fail">{long}</testcase>
+            <testcase name="e2e.D" time="0" status="notrun"><skipped message="SKIP_RETURN_CODE=77"/>{long}</testcase>
+            <testcase name="e2e.E" time="0" status="notrun"><skipped message="Unable to find executable"/>{long}</testcase></testsuite>"""
+        entries = stalest.entries_in(results, "now")
+        self.assertEqual(entries, {"e2e.A": durations.Entry("now", "passed", 62), "e2e.D": durations.Entry("now", "skipped", 0)})
+        known = {"e2e.A": 50, "e2e.B": 1}
+        self.assertEqual(durations.parse(durations.render(known, entries)), (known, entries))
 
 
 class OfThisTree(unittest.TestCase):

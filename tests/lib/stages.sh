@@ -191,7 +191,7 @@ jobsOf() {
 seedTestCosts() {
     local costs=$build/Testing/Temporary/CTestCostData.txt
     mkdir -p "${costs%/*}"
-    grep -qs ' ' "$costs" || awk '!/^#/ { print $2, 1, $1 } END { print "---" }' tests/durations >"$costs"
+    grep -qs ' ' "$costs" || awk '!/^#/ && $2 != "-" { print $1, 1, $2 } END { print "---" }' tests/durations >"$costs"
 }
 
 runTests() {
@@ -212,19 +212,20 @@ resultsIn() {
 }
 
 summary() {
-    local passed=0 failed=0 skipped=0 state test line log
+    local passed=0 failed=0 skipped=0 state test line log maySkip=
+    [ -z "${strict:-}" ] || maySkip=$(testsWith -L '^may-skip$')
     title "Result after $(spell $SECONDS)"
     failureLogs "$LOGS/failed" "$LOGS"/results/*.xml 2>/dev/null
     while read -r state test; do
         case $state in
             passed) passed=$((passed + 1)) ;;
             skipped)
-                if [ -z "${strict:-}" ] || [[ ${test%% *} =~ $(patternOf tests/may-skip) ]]; then
+                if [ -z "${strict:-}" ] || grep -qxF -- "$test" <<<"$maySkip"; then
                     skipped=$((skipped + 1))
                     note "skipped: $test"
                 else
                     failed=$((failed + 1))
-                    bad "failed: $test was skipped, and tests/may-skip does not list it"
+                    bad "failed: $test was skipped, and does not have the label may-skip"
                 fi
                 skipReason "$LOGS/failed/${test//\//_}.log" | sed 's/^/           | /' ;;
             failed)

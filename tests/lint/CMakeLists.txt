@@ -24,6 +24,7 @@ endfunction()
 lint(layers ${table})
 lint(headers ${table})
 set_tests_properties(lint.headers PROPERTIES COST 50 PROCESSORS 2)
+sa_label(long lint.headers)
 lint(includes)
 lint(object-reads)
 lint(format)
@@ -32,12 +33,13 @@ lint(lua)
 lint(hosts)
 lint(programs)
 lint(links)
-lint(features.py)
+lint(features.py ${PROJECT_BINARY_DIR})
 lint(departures.py ${PROJECT_BINARY_DIR})
 lint(reasons)
 lint(experiments)
 lint(python-new)
 lint(workflows)
+sa_label(may-skip lint.workflows lint.planted.workflows)  # without micromamba
 lint(tidy-new)
 # No unit test, because the stage unit has to pass before a version is recorded.
 add_test(NAME lint.tested-versions COMMAND python3 -B tests/servers/record.py check WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
@@ -46,9 +48,9 @@ add_test(NAME lint.analyzer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tidy-new ${PROJE
 # A batch hides that a source lacks an include, or uses a local name of another source.
 add_test(NAME lint.unbatched WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
          COMMAND sh -c "cmake --preset unbatched && cmake --build --preset unbatched -j `tests/setup/compile-jobs` --target programs")
-# CI runs the first, and the others are long tests.
 set_tests_properties(lint.tidy-new lint.analyzer lint.unbatched PROPERTIES
                      LABELS lint SKIP_RETURN_CODE 77 TIMEOUT 14400 COST 40 PROCESSORS 2 RESOURCE_LOCK unbatched)
+sa_label(long lint.analyzer lint.unbatched)
 
 add_test(NAME charts.check COMMAND ${PROJECT_SOURCE_DIR}/tests/charts/check)
 set_tests_properties(charts.check PROPERTIES LABELS "component;lint" SKIP_RETURN_CODE 77 TIMEOUT 3600)

@@ -65,7 +65,7 @@ SOURCES = {"the options of installOperator": chart_values, "the settings of the 
 
 def test_names(tree: Path, build: Path) -> set[str]:
     """CMake computes some names, so those come from the configured build. GoogleTest's come from the sources, and need no compiler."""
-    names = set(defined_tests(tree))
+    names = defined_tests(tree)
     for listing in build.glob("tests/**/CTestTestfile.cmake"):
         names.update(re.findall(r'(?m)^add_test\("\w+\.([\w.-]+)', listing.read_text(encoding="utf-8")))
     return names

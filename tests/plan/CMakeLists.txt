@@ -1,7 +1,12 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp bucket/*_test.cpp overload/*.cpp queue/*.cpp release/*.cpp scaling/*.cpp workers/*.cpp)
 sa_test(plan_test SOURCES ${sources}
         LINK model_cluster sa_cli spec_fields http_stub crowd test_processes OpenSSL::Crypto
-        GROUPS "plan/.*/" "plan/[a-l]" COMPONENT *BucketInHaproxy.SignedLinks*:*BucketInHaproxy.SlowUploads*)
+        GROUPS "plan/.*/" "plan/[a-l]" COMPONENT *BucketInHaproxy.SignedLinks*:*BucketInHaproxy.SlowUploads*
+        LONG Balancing.NoRequestFailsWhile* BrokerFill.ARealBroker* Of/CanaryAudiences.* OutlierScenesInHaproxy.*
+             PerSecond/HealthyTrafficInHaproxy.* With/CanaryInHaproxy.AClientThatGivesUpFailsOnlyIfItsRequestWasSlow/Plain
+             With/CanaryInHaproxy.AClientThatGivesUpFailsOnlyIfItsRequestWasSlow/RetryAtOnce With/FewVisitorsInHaproxy.*/TwelveBrowsers
+             With/FewVisitorsInHaproxy.AGoodRelease*/FourBrowsers With/FewVisitorsInHaproxy.AReleaseThatAnswers500*/FourBrowsers
+             With/FewVisitorsInHaproxy.AReleaseThatHangs*/FourJsonClients)
 target_compile_definitions(plan_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds" EXAMPLES="${PROJECT_SOURCE_DIR}/examples"
                                              GOLDEN="${CMAKE_CURRENT_SOURCE_DIR}/golden" SHOP="$<TARGET_FILE:shop>"
                                              SOURCES="${PROJECT_SOURCE_DIR}/operator" CONTRACT="${PROJECT_SOURCE_DIR}/tests/contract"
@@ -17,6 +22,7 @@ add_test(NAME unit.Outliers.OnASimulatedClock
 add_test(NAME unit.Outliers.WithManySeeds
          COMMAND lua5.3 ${CMAKE_CURRENT_SOURCE_DIR}/haproxy_outliers_test.lua ${PROJECT_SOURCE_DIR}/operator/plan/loadbalancer/haproxy 30)
 set_tests_properties(unit.Outliers.OnASimulatedClock unit.Outliers.WithManySeeds PROPERTIES LABELS unit TIMEOUT 900)
+sa_label(long unit.Outliers.WithManySeeds)
 
 set(proxies python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/overload/proxies_test.py $<TARGET_FILE:kubectl-scalableapp>)
 foreach(class Full ShortWait)
@@ -32,7 +38,7 @@ set_tests_properties(unit.RequestOutcomes.Counts unit.RequestOutcomes.Leaving un
   PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)
 foreach(class FullTable Abandoned Surge)
   add_test(NAME unit.Proxies.${class} COMMAND ${with} haproxy nginx -- ${proxies} ${class})
-  set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS unit TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+  set_tests_properties(unit.Proxies.${class} PROPERTIES LABELS "unit;long" TIMEOUT 900 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
 endforeach()
 
 foreach(test cache.Sharing cache.Lifetimes cache.Passing client.Addresses client.RateLimits client.Connections
@@ -56,6 +62,7 @@ foreach(test judge.Judge cache.Costs whole_site.AnyHeaders
            COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/http/${CMAKE_MATCH_1}_test.py $<TARGET_FILE:kubectl-scalableapp> ${CMAKE_MATCH_2})
   set_tests_properties(unit.Http.Edge.${CMAKE_MATCH_2} PROPERTIES LABELS unit TIMEOUT 900 SKIP_REGULAR_EXPRESSION "OK .skipped=")
 endforeach()
+sa_label(long unit.Http.Edge.Django unit.Http.Edge.Rails unit.Http.Edge.SocketIo unit.Http.Edge.Next)
 
 # The tests above run on the default series, which are the last of these lists. The long ones below repeat them on each earlier series.
 set(tested_series ${PROJECT_SOURCE_DIR}/operator/plan/common/tested_series.h)
@@ -77,7 +84,8 @@ foreach(haproxy nginx IN ZIP_LISTS Haproxy Nginx)
   endif()
   add_test(NAME ${name} COMMAND ${with} ${servers} -- ${CMAKE_CTEST_COMMAND} --test-dir ${CMAKE_CURRENT_BINARY_DIR} -j 4 --no-tests=error
            --output-on-failure -L unit -E "${without_proxies}" BUILD_DEPENDS kubectl-scalableapp)
-  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 1800 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+  set_tests_properties(${name} PROPERTIES LABELS "unit;long" TIMEOUT 1800 SKIP_RETURN_CODE 77 RUN_SERIAL TRUE)
+  sa_label(may-skip ${name})  # once Debian no longer has that series
 endforeach()
 list(GET Haproxy 0 haproxy)
 list(GET Nginx 0 nginx)

@@ -5,5 +5,6 @@ sa_test(runtime_test
                 store_test.cpp watcher_test.cpp work_queue_test.cpp write_gate_test.cpp informer_scope_test.cpp
                 event_retries_test.cpp finalizer_test.cpp owner_test.cpp heap_test.cpp object_series_test.cpp object_table_test.cpp
                 namespaces_test.cpp
-        LINK sa_runtime sa_test_apiserver)
+        LINK sa_runtime sa_test_apiserver
+        MAY_SKIP BootClock.CountsTheTimeThatTheMachineSlept)  # on a kernel without time namespaces
 target_compile_definitions(runtime_test PRIVATE SOURCE_ROOT="${PROJECT_SOURCE_DIR}")

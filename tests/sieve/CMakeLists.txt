@@ -8,3 +8,4 @@ target_compile_definitions(sa_test_sieve PRIVATE OPERATOR="$<TARGET_FILE:scalabl
 # First of all: for the most part they wait, and others run beside them.
 sa_test(sieve_test TOGETHER SOURCES crash_test.cpp stale_test.cpp takeover_test.cpp unobserved_test.cpp LINK sa_test_sieve
         PROPERTIES TIMEOUT 900 COST 100)
+sa_label(long unit.sieve_test)

@@ -6,4 +6,4 @@ add_test(NAME soak.cpprestsdk COMMAND nice -n 19 $<TARGET_FILE:kube_soak> cppres
 add_test(NAME soak.beast COMMAND nice -n 19 $<TARGET_FILE:kube_soak> beast 30)
 add_test(NAME soak.leak_is_noticed COMMAND nice -n 19 $<TARGET_FILE:kube_soak> beast 1 16384)
 set_tests_properties(soak.leak_is_noticed PROPERTIES PASS_REGULAR_EXPRESSION "IT GROWS")
-set_tests_properties(soak.cpprestsdk soak.beast soak.leak_is_noticed PROPERTIES LABELS soak TIMEOUT 2400)
+set_tests_properties(soak.cpprestsdk soak.beast soak.leak_is_noticed PROPERTIES LABELS "soak;long" TIMEOUT 2400)

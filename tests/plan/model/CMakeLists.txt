@@ -7,5 +7,6 @@ sa_batch(model_cluster)
 
 file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
 list(REMOVE_ITEM sources ${cluster})
-sa_test(model_test SOURCES ${sources} LINK model_cluster sa_cli spec_fields PROPERTIES TIMEOUT 1200)
+sa_test(model_test SOURCES ${sources} LINK model_cluster sa_cli spec_fields PROPERTIES TIMEOUT 1200
+        LONG Walks.OfNewSeedsKeepEveryPromise)
 target_compile_definitions(model_test PRIVATE CRDS="${PROJECT_SOURCE_DIR}/crds")
