@@ -10,7 +10,7 @@ constexpr int64_t kWeekSeconds = 604800;
 
 // These values end in a configuration file, one to a line.
 void readEndpoint(Fields& from, Bucket& out, std::string_view about) {
-    from.text("endpoint", out.endpoint, {1, 253}, about);
+    from.naming(Names::Host).text("endpoint", out.endpoint, {1, 253}, about);
     requirePattern(from, "endpoint", out.endpoint, "^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$",
                    "must be a host name or a URL without a path, such as https://s3.example.com");
 }
@@ -48,7 +48,8 @@ void readAzure(Fields& from, Bucket& out) {
     readEndpoint(from, out,
                  "The Blob service of another Azure cloud, without the account's name, such as "
                  "`blob.core.usgovcloudapi.net`.");
-    from.requiredText("account", out.account, {1, 24}, "name the storage account",
+    from.naming(Names::Host)
+        .requiredText("account", out.account, {1, 24}, "name the storage account",
                       "Name of the storage account.");
     requirePattern(from, "account", out.account, "^[a-z0-9]+$",
                    "must be only the name of the storage account, in lower case");
@@ -80,9 +81,12 @@ int readBuckets(Fields& parent, std::optional<Bucket>& out, bool isSource) {
          {Kind{Store::S3, "A bucket of Amazon S3 or a compatible store.", readS3},
           Kind{Store::Gcs, "A bucket of Google Cloud Storage.", readGcs},
           Kind{Store::Azure, "A container of Azure Blob Storage.", readAzure}}) {
+        if (parent.writes() && (!out || out->store != kind.store)) {
+            continue;
+        }
         parent.object(fieldOf(kind.store), kind.about, [&](Fields& from) {
             ++count;
-            auto& bucket = out.emplace();
+            auto& bucket = from.writes() ? *out : out.emplace();
             bucket.store = kind.store;
             kind.read(from, bucket);
             if (isSource) {
@@ -151,11 +155,10 @@ const char* fieldOf(Store store) {
 
 void readBackup(Fields& database, std::optional<Backup>& out) {
     database.object(
-        "backup",
+        "backup", out,
         "Continuous WAL archiving and scheduled backups, for point-in-time recovery. They go to "
         "`s3`, `gcs` or `azure`; `{}` stores them on a PVC in the cluster.",
-        [&](Fields& from) {
-            auto& backup = out.emplace();
+        [&](Fields& from, Backup& backup) {
             from.text("schedule", backup.schedule, {1, 200},
                       "Cron expression for backups. One backup a week is full, and the others are "
                       "incremental.");
@@ -195,9 +198,8 @@ void readBackup(Fields& database, std::optional<Backup>& out) {
 
 void readRestore(Fields& database, std::optional<Restore>& out) {
     database.object(
-        "restore", "Creates the database from a backup. Never overwrites existing data.",
-        [&](Fields& from) {
-            auto& restore = out.emplace();
+        "restore", out, "Creates the database from a backup. Never overwrites existing data.",
+        [&](Fields& from, Restore& restore) {
             from.require("from", "say where the backups are");
             from.object("from", "Where the backups are.",
                         [&](Fields& source) { readSource(source, restore); });

@@ -96,49 +96,57 @@ void readVolumes(Fields& cache, Storage& out) {
 
 void readCache(Fields& spec, std::optional<Cache>& out) {
     spec.object(
-        "cache",
+        "cache", out,
         "Redis, for cached data and user sessions. The application's pods receive its address and "
         "credentials as CACHE_URL and SESSION_URL, and under /bindings/cache and "
         "/bindings/sessions.",
-        [&](Fields& from) {
-            auto& cache = out.emplace();
+        [&](Fields& from, Cache& cache) {
             std::string engine = "Redis";
-            from.oneOf("engine", engine, {"Redis"}, "Cache engine.");
-            from.text("image", cache.image, {1, 512},
+            from.with(kImmediate).oneOf("engine", engine, {"Redis"}, "Cache engine.");
+            from.with(frozen(restarting(kCachePods)))
+                .text("image", cache.image, {1, 512},
                       "Container image with Redis 7 or later and a shell.");
-            from.oneOf("purpose", cache.purpose,
+            from.with(frozen(restarting(kCachePods)))
+                .oneOf("purpose", cache.purpose,
                        {{"Cache", CachePurpose::Cache},
                         {"Session", CachePurpose::Session},
                         {"CacheAndSession", CachePurpose::CacheAndSession}},
                        "Kind of data stored, which determines safe defaults for eviction and "
                        "persistence. Sessions are stored on separate members.");
-            from.boolean("highlyAvailable", cache.highlyAvailable,
+            from.with(frozen(restarting(kCachePods)))
+                .boolean("highlyAvailable", cache.highlyAvailable,
                          "If true, runs three members with Sentinel, and a replica takes over when "
                          "the primary fails. If false, runs a single member.");
-            from.integer("memoryMiB", cache.memoryMiB, 64, 262144,
+            from.with(frozen(restarting(kCachePods)))
+                .integer("memoryMiB", cache.memoryMiB, 64, 262144,
                          "Memory of each member, in MiB. Data may use 60% of it.");
-            from.oneOf("evictionPolicy", cache.evictionPolicy,
+            from.with(frozen(restarting(kCachePods)))
+                .oneOf("evictionPolicy", cache.evictionPolicy,
                        {"NoEviction", "AllKeysLRU", "AllKeysLFU", "AllKeysRandom", "VolatileLRU",
                         "VolatileLFU", "VolatileRandom", "VolatileTTL"},
                        "Redis eviction policy, applied when memory is full. Defaults to "
                        "`AllKeysLRU` for a cache, and to `NoEviction` for sessions or a worker's "
                        "`redis.lists`.");
-            from.integer("ttlSeconds", cache.ttlSeconds, 1, 31536000,
+            from.with(kImmediate)
+                .integer("ttlSeconds", cache.ttlSeconds, 1, 31536000,
                          "Time to live of cache entries, in seconds. Passed to the application as "
                          "CACHE_TTL_SECONDS; Redis does not enforce it.");
-            from.oneOf(
-                "persistence", cache.persistence,
-                {{"None", CachePersistence::None}, {"AppendOnly", CachePersistence::AppendOnly}},
-                "Whether data is written to a volume and survives the loss of all members. "
-                "Defaults to `None` for a cache, and to `AppendOnly` for sessions or a worker's "
-                "`redis.lists`.");
-            from.integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
+            from.with(frozen(restarting(kCachePods)))
+                .oneOf("persistence", cache.persistence,
+                       {{"None", CachePersistence::None},
+                        {"AppendOnly", CachePersistence::AppendOnly}},
+                       "Whether data is written to a volume and survives the loss of all members. "
+                       "Defaults to `None` for a cache, and to `AppendOnly` for sessions or a "
+                       "worker's "
+                       "`redis.lists`.");
+            from.with(frozen(restarting(kCachePods)))
+                .integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
                          "How long the primary may be unresponsive before Sentinel replaces it, in "
                          "seconds. A script or command that runs longer causes a failover; a "
                          "higher value makes the outage after a crash longer.");
-            readVolumes(from, cache.storage);
-            readCacheParameters(from, cache.parameters);
-            readOverrides(from, cache.overrides,
+            readVolumes(from.with(kImmediate), cache.storage);
+            readCacheParameters(from.with(frozen(restarting(kCachePods))), cache.parameters);
+            readOverrides(from.with(frozen(restarting(kCachePods))), cache.overrides,
                           "Additional settings for the Redis pods. Their containers are \"redis\", "
                           "\"sentinel\" and \"proxy\".");
             from.rule(cache.purpose != CachePurpose::Session || cache.evictionPolicy.empty() ||

@@ -7,11 +7,10 @@ namespace api {
 
 void readCanary(Fields& web, std::optional<Canary>& out) {
     web.object(
-        "canary",
+        "canary", out,
         "Sends a share of the visitors to each new release first, and withdraws the release if "
         "more of them get errors or slow responses. Adds the load balancer.",
-        [&](Fields& from) {
-            auto& canary = out.emplace();
+        [&](Fields& from, Canary& canary) {
             from.integer("percent", canary.percent, 1, 50,
                          "Share of the visitors that get the new release.");
             from.integer("seconds", canary.seconds, 30, 86400, "How long the test lasts.");

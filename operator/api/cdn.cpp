@@ -146,7 +146,8 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
             bool hasPort = item.find("port") != nullptr;
             item.requiredText("name", origin.name, kLabel, "name the origin; `web` is the web tier",
                               "Name of the origin. `web` is the web tier.");
-            item.text("host", origin.host, {1, 253},
+            item.naming(Names::Host)
+                .text("host", origin.host, {1, 253},
                       "Host name of the origin, also sent as the `Host` header.");
             item.integer("port", origin.port, 1, 65535,
                          "Port of the origin. On port 443, edges use TLS and verify the "
@@ -192,7 +193,8 @@ void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
                        "CDN provider that the configuration is for.");
             item.integer("weight", provider.weight, 0, 255,
                          "Share of the traffic, relative to the weights of the other providers.");
-            item.text("domain", provider.domain, {1, 253},
+            item.naming(Names::Host)
+                .text("domain", provider.domain, {1, 253},
                       "Host name assigned by the provider. The DNS records point to it.");
             item.rule(isLowerName(provider.name, "-"),
                       "`name` of a provider must consist of lower-case letters, digits or '-', and "
@@ -283,13 +285,12 @@ bool CacheKey::hasHeader(const std::string& name) const {
 
 void readCdn(Fields& spec, std::optional<Cdn>& out) {
     spec.object(
-        "cdn",
+        "cdn", out,
         "Edge tier of nginx pods that caches responses in front of all other tiers; with `zones`, "
         "in every zone. Only responses to GET and HEAD are cached, and never one that sets a "
         "cookie, is marked private, no-store or no-cache, or belongs to a request with "
         "Authorization (unless that header is in `cacheKey`).",
-        [&](Fields& from) {
-            auto& cdn = out.emplace();
+        [&](Fields& from, Cdn& cdn) {
             from.text(
                 "image", cdn.image, {1, 512},
                 "Container image with nginx 1.22, 1.26 or 1.30, the standard modules and a shell.");

@@ -32,8 +32,9 @@ void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
 
 void readContainers(Fields& pod, const char* name, std::string_view about,
                     std::vector<Container>& out, ContainerBounds bounds) {
-    pod.list(name, {.most = bounds.containers, .key = "name"}, about,
-             [&](Fields& item) { readContainer(item, out.emplace_back(), bounds); });
+    pod.with(kProgram).list(
+        name, out, {.most = bounds.containers, .key = "name"}, about,
+        [&](Fields& item, Container& one) { readContainer(item, one, bounds); });
 }
 
 bool differentNames(const PodParts& parts) {
@@ -63,21 +64,28 @@ constexpr const char* kUnknownVolume =
 
 void readEnvFrom(Fields& container, std::vector<EnvSource>& out) {
     container.list(
-        "envFrom", {.most = 16},
+        "envFrom", out, {.most = 16},
         "Secrets and ConfigMaps whose keys become environment variables. A variable of the same "
         "name in `env` takes precedence.",
-        [&](Fields& item) {
-            EnvSource source;
-            source.secret = readReference(item, "secretRef", "name",
-                                          "A Secret in the same namespace.", "Secret");
-            source.configMap = readReference(item, "configMapRef", "name",
-                                             "A ConfigMap in the same namespace.", "ConfigMap");
-            item.text("prefix", source.prefix, {0, 64}, "Prefix added to each variable name.");
+        [&](Fields& item, EnvSource& source) {
+            const auto readPrefix = [&] {
+                item.text("prefix", source.prefix, {0, 64}, "Prefix added to each variable name.");
+            };
+            // The prefix comes first in stored records, and last in the schema.
+            if (item.writes()) {
+                readPrefix();
+            }
+            readReference(item, "secretRef", "name", "A Secret in the same namespace.", "Secret",
+                          source.secret);
+            readReference(item, "configMapRef", "name", "A ConfigMap in the same namespace.",
+                          "ConfigMap", source.configMap);
+            if (!item.writes()) {
+                readPrefix();
+            }
             item.rule(source.secret.empty() != source.configMap.empty(),
                       "an item of `envFrom` must have exactly one of `secretRef` and "
                       "`configMapRef`",
                       {"has(self.secretRef) != has(self.configMapRef)"});
-            out.push_back(std::move(source));
         });
 }
 
@@ -109,11 +117,10 @@ void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {
 }
 
 void readPorts(Fields& web, std::vector<Port>& out) {
-    web.list("ports", {.most = 8, .key = "name"},
+    web.list("ports", out, {.most = 8, .key = "name"},
              "Additional container ports, such as for metrics or gRPC. The Service `<name>-ports` "
              "exposes them inside the cluster only, bypassing any tier in front of the web tier.",
-             [&](Fields& item) {
-                 Port port;
+             [&](Fields& item, Port& port) {
                  item.requiredText("name", port.name, {1, 15},
                                    "name the port, for example `metrics`", "Name of the port.");
                  bool letter = !port.name.empty() && port.name.front() >= 'a';
@@ -124,7 +131,6 @@ void readPorts(Fields& web, std::vector<Port>& out) {
                      {"self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && self != 'http'", "name"});
                  item.require("port", "say which port it is");
                  item.integer("port", port.port, 1, 65535, "Port number.");
-                 out.push_back(std::move(port));
              });
     std::set<int64_t> numbers;
     web.rule(std::all_of(out.begin(), out.end(),

@@ -28,11 +28,10 @@ void readExpiry(Fields& from, std::string& out) {
 
 void readCopy(Fields& spec, std::optional<Copy>& out) {
     spec.object(
-        "copy",
+        "copy", out,
         "Marks a copy for staging or review, as `kubectl scalableapp copy` makes it. Until its "
         "data is loaded and masked, it has only its servers.",
-        [&](Fields& from) {
-            auto& copy = out.emplace();
+        [&](Fields& from, Copy& copy) {
             readExpiry(from, copy.expiresAt);
             from.texts("mask", copy.mask, 64, 4096,
                        "Command that changes the copied data, in the application's image. It must "

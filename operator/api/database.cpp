@@ -80,13 +80,13 @@ void readMemberStorage(Fields& database, Database& out) {
 
 void readTls(Fields& database, std::optional<DatabaseTls>& out) {
     database.object(
-        "tls",
+        "tls", out,
         "Adds the CA certificate to the binding, as /bindings/database/ca.crt. The database offers "
         "TLS even without this field.",
-        [&](Fields& from) {
-            auto& tls = out.emplace();
+        [&](Fields& from, DatabaseTls& tls) {
             from.boolean("required", tls.required, "Whether connections without TLS are refused.");
-            from.text("secretName", tls.secretName, {1, 253},
+            from.naming(Names::Secret)
+                .text("secretName", tls.secretName, {1, 253},
                       "Secret with your own certificate in `tls.crt` and `tls.key`, and its CA in "
                       "`ca.crt`. If unset, certificates are issued and renewed automatically.");
         });
@@ -143,67 +143,79 @@ void checkWithSharding(Fields& database, Database& out) {
 
 void readDatabase(Fields& spec, std::optional<Database>& out,
                   std::optional<ExternalDatabase>& external) {
+    if (spec.writes() && external && !out) {
+        out.emplace();  // `external` is written as a member of `database`
+    }
     spec.object(
-        "database",
+        "database", out,
         "PostgreSQL with replication and automatic failover. The application's pods receive its "
         "address and credentials as DATABASE_URL and DATABASE_RO_URL, and under "
         "/bindings/database.",
-        [&](Fields& from) {
-            auto& database = out.emplace();
+        [&](Fields& from, Database& database) {
             std::string engine = "PostgreSQL";
-            from.oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
-            from.text("image", database.image, {1, 512},
+            from.with(kImmediate).oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
+            from.with(frozen(restarting(kDatabasePods)))
+                .text("image", database.image, {1, 512},
                       "Container image with the binaries of PostgreSQL 14 or later. Without this "
                       "field, existing data keeps its major version. Another major version needs "
                       "`upgradeTo`, and another operating system may need `collationChange`.");
-            from.integer(
-                "replicas", database.replicas, 0, 4,
-                "Number of standbys in addition to the primary. One takes over when the primary "
-                "fails. With 0, the database is unavailable until its only pod is back.");
-            readMemberStorage(from, database);
+            from.with(kImmediate)
+                .integer("replicas", database.replicas, 0, 4,
+                         "Number of standbys in addition to the primary. One takes over when the "
+                         "primary "
+                         "fails. With 0, the database is unavailable until its only pod is back.");
+            readMemberStorage(from.with(kImmediate), database);
             readResources(
-                from, database.resources,
+                from.with(frozen(restarting(kDatabasePods))), database.resources,
                 "Resource requests and limits of each member, for all of its containers.");
-            from.oneOf(
-                "durability", database.durability,
-                {{"Synchronous", Durability::Synchronous},
-                 {"PreferSynchronous", Durability::PreferSynchronous},
-                 {"Asynchronous", Durability::Asynchronous}},
-                "When a commit is acknowledged. `Synchronous` waits until a standby has it. "
-                "`PreferSynchronous` does so while a standby is available. `Asynchronous` waits "
-                "only for the primary, whose crash can lose up to 1 MiB of WAL plus the last "
-                "second of writes. Defaults to `Synchronous` with two or more standbys, and to "
-                "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
+            from.with(kImmediate)
+                .oneOf(
+                    "durability", database.durability,
+                    {{"Synchronous", Durability::Synchronous},
+                     {"PreferSynchronous", Durability::PreferSynchronous},
+                     {"Asynchronous", Durability::Asynchronous}},
+                    "When a commit is acknowledged. `Synchronous` waits until a standby has it. "
+                    "`PreferSynchronous` does so while a standby is available. `Asynchronous` "
+                    "waits "
+                    "only for the primary, whose crash can lose up to 1 MiB of WAL plus the last "
+                    "second of writes. Defaults to `Synchronous` with two or more standbys, and to "
+                    "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
             from.rule(
                 database.replicas > 0 || database.durability != Durability::Synchronous,
                 "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait "
                 "forever without a standby",
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
-            readParameters(from, database.parameters);
-            from.text("locale", database.locale, {1, 64},
+            readParameters(from.with(kImmediate), database.parameters);
+            from.with(kImmediate)
+                .text("locale", database.locale, {1, 64},
                       "Locale for sorting and case conversion: one that the image has, such as `C` "
                       "or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or "
                       "later). Applies only when the database is created.");
             requirePattern(from, "locale", database.locale, "^[A-Za-z][-._@A-Za-z0-9]*$",
                            "must be the name of a locale, such as en_US.utf8 or de-DE");
-            from.oneOf("collationChange", database.reindexes,
+            from.with(frozen(restarting(kDatabasePods)))
+                .oneOf("collationChange", database.reindexes,
                        {{"Refuse", false}, {"Reindex", true}},
                        "What a member does if its image sorts text differently from the one that "
                        "built the indexes, or if its CPU architecture reads one of them "
                        "differently. `Refuse`: it does not start. `Reindex`: the new primary "
                        "rebuilds them. A change replaces the members.");
-            readServiceAccount(from, database.serviceAccount);
+            readServiceAccount(from.with(frozen(restarting(kDatabasePods))),
+                               database.serviceAccount);
             readDatabaseObjects(from, database.objects);
-            readTls(from, database.tls);
-            readPooler(from, database.parameters, database.pooler);
-            readBackup(from, database.backup);
-            readRestore(from, database.restore);
-            readImport(from, database.import);
-            readUpgrade(from, database);
-            readExternal(from, external);
-            readSharding(from, database.sharding);
+            readTls(from.with(frozen(restarting(kDatabasePods | kPoolerPods))), database.tls);
+            readPooler(from.with(section(kImmediate)), database.parameters, database.pooler);
+            readBackup(from.with(frozen(restarting(kDatabasePods | kBucketPods))), database.backup);
+            readRestore(from.with(frozen(restarting(kDatabasePods | kBucketPods))),
+                        database.restore);
+            readImport(from.with(frozen(restarting(kDatabasePods))), database.import);
+            readUpgrade(from.with(kImmediate), database);
+            readExternal(from.with(kImmediate), external);
+            readSharding(from.with(frozen(restarting(kDatabasePods | kPoolerPods))),
+                         database.sharding);
             checkWithSharding(from, database);
-            readOverrides(from, database.overrides,
+            readOverrides(from.with(frozen(restarting(kDatabasePods | kPoolerPods))),
+                          database.overrides,
                           "Additional settings for the members' pods. A change replaces the "
                           "members one at a time. `serviceAccountName` cannot be set.");
             from.rule(
@@ -213,7 +225,7 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
                 {"!has(self.overrides) || !has(self.overrides.serviceAccountName) || "
                  "self.overrides.serviceAccountName == ''"});
         });
-    if (external) {
+    if (external && !spec.walks()) {
         out.reset();
     }
 }

@@ -9,11 +9,10 @@ namespace api {
 
 void readExternal(Fields& database, std::optional<ExternalDatabase>& out) {
     database.object(
-        "external",
+        "external", out,
         "Binds a PostgreSQL that runs elsewhere, such as Amazon RDS or Cloud SQL. The operator "
         "runs no database pods, and the other fields of `database` do not apply.",
-        [&](Fields& from) {
-            auto& external = out.emplace();
+        [&](Fields& from, ExternalDatabase& external) {
             from.require("secretName", "name the Secret that has the key `uri`");
             readSecretName(from, "secretName", external.secretName,
                            "Secret whose key `uri` becomes DATABASE_URL. All its keys appear under "
@@ -36,11 +35,10 @@ void readExternal(Fields& database, std::optional<ExternalDatabase>& out) {
 
 void readImport(Fields& database, std::optional<Import>& out) {
     database.object(
-        "import",
+        "import", out,
         "Copies a PostgreSQL that runs elsewhere by logical replication. The application uses that "
         "one until `kubectl scalableapp import cutover`.",
-        [&](Fields& from) {
-            auto& import = out.emplace();
+        [&](Fields& from, Import& import) {
             from.require("secretName", "name the Secret that has the key `uri`");
             readSecretName(from, "secretName", import.secretName,
                            "Secret with the application's login at the source, in the key `uri`. "

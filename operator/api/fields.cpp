@@ -61,6 +61,21 @@ base::Json orNull(const std::optional<Value>& value) {
     return value ? base::Json(*value) : base::Json();
 }
 
+template <class Value>
+base::Json orNull(const Value& value) {
+    return value;
+}
+
+// In an object, a later `kubectl apply` would take a null for the removal of that member, so such
+// an object stays text.
+base::Json objectOrText(const std::string& text) {
+    auto object = base::parseJson(text);
+    if (!object || base::dumpJson(*object).contains(":null")) {
+        return text;
+    }
+    return object->empty() ? base::Json("") : std::move(*object);
+}
+
 constexpr size_t kMostQuantities = 8;
 constexpr size_t kLongestQuantity = 32;
 
@@ -112,6 +127,22 @@ Fields::Fields(Description& description, Problem& problem)
       problem_(problem),
       description_(&description) {}
 
+Fields::Fields(Walk& walk, const Field& parent, Problem& problem)
+    : object_(emptyObject()),
+      path_(parent.path),
+      problem_(problem),
+      walk_(&walk),
+      parent_(parent.traits),
+      isWritable_(parent.isWritable),
+      written_(base::Json::object()) {}
+
+template <class Value>
+void Fields::walkValue(const char* name, Value& value) {
+    if (const auto at = step(name); visit(at, value)) {
+        writeValue(name, *at.field, orNull(value));
+    }
+}
+
 std::string Fields::pathOf(const std::string& name) const {
     return path_.empty() ? name : path_ + "." + name;
 }
@@ -161,6 +192,7 @@ bool Fields::textWithin(const std::string& path, const base::Json& value, TextBo
 
 void Fields::text(const char* name, std::optional<std::string>& out, TextBounds bounds,
                   std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->text(name, about, bounds, orNull(out));
     }
@@ -184,6 +216,7 @@ void Fields::requiredText(const char* name, std::string& out, TextBounds bounds,
 
 void Fields::integer(const char* name, std::optional<int64_t>& out, int64_t least, int64_t most,
                      std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->integer(name, about, {least, most}, orNull(out));
     }
@@ -223,6 +256,7 @@ void Fields::integer(const char* name, int64_t& out, int64_t least, int64_t most
 }
 
 void Fields::boolean(const char* name, bool& out, std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->boolean(name, about, out);
     }
@@ -243,6 +277,7 @@ void Fields::flag(const char* name, bool& out, std::string_view about) {
 
 void Fields::oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                    std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->oneOf(name, about, values, out);
     }
@@ -292,6 +327,7 @@ void Fields::items(const char* name, size_t maxItems,
 
 void Fields::texts(const char* name, std::vector<std::string>& out, size_t maxItems,
                    size_t maxLength, std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->texts(name, about, maxItems, maxLength);
     }
@@ -304,6 +340,7 @@ void Fields::texts(const char* name, std::vector<std::string>& out, size_t maxIt
 
 void Fields::words(const char* name, std::vector<std::string>& out,
                    const std::vector<std::string>& values, std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->words(name, about, values);
     }
@@ -316,6 +353,7 @@ void Fields::words(const char* name, std::vector<std::string>& out,
 
 void Fields::textMap(const char* name, std::map<std::string, std::string>& out,
                      size_t maxProperties, size_t maxLength, std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->textMap(name, about, maxProperties, maxLength);
     }
@@ -337,6 +375,9 @@ void Fields::textMap(const char* name, std::map<std::string, std::string>& out,
 
 void Fields::jsonObject(const char* name, std::string& out, size_t maxLength,
                         std::string_view about) {
+    if (const auto at = step(name); visit(at, out)) {
+        writeValue(name, *at.field, objectOrText(out));
+    }
     if (describes(about)) {
         description_->jsonObject(name, about, maxLength);
     }
@@ -359,6 +400,7 @@ void Fields::jsonObject(const char* name, std::string& out, size_t maxLength,
 
 void Fields::quantities(const char* name, std::map<std::string, std::string>& out,
                         std::string_view about) {
+    walkValue(name, out);
     if (describes(about)) {
         description_->quantities(name, about, kMostQuantities, kLongestQuantity);
     }
@@ -385,6 +427,11 @@ void Fields::quantities(const char* name, std::map<std::string, std::string>& ou
 
 void Fields::list(const char* name, ListBounds bounds, std::string_view about,
                   const std::function<void(Fields&)>& read) {
+    if (const auto at = step(name); at.field != nullptr && walk_->mode == Walk::Mode::List) {
+        auto field = *at.field;
+        field.isWritable = false;
+        walkItems(name, std::move(field), 1, [&](Fields& item, size_t) { read(item); });
+    }
     if (describes(about)) {
         Description item(pathOf(name) + "[]", problem_);
         Fields fields(item, problem_);
@@ -404,6 +451,9 @@ void Fields::list(const char* name, ListBounds bounds, std::string_view about,
 
 void Fields::object(const char* name, std::string_view about,
                     const std::function<void(Fields&)>& read, Absent absent) {
+    if (const auto at = step(name); at.field != nullptr) {
+        walkObject(name, *at.field, read);
+    }
     if (describes(about)) {
         Description description(pathOf(name), problem_);
         Fields fields(description, problem_);

@@ -20,7 +20,9 @@
 // refers to the object and the problem: both must outlive it.
 #pragma once
 
+#include <any>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <optional>
@@ -32,6 +34,7 @@
 #include <vector>
 
 #include "api/description.h"
+#include "api/traits.h"
 #include "base/json.h"
 #include "base/text.h"
 
@@ -55,12 +58,49 @@ struct Problem {
 template <class Value>
 using Words = std::vector<std::pair<const char*, Value>>;
 
+// One pass of the declarations over a parsed value (selection.h).
+struct Walk {
+    // `List` collects the declarations, `Write` produces JSON, and `Restore` assigns the values that
+    // `Save` took from another object.
+    enum class Mode { List, Write, Save, Restore };
+    struct Step {
+        const Field* field = nullptr;  // Null if the walk skips the field.
+        bool isSelected = false;       // False if only members of the field are selected.
+    };
+    using Reached = std::map<std::string, Step>;
+
+    Mode mode = Mode::List;
+    const Reached* reached = nullptr;
+    std::deque<Field> listed = {};
+    std::map<const Field*, std::any> saved = {};
+};
+
 class Fields {
   public:
     // Anything but an object is a problem, and reads as an empty one.
     Fields(const base::Json& object, std::string path, Problem& problem);
     // Describes instead: no field is there, and what is asked for is written down.
     Fields(Description& description, Problem& problem);
+    // Walks over the members of `parent` instead of reading. No field is present.
+    Fields(Walk& walk, const Field& parent, Problem& problem);
+
+    // These set the traits of the next field that is declared. Call `with` first.
+    Fields& with(Traits traits);
+    Fields& naming(Names names) {
+        nextTraits().names = names;
+        return *this;
+    }
+    Fields& alwaysWritten() {
+        nextTraits().alwaysWritten = true;
+        return *this;
+    }
+    // Returns the traits of a member that declares none.
+    Traits inherited() const;
+
+    // In a walk, the value is already parsed, so a declaration must not reset or derive anything.
+    bool walks() const { return walk_ != nullptr; }
+    bool writes() const { return walks() && walk_->mode == Walk::Mode::Write; }
+    base::Json takeWritten() { return std::move(written_); }
 
     // Null: the field is absent (an explicit null counts as absent, as in the API server).
     const base::Json* find(const char* name);
@@ -108,6 +148,13 @@ class Fields {
     // Calls `read` when the field is there.
     void object(const char* name, std::string_view about, const std::function<void(Fields&)>& read,
                 Absent absent = Absent::Missing);
+    // These two also create the item or the object, and so a walk can visit existing ones.
+    template <class Item>
+    void list(const char* name, std::vector<Item>& out, ListBounds bounds, std::string_view about,
+              const std::function<void(Fields&, std::type_identity_t<Item>&)>& read);
+    template <class Value>
+    void object(const char* name, std::optional<Value>& out, std::string_view about,
+                const std::function<void(Fields&, std::type_identity_t<Value>&)>& read);
 
     // A rule across fields: a problem when it does not hold. Only asked as long as every field is
     // sound, as in the API server: one that is missing would break rules that nobody has broken.
@@ -126,6 +173,19 @@ class Fields {
     Problem& problem() { return problem_; }
 
   private:
+    Traits& nextTraits();
+    // Consumes the traits of the next field, and returns its part in the walk.
+    Walk::Step step(const char* name);
+    // Saves or restores a selected value. Returns true if the caller has to list or write the field.
+    template <class Value>
+    bool visit(Walk::Step at, Value& value);
+    template <class Value>
+    void walkValue(const char* name, Value& value);
+    void writeValue(const char* name, const Field& field, base::Json value);
+    void walkObject(const char* name, const Field& field, const std::function<void(Fields&)>& read);
+    void walkItems(const char* name, Field list, size_t count,
+                   const std::function<void(Fields&, size_t)>& read);
+
     // How the problem of a required field that is absent begins.
     std::string missing(const std::string& name) const;
     // Every item of a list with its path, once the list itself is sound.
@@ -147,6 +207,11 @@ class Fields {
     Problem& problem_;
     Description* description_ = nullptr;
     std::vector<std::string> known_;
+    Walk* walk_ = nullptr;
+    Traits parent_;
+    bool isWritable_ = true;
+    std::optional<Traits> next_;
+    base::Json written_;
 };
 
 // The schema of the object that `read` reads. Problems are mistakes in the description itself.
@@ -165,6 +230,9 @@ void Fields::oneOf(const char* name, std::optional<Value>& out,
         word = out == value ? text : word;
     }
     oneOf(name, word, all, about);
+    if (walks()) {
+        out.reset();
+    }
     for (const auto& [text, value] : words) {
         if (word == text) {
             out = value;
@@ -178,7 +246,41 @@ void Fields::oneOf(const char* name, Value& out, const Words<std::type_identity_
                    std::string_view about) {
     std::optional<Value> value = out;
     oneOf(name, value, words, about);
-    out = *value;
+    out = value.value_or(out);
+}
+
+template <class Value>
+bool Fields::visit(Walk::Step at, Value& value) {
+    if (at.isSelected && walk_->mode == Walk::Mode::Save) {
+        walk_->saved[at.field] = value;
+    } else if (at.isSelected && walk_->mode == Walk::Mode::Restore) {
+        value = std::any_cast<Value>(std::move(walk_->saved.at(at.field)));
+    }
+    return at.field != nullptr && (walk_->mode == Walk::Mode::List || writes());
+}
+
+template <class Item>
+void Fields::list(const char* name, std::vector<Item>& out, ListBounds bounds,
+                  std::string_view about,
+                  const std::function<void(Fields&, std::type_identity_t<Item>&)>& read) {
+    if (!walks()) {
+        list(name, bounds, about, [&](Fields& item) { read(item, out.emplace_back()); });
+    } else if (const auto at = step(name); visit(at, out)) {
+        if (!writes()) {
+            out.resize(1);
+        }
+        walkItems(name, *at.field, out.size(), [&](Fields& item, size_t i) { read(item, out[i]); });
+    }
+}
+
+template <class Value>
+void Fields::object(const char* name, std::optional<Value>& out, std::string_view about,
+                    const std::function<void(Fields&, std::type_identity_t<Value>&)>& read) {
+    if (!walks()) {
+        object(name, about, [&](Fields& from) { read(from, out.emplace()); });
+    } else if (const auto at = step(name); visit(at, out) && (out || !writes())) {
+        walkObject(name, *at.field, [&](Fields& from) { read(from, out ? *out : out.emplace()); });
+    }
 }
 
 }  // namespace api

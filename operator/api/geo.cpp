@@ -22,16 +22,19 @@ std::string addressPattern(const char* scheme, bool needsPort) {
 void readRegion(Fields& item, Region& out) {
     item.requiredText("name", out.name, {1, 63}, "name the region", "Name of the region.");
     requirePattern(item, "name", out.name, kRegionPattern, kRegionRule);
-    item.requiredText("database", out.database, {1, 260}, "give the address of its `geo.service`",
+    item.naming(Names::Host)
+        .requiredText("database", out.database, {1, 260}, "give the address of its `geo.service`",
                       "Where the other region reaches this one's `service`: HOST:PORT.");
     requirePattern(item, "database", out.database, addressPattern("", true).c_str(),
                    "must be a lower-case host name or an IPv4 address, and a port, such as "
                    "db.east.example.com:5432");
-    item.texts("clusters", out.clusters, kMostClusters - 1, 260,
+    item.naming(Names::Host)
+        .texts("clusters", out.clusters, kMostClusters - 1, 260,
                "With `database.sharding`: the same for cluster 1, 2 and so on.");
     requirePatternOfItems(item, "clusters", out.clusters, addressPattern("", true).c_str(),
                           "must be a list of HOST:PORT, such as db1.east.example.com:5432");
-    item.requiredText("web", out.web, {1, 268}, "give the URL of its entry point",
+    item.naming(Names::Host)
+        .requiredText("web", out.web, {1, 268}, "give the URL of its entry point",
                       "URL to which the other region forwards requests. A host name must be fully "
                       "qualified.");
     requirePattern(item, "web", out.web, addressPattern("https?://", false).c_str(),
@@ -139,11 +142,10 @@ const Region* peerOf(const std::optional<Geo>& geo) {
 
 void readGeo(Fields& spec, std::optional<Geo>& out) {
     spec.object(
-        "geo",
+        "geo", out,
         "Role of this cluster among several that run the same application. Without `regions`, it "
         "is used only for exports, and the clusters do not communicate.",
-        [&](Fields& from) {
-            auto& geo = out.emplace();
+        [&](Fields& from, Geo& geo) {
             from.oneOf("role", geo.role,
                        {{"Active", GeoRole::Active}, {"Standby", GeoRole::Standby}},
                        "`Active` receives its share of the traffic. `Standby` receives none while "

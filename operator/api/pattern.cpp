@@ -37,7 +37,7 @@ void requirePatternOfItems(Fields& from, const char* name, const std::vector<std
 }
 
 void readSecretName(Fields& from, const char* name, std::string& out, std::string_view about) {
-    from.text(name, out, {1, 253}, about);
+    from.naming(Names::DataSecret).text(name, out, {1, 253}, about);
     requirePattern(from, name, out, "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
                    "must be the name of a Secret in this namespace");
 }

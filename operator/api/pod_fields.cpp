@@ -16,11 +16,11 @@ constexpr TextBounds kReference{1, 253};
 // Labels or annotations; `what`: the word for one of them.
 void readPairs(Fields& from, const char* name, std::string_view about, const std::string& what,
                size_t maxLength, std::vector<NameValue>& out) {
-    from.list(name, {.most = 32, .key = "name"}, about, [&](Fields& item) {
-        NameValue pair;
+    from.list(name, out, {.most = 32, .key = "name"}, about, [&](Fields& item, NameValue& pair) {
         item.requiredText("name", pair.name, {1, 317}, "name it", "Name of the " + what + ".");
         item.require("value", "give it a value");
-        item.text("value", pair.value, {0, maxLength}, "Value of the " + what + ".");
+        item.alwaysWritten().text("value", pair.value, {0, maxLength},
+                                  "Value of the " + what + ".");
         if (what == "label") {
             item.rule(
                 !pair.name.starts_with("scalableapp.dev/") &&
@@ -30,7 +30,6 @@ void readPairs(Fields& from, const char* name, std::string_view about, const std
                 {"!self.startsWith('scalableapp.dev/') && !self.startsWith('app.kubernetes.io/')",
                  "name"});
         }
-        out.push_back(std::move(pair));
     });
 }
 
@@ -43,16 +42,16 @@ bool validEnvName(const std::string& name) {
            });
 }
 
-std::optional<KeyReference> readKey(Fields& from, const char* name, const std::string& kind) {
-    std::optional<KeyReference> out;
-    from.object(name, "A key of a " + kind + " in the same namespace.", [&](Fields& reference) {
-        out.emplace();
-        reference.requiredText("name", out->name, kReference, "name the object",
-                               "Name of the " + kind + ".");
-        reference.requiredText("key", out->key, kReference, "name the key within it",
-                               "Key within the " + kind + ".");
-    });
-    return out;
+void readKey(Fields& from, const char* name, const std::string& kind,
+             std::optional<KeyReference>& out) {
+    from.object(name, out, "A key of a " + kind + " in the same namespace.",
+                [&](Fields& reference, KeyReference& key) {
+                    reference.naming(kind == "Secret" ? Names::Secret : Names::Nothing)
+                        .requiredText("name", key.name, kReference, "name the object",
+                                      "Name of the " + kind + ".");
+                    reference.requiredText("key", key.key, kReference, "name the key within it",
+                                           "Key within the " + kind + ".");
+                });
 }
 
 // What the downward API has for the environment.
@@ -105,37 +104,37 @@ bool requestsFit(const Resources& resources) {
 }
 
 void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::string_view about) {
-    from.list("env", {.most = most, .key = "name"}, about, [&](Fields& item) {
-        EnvVar variable;
-        item.requiredText("name", variable.name, {1, 256}, "name the variable",
-                          "Name of the variable.");
-        item.text("value", variable.value, {0, 32768},
-                  "Literal value. For sensitive data, reference a Secret instead.");
-        bool referred = false;
-        item.object("valueFrom", "Source of the value.", [&](Fields& source) {
-            referred = true;
-            variable.secretKeyRef = readKey(source, "secretKeyRef", "Secret");
-            variable.configMapKeyRef = readKey(source, "configMapKeyRef", "ConfigMap");
-            readOwnFields(source, variable);
-            int sources = (variable.secretKeyRef ? 1 : 0) + (variable.configMapKeyRef ? 1 : 0) +
-                          (variable.fieldRef.empty() ? 0 : 1) +
-                          (variable.resourceFieldRef.empty() ? 0 : 1);
-            source.rule(sources == 1,
-                        "`valueFrom` must have exactly one of `secretKeyRef`, "
-                        "`configMapKeyRef`, `fieldRef` and `resourceFieldRef`",
-                        {"(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) "
-                         "+ (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) "
-                         "== 1"});
+    from.list(
+        "env", out, {.most = most, .key = "name"}, about, [&](Fields& item, EnvVar& variable) {
+            item.requiredText("name", variable.name, {1, 256}, "name the variable",
+                              "Name of the variable.");
+            item.text("value", variable.value, {0, 32768},
+                      "Literal value. For sensitive data, reference a Secret instead.");
+            bool referred = false;
+            item.object("valueFrom", "Source of the value.", [&](Fields& source) {
+                referred = true;
+                readKey(source, "secretKeyRef", "Secret", variable.secretKeyRef);
+                readKey(source, "configMapKeyRef", "ConfigMap", variable.configMapKeyRef);
+                readOwnFields(source, variable);
+                int sources = (variable.secretKeyRef ? 1 : 0) + (variable.configMapKeyRef ? 1 : 0) +
+                              (variable.fieldRef.empty() ? 0 : 1) +
+                              (variable.resourceFieldRef.empty() ? 0 : 1);
+                source.rule(
+                    sources == 1,
+                    "`valueFrom` must have exactly one of `secretKeyRef`, "
+                    "`configMapKeyRef`, `fieldRef` and `resourceFieldRef`",
+                    {"(has(self.secretKeyRef) ? 1 : 0) + (has(self.configMapKeyRef) ? 1 : 0) "
+                     "+ (has(self.fieldRef) ? 1 : 0) + (has(self.resourceFieldRef) ? 1 : 0) "
+                     "== 1"});
+            });
+            item.rule(variable.value.has_value() != referred,
+                      "an environment variable must have exactly one of `value` and `valueFrom`",
+                      {"has(self.value) != has(self.valueFrom)"});
+            item.rule(validEnvName(variable.name),
+                      "`name` of an environment variable must consist of letters, digits, '_', '-' "
+                      "or '.', and may not begin with a digit",
+                      {"self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')", "name"});
         });
-        item.rule(variable.value.has_value() != referred,
-                  "an environment variable must have exactly one of `value` and `valueFrom`",
-                  {"has(self.value) != has(self.valueFrom)"});
-        item.rule(validEnvName(variable.name),
-                  "`name` of an environment variable must consist of letters, digits, '_', '-' "
-                  "or '.', and may not begin with a digit",
-                  {"self.matches('^[A-Za-z_.-][A-Za-z0-9_.-]*$')", "name"});
-        out.push_back(std::move(variable));
-    });
 }
 
 }  // namespace
@@ -199,10 +198,12 @@ void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view abou
 }
 
 void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about) {
-    from.list("imagePullSecrets", {.most = 8, .key = "name"}, about, [&](Fields& item) {
-        item.requiredText("name", out.emplace_back(), kReference, "name the Secret",
-                          "Name of the Secret.");
-    });
+    from.list("imagePullSecrets", out, {.most = 8, .key = "name"}, about,
+              [&](Fields& item, std::string& name) {
+                  item.naming(Names::Secret)
+                      .requiredText("name", name, kReference, "name the Secret",
+                                    "Name of the Secret.");
+              });
 }
 
 void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
@@ -213,9 +214,13 @@ void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
         from.textMap("nodeSelector", out.nodeSelector, 32, 63,
                      "Labels that a node must have to run the pods.");
         readTolerations(from, out.tolerations);
-        from.text("serviceAccountName", out.serviceAccountName, {0, 253},
+        from.naming(Names::Account)
+            .text("serviceAccountName", out.serviceAccountName, {0, 253},
                   "The ServiceAccount of the pods; its token is not mounted.");
-        readPullSecrets(from, out.imagePullSecrets,
+        // Credentials change independently of releases.
+        auto ofSecrets = from.inherited();
+        ofSecrets.effect = std::min(ofSecrets.effect, Effect::Held);
+        readPullSecrets(from.with(ofSecrets), out.imagePullSecrets,
                         "Secrets with credentials for the image registry.");
         from.jsonObject(
             "podTemplatePatch", out.podTemplatePatch, 16384,

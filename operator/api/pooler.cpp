@@ -21,13 +21,13 @@ int64_t sessionPoolSize(const std::vector<NameValue>& parameters, int64_t replic
 void readPooler(Fields& database, const std::vector<NameValue>& parameters,
                 std::optional<Pooler>& out) {
     database.object(
-        "pooler",
+        "pooler", out,
         "PgBouncer in front of the database. DATABASE_URL and DATABASE_RO_URL lead through it. "
         "Migrations and DATABASE_DIRECT_URL connect directly.",
-        [&](Fields& from) {
-            auto& pooler = out.emplace();
+        [&](Fields& from, Pooler& pooler) {
             std::string mode;
-            from.oneOf("mode", mode, {kSessionMode, kTransactionMode},
+            from.with(frozen(restarting(kPoolerPods)))
+                .oneOf("mode", mode, {kSessionMode, kTransactionMode},
                        "How long a client keeps a server connection. `Session` supports everything "
                        "that a direct connection does. `Transaction` serves many more clients and "
                        "hides planned changes of the database, but erases session state, such as "
@@ -35,11 +35,14 @@ void readPooler(Fields& database, const std::vector<NameValue>& parameters,
                        "`Session`, and to `Transaction` with `sharding`.");
             pooler.namesMode = !mode.empty();
             pooler.mode = pooler.namesMode ? mode : kSessionMode;
-            from.integer("replicas", pooler.replicas, 1, 16, "Number of pooler pods.");
-            from.integer("maxClientConnections", pooler.maxClientConnections, 1, 50000,
+            from.with(frozen(restarting(kPoolerPods)))
+                .integer("replicas", pooler.replicas, 1, 16, "Number of pooler pods.");
+            from.with(frozen(restarting(kPoolerPods)))
+                .integer("maxClientConnections", pooler.maxClientConnections, 1, 50000,
                          "Maximum number of client connections to each pod.");
             std::optional<int64_t> poolSize;
-            from.integer("poolSize", poolSize, 1, 10000,
+            from.with(frozen(restarting(kPoolerPods)))
+                .integer("poolSize", poolSize, 1, 10000,
                          "Maximum number of connections from each pod to the primary, and the same "
                          "number to the standbys. Defaults to 20 in `Transaction` mode. In "
                          "`Session` mode, the pods share `max_connections`, less a fifth or at "
@@ -48,8 +51,10 @@ void readPooler(Fields& database, const std::vector<NameValue>& parameters,
             pooler.poolSize = poolSize.value_or(pooler.mode == kSessionMode
                                                     ? sessionPoolSize(parameters, pooler.replicas)
                                                     : kTransactionPoolSize);
-            readResources(from, pooler.resources, "Resource requests and limits of each pod.");
-            readOverrides(from, pooler.overrides, kOverridesBesideDatabase);
+            readResources(from.with(frozen(restarting(kPoolerPods))), pooler.resources,
+                          "Resource requests and limits of each pod.");
+            readOverrides(from.with(frozen(restarting(kPoolerPods))), pooler.overrides,
+                          kOverridesBesideDatabase);
         });
 }
 

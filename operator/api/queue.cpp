@@ -116,16 +116,17 @@ void readQueueParameters(Fields& queue, std::vector<NameValue>& out) {
 
 void readQueue(Fields& spec, std::optional<Queue>& out) {
     spec.object(
-        "queue",
+        "queue", out,
         "RabbitMQ with replicated queues, each with a dead-letter queue. The application's pods "
         "receive its address and credentials as QUEUE_URL, and under /bindings/queue.",
-        [&](Fields& from) {
-            auto& queue = out.emplace();
+        [&](Fields& from, Queue& queue) {
             std::string engine = "RabbitMQ";
-            from.oneOf("engine", engine, {"RabbitMQ"}, "Message broker engine.");
-            from.text("image", queue.image, {1, 512},
+            from.with(kImmediate).oneOf("engine", engine, {"RabbitMQ"}, "Message broker engine.");
+            from.with(frozen(restarting(kQueuePods)))
+                .text("image", queue.image, {1, 512},
                       "Container image with RabbitMQ 3.10 or later.");
-            from.integer("replicas", queue.replicas, 1, 3,
+            from.with(frozen(restarting(kQueuePods)))
+                .integer("replicas", queue.replicas, 1, 3,
                          "Number of brokers. Three tolerate the loss of one; a single broker is a "
                          "single point of failure.");
             from.rule(queue.replicas != 2,
@@ -135,29 +136,32 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                 "`replicas` may not become smaller: every broker has data, and a majority of them "
                 "is needed; set the number that it had",
                 {"self >= oldSelf", "replicas"});
-            readStorage(from, queue.storage, "The PVC of each broker.");
-            readResources(from, queue.resources, "Resource requests and limits of each broker.");
+            readStorage(from.with(kImmediate), queue.storage, "The PVC of each broker.");
+            readResources(from.with(frozen(restarting(kQueuePods))), queue.resources,
+                          "Resource requests and limits of each broker.");
             from.require("queues", "name at least one queue, for example `orders`");
-            from.list(
-                "queues", {.most = 32, .key = "name", .least = 1},
-                "Queues to declare. Each message is stored on a majority of the brokers.",
-                [&](Fields& item) {
-                    MessageQueue one;
-                    readName(item, one.name);
-                    readBrokerName(item, one.brokerName);
-                    item.integer("deliveryLimit", one.deliveryLimit, 1, 1000,
-                                 "Number of times a message is redelivered after `basic.reject` or "
-                                 "a lost connection before it is dead-lettered. RabbitMQ 4.3 does "
-                                 "not count `basic.nack`.");
-                    item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
-                                 "How long a message may wait before it is dead-lettered, in "
-                                 "seconds. 0 means no limit.");
-                    item.integer("maxLength", one.maxLength, 1, 100000000,
-                                 "Maximum number of waiting messages. Further ones are dropped, so "
-                                 "a publisher without confirms can lose messages. Defaults to no "
-                                 "limit.");
-                    queue.queues.push_back(std::move(one));
-                });
+            from.with(kImmediate)
+                .list("queues", {.most = 32, .key = "name", .least = 1},
+                      "Queues to declare. Each message is stored on a majority of the brokers.",
+                      [&](Fields& item) {
+                          MessageQueue one;
+                          readName(item, one.name);
+                          readBrokerName(item, one.brokerName);
+                          item.integer(
+                              "deliveryLimit", one.deliveryLimit, 1, 1000,
+                              "Number of times a message is redelivered after `basic.reject` or "
+                              "a lost connection before it is dead-lettered. RabbitMQ 4.3 does "
+                              "not count `basic.nack`.");
+                          item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
+                                       "How long a message may wait before it is dead-lettered, in "
+                                       "seconds. 0 means no limit.");
+                          item.integer(
+                              "maxLength", one.maxLength, 1, 100000000,
+                              "Maximum number of waiting messages. Further ones are dropped, so "
+                              "a publisher without confirms can lose messages. Defaults to no "
+                              "limit.");
+                          queue.queues.push_back(std::move(one));
+                      });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",
                       kSaidElsewhere);
             from.rule(namesDiffer(queue.queues),
@@ -165,8 +169,8 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                       {"self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || "
                        "a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))",
                        "queues"});
-            readQueueParameters(from, queue.parameters);
-            readOverrides(from, queue.overrides,
+            readQueueParameters(from.with(frozen(restarting(kQueuePods))), queue.parameters);
+            readOverrides(from.with(frozen(restarting(kQueuePods))), queue.overrides,
                           "Labels, annotations, placement, pull secrets and a patch for the "
                           "brokers' pods.");
         });

@@ -210,6 +210,9 @@ enum class UnknownFields { Refuse, Ignore };
 base::Result<ScalableApp> parseScalableApp(const base::Json& object,
                                            UnknownFields unknown = UnknownFields::Refuse);
 
+// Declares the fields of the spec.
+void readSpec(Fields& spec, ScalableApp& out);
+
 // The schema of the whole resource, but for its status (operator/definitions).
 base::Json describeScalableApp(Problem& problem);
 

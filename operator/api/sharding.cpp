@@ -76,12 +76,11 @@ void readPlacement(Fields& from, Sharding& out) {
 
 void readSharding(Fields& database, std::optional<Sharding>& out) {
     database.object(
-        "sharding",
+        "sharding", out,
         "Spreads the data over several PostgreSQL clusters. The application connects to the "
         "database `shard_N` of a key, at DATABASE_SHARD_URL. Implies `pooler` in `Transaction` "
         "mode.",
-        [&](Fields& from) {
-            auto& sharding = out.emplace();
+        [&](Fields& from, Sharding& sharding) {
             from.require("logicalShards", "choose the number of shards, for example 24");
             from.integer("logicalShards", sharding.logicalShards, 2, kMostShards,
                          "Number of shards, each a database. It limits `clusters`, and cannot be "

@@ -11,31 +11,35 @@ namespace {
 
 constexpr int64_t kDay = 86400;
 
-void readCommand(Fields& from, std::vector<std::string>& command, std::vector<std::string>& args) {
-    from.texts("command", command, 64, 4096,
-               "Command to run in the application's image, instead of its entrypoint. Required "
-               "unless `args` is set.");
-    from.texts("args", args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
+void readCommand(Fields& from, Traits traits, std::vector<std::string>& command,
+                 std::vector<std::string>& args) {
+    from.with(traits).texts(
+        "command", command, 64, 4096,
+        "Command to run in the application's image, instead of its entrypoint. Required "
+        "unless `args` is set.");
+    traits.alwaysWritten = false;
+    from.with(traits).texts("args", args, 64, 4096,
+                            "Arguments to `command`, or to the image's entrypoint.");
     from.rule(!command.empty() || !args.empty(),
               "`command` or `args` must say what is to run, for example `command: [bin/migrate]`",
               {"(has(self.command) && size(self.command) > 0) || "
                "(has(self.args) && size(self.args) > 0)"});
 }
 
-void readSettings(Fields& from, TaskSettings& out) {
-    readEnv(from, out.env, "Environment variables in addition to `spec.env` and `web.env`.");
-    readResources(from, out.resources,
+void readSettings(Fields& from, Traits traits, TaskSettings& out) {
+    readEnv(from.with(traits), out.env,
+            "Environment variables in addition to `spec.env` and `web.env`.");
+    readResources(from.with(traits), out.resources,
                   "Resource requests and limits of the pod. Defaults to `web.resources`.");
-    readOverrides(from, out.overrides, kOverridesBesideWeb);
+    readOverrides(from.with(traits), out.overrides, kOverridesBesideWeb);
 }
 
 void readGuard(Fields& migration, std::optional<MigrationGuard>& out) {
     migration.object(
-        "guard",
+        "guard", out,
         "Ends a migration that blocks the application, and rolls back one that would break the "
         "statements of the running release.",
-        [&](Fields& from) {
-            auto& guard = out.emplace();
+        [&](Fields& from, MigrationGuard& guard) {
             from.integer("maxBlockSeconds", guard.maxBlockSeconds, 1, 3600,
                          "How long the migration may make another session wait for a lock.");
             from.text("accept", guard.accept, {1, 512},
@@ -69,22 +73,26 @@ void checkSchedule(Fields& from, const std::string& schedule) {
 }
 
 void readMigration(Fields& spec, std::optional<Migration>& out) {
-    spec.object("migration",
+    spec.object("migration", out,
                 "Task that runs once before the first pod of each release (a new `web.image` or "
                 "command), such as a database schema migration. It uses the web tier's image, "
                 "environment, volumes and bindings. Existing pods keep running until it completes. "
                 "If it fails, the release stops.",
-                [&](Fields& from) {
-                    auto& migration = out.emplace();
-                    readCommand(from, migration.command, migration.args);
-                    from.integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
+                [&](Fields& from, Migration& migration) {
+                    // An earlier image may lack the program that the present command names. Even an
+                    // empty command is recorded, because it shows that the release has a migration.
+                    readCommand(from, {.effect = Effect::Program, .alwaysWritten = true},
+                                migration.command, migration.args);
+                    from.with(kImmediate)
+                        .integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
                                  "Time after which the migration counts as failed, in seconds.");
-                    from.oneOf("shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
+                    from.with(kImmediate)
+                        .oneOf("shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
                                "With `database.sharding`: `Each` runs the command for every shard "
                                "and then for `app`, with that database as DATABASE_URL. `Once` "
                                "runs it once, with DATABASE_SHARD_<N>_URL for every shard.");
-                    readGuard(from, migration.guard);
-                    readSettings(from, migration.settings);
+                    readGuard(from.with(kImmediate), migration.guard);
+                    readSettings(from, kImmediate, migration.settings);
                 });
 }
 
@@ -98,10 +106,9 @@ void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ow
 
 void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
     spec.list(
-        "jobs", {.most = 16, .key = "name"},
+        "jobs", out, {.most = 16, .key = "name"},
         "Scheduled jobs. They use the web tier's image, environment, volumes and bindings.",
-        [&](Fields& item) {
-            Job job;
+        [&](Fields& item, Job& job) {
             item.requiredText("name", job.name, {1, kLongestJobNames - 1},
                               "name the job, for example `report`",
                               "Name of the job, used in the names of its objects.");
@@ -121,15 +128,16 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
             item.text(
                 "timeZone", job.timeZone, {1, 64},
                 "IANA time zone of the schedule, such as `Europe/Berlin`. If unset, usually UTC.");
-            readCommand(item, job.command, job.args);
-            item.integer("timeoutSeconds", job.timeoutSeconds, 1, 7 * kDay,
-                         "Time after which a run is stopped and counts as failed, in seconds. "
-                         "Includes retries and time spent waiting for a node.");
-            item.integer("retries", job.retries, 0, 10,
-                         "Number of times a failed run is retried. Raise it only for a job that "
-                         "may run again after it has done a part of its work.");
-            readSettings(item, job.settings);
-            out.push_back(std::move(job));
+            readCommand(item, kRelease, job.command, job.args);
+            item.alwaysWritten().integer(
+                "timeoutSeconds", job.timeoutSeconds, 1, 7 * kDay,
+                "Time after which a run is stopped and counts as failed, in seconds. "
+                "Includes retries and time spent waiting for a node.");
+            item.alwaysWritten().integer(
+                "retries", job.retries, 0, 10,
+                "Number of times a failed run is retried. Raise it only for a job that "
+                "may run again after it has done a part of its work.");
+            readSettings(item, kRelease, job.settings);
         });
 }
 

@@ -1,17 +1,15 @@
 #include "api/tolerations.h"
 
-#include <utility>
-
 namespace api {
 
 void readTolerations(Fields& overrides, std::vector<Toleration>& out) {
     overrides.list(
-        "tolerations", {.most = 32}, "Node taints that the pods tolerate.", [&](Fields& item) {
-            Toleration toleration;
+        "tolerations", out, {.most = 32}, "Node taints that the pods tolerate.",
+        [&](Fields& item, Toleration& toleration) {
             item.text("key", toleration.key, {0, 317},
                       "Key of the taint. Empty matches all taints.");
-            item.oneOf("operator", toleration.operator_, {"Equal", "Exists"},
-                       "How key and value are compared.");
+            item.alwaysWritten().oneOf("operator", toleration.operator_, {"Equal", "Exists"},
+                                       "How key and value are compared.");
             item.text("value", toleration.value, {0, 63}, "Value of the taint.");
             item.oneOf("effect", toleration.effect, {"NoSchedule", "PreferNoSchedule", "NoExecute"},
                        "Effect of the taint. Empty matches all effects.");
@@ -25,7 +23,6 @@ void readTolerations(Fields& overrides, std::vector<Toleration>& out) {
                       "`value` may not be set when `operator` is `Exists`",
                       {"!(has(self.value) && self.value != '') || !has(self.operator) || "
                        "self.operator == 'Equal'"});
-            out.push_back(std::move(toleration));
         });
 }
 

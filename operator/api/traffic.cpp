@@ -46,12 +46,15 @@ void readExposure(Fields& from, LoadBalancer& out) {
                "`LoadBalancer`: the platform assigns the public Service an address, for plain HTTP "
                "on port 80. `Ingress`: an Ingress for `host`. `Gateway`: a Gateway and an "
                "HTTPRoute for `host`; requires the Gateway API.");
-    from.text("host", out.host, {1, 253}, "DNS name that the Ingress or Gateway serves.");
-    from.texts("hosts", out.hosts, 16, 253,
+    from.naming(Names::Host)
+        .text("host", out.host, {1, 253}, "DNS name that the Ingress or Gateway serves.");
+    from.naming(Names::Host)
+        .texts("hosts", out.hosts, 16, 253,
                "Additional DNS names to serve, such as `www.shop.example`. The wildcard in "
                "`*.shop.example` matches one label. The certificate must be valid for all names.");
     from.different("hosts", out.hosts);
-    from.text("tlsSecretName", out.tlsSecretName, {1, 253},
+    from.naming(Names::Secret)
+        .text("tlsSecretName", out.tlsSecretName, {1, 253},
               "Secret of type kubernetes.io/tls in the same namespace, with the certificate for "
               "`host`. Enables HTTPS. A Gateway redirects HTTP to HTTPS; for an Ingress, that "
               "depends on the controller's settings.");

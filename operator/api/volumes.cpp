@@ -43,40 +43,38 @@ void readPlace(Fields& item, VolumeMount& out) {
 }
 
 void readEmptyDir(Fields& item, std::optional<EmptyDir>& out) {
-    item.object("emptyDir", "An empty directory that shares the pod's lifetime.",
-                [&](Fields& from) {
-                    auto& folder = out.emplace();
-                    std::string medium;
-                    from.oneOf("medium", medium, {"Memory"},
-                               "Storage medium. `Memory` counts against the pod's memory limit. "
-                               "Defaults to the node's disk.");
-                    folder.inMemory = medium == "Memory";
-                    from.text("sizeLimit", folder.sizeLimit, {1, 32},
-                              "Maximum size, such as 64Mi. A pod that exceeds it is evicted.");
-                    from.rule(folder.sizeLimit.empty() || isPlainSize(folder.sizeLimit),
-                              "`sizeLimit` must be a size, for example 64Mi",
-                              {"self.matches('^[0-9]+([kMGTPE]|[KMGTPE]i)?$')", "sizeLimit"});
-                });
+    item.alwaysWritten().object(
+        "emptyDir", out, "An empty directory that shares the pod's lifetime.",
+        [&](Fields& from, EmptyDir& folder) {
+            std::string medium = folder.inMemory ? "Memory" : "";
+            from.oneOf("medium", medium, {"Memory"},
+                       "Storage medium. `Memory` counts against the pod's memory limit. "
+                       "Defaults to the node's disk.");
+            folder.inMemory = medium == "Memory";
+            from.text("sizeLimit", folder.sizeLimit, {1, 32},
+                      "Maximum size, such as 64Mi. A pod that exceeds it is evicted.");
+            from.rule(folder.sizeLimit.empty() || isPlainSize(folder.sizeLimit),
+                      "`sizeLimit` must be a size, for example 64Mi",
+                      {"self.matches('^[0-9]+([kMGTPE]|[KMGTPE]i)?$')", "sizeLimit"});
+        });
 }
 
 }  // namespace
 
-std::string readReference(Fields& from, const char* field, const char* key,
-                          const std::string& about, const std::string& kind) {
-    std::string out;
+void readReference(Fields& from, const char* field, const char* key, const std::string& about,
+                   const std::string& kind, std::string& out) {
     from.object(field, about, [&](Fields& reference) {
-        reference.requiredText(key, out, kName, "name it", "Name of the " + kind + ".");
+        reference.naming(kind == "Secret" ? Names::Secret : Names::Nothing)
+            .requiredText(key, out, kName, "name it", "Name of the " + kind + ".");
     });
-    return out;
 }
 
 void readVolumes(Fields& pod, std::vector<Volume>& out) {
     pod.list(
-        "volumes", {.most = 32, .key = "name"},
+        "volumes", out, {.most = 32, .key = "name"},
         "Volumes of the pods, each with its source and its mount path in the application's "
         "container.",
-        [&](Fields& item) {
-            Volume volume;
+        [&](Fields& item, Volume& volume) {
             item.requiredText("name", volume.mount.name, {1, 63}, "name the volume",
                               "Name of the volume.");
             item.rule(isLabel(volume.mount.name) && !volume.mount.name.starts_with("binding-"),
@@ -91,14 +89,14 @@ void readVolumes(Fields& pod, std::vector<Volume>& out) {
             item.rule(volume.mount.mountPath.empty() || isMountPath(volume.mount.mountPath),
                       kPathRule, {kPathCel, "mountPath"});
             readPlace(item, volume.mount);
-            volume.configMap = readReference(
-                item, "configMap", "name", "Mounts the keys of a ConfigMap as files.", "ConfigMap");
-            volume.secret = readReference(item, "secret", "secretName",
-                                          "Mounts the keys of a Secret as files.", "Secret");
-            volume.claim = readReference(item, "persistentVolumeClaim", "claimName",
-                                         "An existing PVC. Pods on different nodes can share it "
-                                         "only if its access mode allows that.",
-                                         "PersistentVolumeClaim");
+            readReference(item, "configMap", "name", "Mounts the keys of a ConfigMap as files.",
+                          "ConfigMap", volume.configMap);
+            readReference(item, "secret", "secretName", "Mounts the keys of a Secret as files.",
+                          "Secret", volume.secret);
+            readReference(item, "persistentVolumeClaim", "claimName",
+                          "An existing PVC. Pods on different nodes can share it "
+                          "only if its access mode allows that.",
+                          "PersistentVolumeClaim", volume.claim);
             readEmptyDir(item, volume.emptyDir);
             int kinds = (volume.configMap.empty() ? 0 : 1) + (volume.secret.empty() ? 0 : 1) +
                         (volume.claim.empty() ? 0 : 1) + (volume.emptyDir ? 1 : 0);
@@ -108,7 +106,6 @@ void readVolumes(Fields& pod, std::vector<Volume>& out) {
                       {"(has(self.configMap) ? 1 : 0) + (has(self.secret) ? 1 : 0) + "
                        "(has(self.emptyDir) ? 1 : 0) + (has(self.persistentVolumeClaim) ? 1 : 0) "
                        "== 1"});
-            out.push_back(std::move(volume));
         });
     pod.rule(haveDifferentPaths(out), kTwiceRule,
              {"!has(self.volumes) || self.volumes.all(one, !has(one.mountPath) || "
@@ -117,18 +114,16 @@ void readVolumes(Fields& pod, std::vector<Volume>& out) {
 }
 
 void readVolumeMounts(Fields& container, std::vector<VolumeMount>& out) {
-    container.list("volumeMounts", {.most = 16, .key = "mountPath"},
-                   "Entries of `volumes` to mount in the container.", [&](Fields& item) {
-                       VolumeMount mount;
-                       item.requiredText("name", mount.name, {1, 63}, "name one of `volumes`",
-                                         "Name of the volume.");
-                       item.requiredText("mountPath", mount.mountPath, {1, kLongestPath},
-                                         "say where the container sees it",
-                                         "Mount path in the container.");
-                       item.rule(isMountPath(mount.mountPath), kPathRule, {kPathCel, "mountPath"});
-                       readPlace(item, mount);
-                       out.push_back(std::move(mount));
-                   });
+    container.list(
+        "volumeMounts", out, {.most = 16, .key = "mountPath"},
+        "Entries of `volumes` to mount in the container.", [&](Fields& item, VolumeMount& mount) {
+            item.requiredText("name", mount.name, {1, 63}, "name one of `volumes`",
+                              "Name of the volume.");
+            item.requiredText("mountPath", mount.mountPath, {1, kLongestPath},
+                              "say where the container sees it", "Mount path in the container.");
+            item.rule(isMountPath(mount.mountPath), kPathRule, {kPathCel, "mountPath"});
+            readPlace(item, mount);
+        });
 }
 
 }  // namespace api

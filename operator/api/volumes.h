@@ -40,8 +40,8 @@ struct Volume {
 };
 
 // An object that names another one of the namespace by its field `key`; empty: it is not there.
-std::string readReference(Fields& from, const char* field, const char* key,
-                          const std::string& about, const std::string& kind);
+void readReference(Fields& from, const char* field, const char* key, const std::string& about,
+                   const std::string& kind, std::string& out);
 void readVolumes(Fields& pod, std::vector<Volume>& out);
 void readVolumeMounts(Fields& container, std::vector<VolumeMount>& out);
 

@@ -64,11 +64,10 @@ void checkWorkerRoute(Fields& spec, const ScalableApp& app, const Worker& worker
 
 void readWorkerHttp(Fields& worker, Worker& out) {
     worker.object(
-        "http",
+        "http", out.http,
         "Makes the worker an HTTP server with a Service. `path` or `host` also gives it a route "
         "at the load balancer, which is added if there is none.",
-        [&](Fields& from) {
-            auto& http = out.http.emplace();
+        [&](Fields& from, WorkerHttp& http) {
             from.require("port", "give the port that the worker listens on");
             from.integer("port", http.port, 1, 65535, "Port that the worker listens on.");
             from.text("path", http.path, {1, 128},
@@ -77,7 +76,8 @@ void readWorkerHttp(Fields& worker, Worker& out) {
             requirePattern(from, "path", http.path, "^(/[.]?[-_~A-Za-z0-9][-._~A-Za-z0-9]*)+$",
                            "must be a path such as /api/v1/streaming, without a final '/' or a "
                            "'*'");
-            from.text("host", http.host, {1, 253},
+            from.naming(Names::Host)
+                .text("host", http.host, {1, 253},
                       "Routes this host to the worker. With `path`, both have to match.");
             requirePattern(from, "host", http.host, "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
                            "must be a DNS name in lower case, without a port or a '*'");

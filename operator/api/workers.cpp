@@ -13,21 +13,24 @@ void readScaling(Fields& worker, WorkerScaling& out) {
     worker.object(
         "scaling", "Scales the worker by the backlog of its `queue` or its `redis.lists`.",
         [&](Fields& from) {
-            from.oneOf(
+            from.alwaysWritten().oneOf(
                 "mode", out.external, {{"Backlog", false}, {"External", true}},
                 "`Backlog` scales by the number of waiting and in-progress messages. `External` "
                 "leaves the replica count to your own autoscaler, such as KEDA.");
-            std::optional<int64_t> least;
-            from.integer("minReplicas", least, 0, 1000,
-                         "Minimum number of pods. With 0, the worker scales to zero while idle. "
-                         "Defaults to 1 with `redis.lists`, and otherwise to 0.");
+            auto least = from.walks() ? std::optional(out.minReplicas) : std::nullopt;
+            from.alwaysWritten().integer(
+                "minReplicas", least, 0, 1000,
+                "Minimum number of pods. With 0, the worker scales to zero while idle. "
+                "Defaults to 1 with `redis.lists`, and otherwise to 0.");
             out.minReplicas = least.value_or(out.minReplicas);
-            from.integer("maxReplicas", out.maxReplicas, 1, 1000, "Maximum number of pods.");
-            from.integer("messagesPerWorker", out.messagesPerWorker, 1, 1000000,
-                         "Number of messages that one worker processes per minute.");
-            from.integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
-                         "Target time to clear the backlog, in seconds.");
-            from.integer(
+            from.alwaysWritten().integer("maxReplicas", out.maxReplicas, 1, 1000,
+                                         "Maximum number of pods.");
+            from.alwaysWritten().integer(
+                "messagesPerWorker", out.messagesPerWorker, 1, 1000000,
+                "Number of messages that one worker processes per minute.");
+            from.alwaysWritten().integer("drainTargetSeconds", out.drainTargetSeconds, 1, 86400,
+                                         "Target time to clear the backlog, in seconds.");
+            from.alwaysWritten().integer(
                 "cooldownSeconds", out.cooldownSeconds, 0, 3600,
                 "How long fewer workers must be sufficient before a scale-down, in seconds.");
             from.rule(
@@ -45,13 +48,20 @@ bool has(const std::optional<Queue>& queue, const std::string& name) {
 }
 
 void readCount(Fields& item, Worker& out) {
-    item.integer("replicas", out.replicas, 0, 1000,
-                 "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
-    item.boolean("singleton", out.singleton,
-                 "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
-                 "pod ends before its replacement starts.");
-    out.scaling = out.defaultScaling();
-    readScaling(item, out.scaling);
+    item.with(kCount).integer(
+        "replicas", out.replicas, 0, 1000,
+        "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
+    item.with(kProgram).boolean(
+        "singleton", out.singleton,
+        "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
+        "pod ends before its replacement starts.");
+    if (!item.walks()) {
+        out.scaling = out.defaultScaling();
+    }
+    // Stored records have all of `scaling` or none of it, and the same holds for `health`.
+    if (!item.writes() || out.scaling != out.defaultScaling()) {
+        readScaling(item.with(kCount), out.scaling);
+    }
     bool scales = item.find("scaling") != nullptr;
     item.rule(
         !scales || (!out.replicas && !out.singleton),
@@ -83,15 +93,17 @@ void readHealth(Fields& worker, WorkerHealth& out) {
                          "A port of the worker that must accept connections.");
             from.text("path", out.path, {1, 1024},
                       "Path on `port` that must respond to HTTP GET with a status of 200 to 399.");
-            from.integer("periodSeconds", out.periodSeconds, 1, 3600,
-                         "Time between two checks, in seconds.");
-            from.integer("timeoutSeconds", out.timeoutSeconds, 1, 3600,
-                         "How long one check may take, in seconds.");
-            from.integer("startupSeconds", out.startupSeconds, 1, 3600,
-                         "How long a pod may take to pass its first check, in seconds.");
-            from.integer("minReadySeconds", out.minReadySeconds, 0, 3600,
-                         "How long a pod of a new release must stay ready before it replaces an "
-                         "old one, in seconds. Also applies without a check.");
+            from.alwaysWritten().integer("periodSeconds", out.periodSeconds, 1, 3600,
+                                         "Time between two checks, in seconds.");
+            from.alwaysWritten().integer("timeoutSeconds", out.timeoutSeconds, 1, 3600,
+                                         "How long one check may take, in seconds.");
+            from.alwaysWritten().integer(
+                "startupSeconds", out.startupSeconds, 1, 3600,
+                "How long a pod may take to pass its first check, in seconds.");
+            from.alwaysWritten().integer(
+                "minReadySeconds", out.minReadySeconds, 0, 3600,
+                "How long a pod of a new release must stay ready before it replaces an "
+                "old one, in seconds. Also applies without a check.");
             from.rule(out.command.empty() || !out.port,
                       "`command` may not be set together with `port`: remove one of them",
                       {"!has(self.command) || size(self.command) == 0 || !has(self.port)"});
@@ -102,50 +114,20 @@ void readHealth(Fields& worker, WorkerHealth& out) {
 }
 
 void readRedis(Fields& worker, Worker& out) {
-    worker.object("redis", "Scales a worker that takes its jobs from Redis.", [&](Fields& from) {
-        from.require("lists", "name the Redis lists that hold the worker's jobs");
-        from.texts("lists", out.redisLists, 32, 256,
-                   "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` "
-                   "and `bull:mail:active`. They are read from database 0 of the session store, or "
-                   "of the cache if there is no session store.");
-        from.rule(!out.redisLists.empty(), "`lists` must name at least one Redis list",
-                  {"size(self.lists) > 0"});
-    });
+    worker.with(kProgram).object(
+        "redis", "Scales a worker that takes its jobs from Redis.", [&](Fields& from) {
+            from.require("lists", "name the Redis lists that hold the worker's jobs");
+            from.texts(
+                "lists", out.redisLists, 32, 256,
+                "Keys of the lists whose total length is the backlog, such as `bull:mail:wait` "
+                "and `bull:mail:active`. They are read from database 0 of the session store, or "
+                "of the cache if there is no session store.");
+            from.rule(!out.redisLists.empty(), "`lists` must name at least one Redis list",
+                      {"size(self.lists) > 0"});
+        });
     worker.rule(out.redisLists.empty() || out.queue.empty(),
                 "`redis` may not be set together with `queue`: remove one of them",
                 {"!has(self.redis) || !has(self.queue)"});
-}
-
-void readWorker(Fields& item, Worker& out) {
-    item.requiredText("name", out.name, {1, 20}, "name the worker, for example `mailer`",
-                      "Name of the worker, used in the names of its objects.");
-    item.rule(isLabel(out.name),
-              "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
-              "letter or digit",
-              {kLabelCel, "name"});
-    item.text("image", out.image, {0, 512}, "Container image. Defaults to the web tier's image.");
-    item.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
-    item.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
-    readEnv(item, out.env);
-    readEnvFrom(item, out.parts.envFrom);
-    readVolumes(item, out.parts.volumes);
-    readFurtherContainers(item, out.parts, {.containers = 4, .variables = 32});
-    item.text("queue", out.queue, {1, 40},
-              "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that "
-              "takes its jobs from Redis or the database.");
-    readRedis(item, out);
-    readResources(item, out.resources, "Resource requests and limits of each worker pod.");
-    item.integer("maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
-                 "Maximum time to process one message, in seconds. A terminating worker has this "
-                 "long to finish.");
-    readCount(item, out);
-    readHealth(item, out.health);
-    readWorkerHttp(item, out);
-    item.oneOf("bindings", out.withoutBindings, {{"All", false}, {"None", true}},
-               "`None` withholds the servers' passwords from the worker. It then gets no "
-               "bindings, nothing of `spec.env` and `spec.envFrom`, and not the web tier's "
-               "service account.");
-    readOverrides(item, out.overrides, kOverridesBesideWeb);
 }
 
 // With a session store, the jobs are there.
@@ -182,12 +164,57 @@ void refuseEvictedJobs(Fields& spec, const std::optional<Cache>& cache) {
 
 }  // namespace
 
+void readWorker(Fields& item, Worker& out) {
+    item.with(kProgram).requiredText("name", out.name, {1, 20},
+                                     "name the worker, for example `mailer`",
+                                     "Name of the worker, used in the names of its objects.");
+    item.rule(isLabel(out.name),
+              "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
+              "letter or digit",
+              {kLabelCel, "name"});
+    item.with(kProgram).text("image", out.image, {0, 512},
+                             "Container image. Defaults to the web tier's image.");
+    item.with(kProgram).texts("command", out.command, 64, 4096,
+                              "Overrides the image's entrypoint.");
+    item.with(kProgram).texts("args", out.args, 64, 4096,
+                              "Arguments to `command`, or to the image's entrypoint.");
+    readEnv(item.with(kProgram), out.env);
+    readEnvFrom(item.with(kProgram), out.parts.envFrom);
+    readVolumes(item.with(kProgram), out.parts.volumes);
+    readFurtherContainers(item, out.parts, {.containers = 4, .variables = 32});
+    item.with(kProgram).text(
+        "queue", out.queue, {1, 40},
+        "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that "
+        "takes its jobs from Redis or the database.");
+    readRedis(item, out);
+    readResources(item.with(kRelease), out.resources,
+                  "Resource requests and limits of each worker pod.");
+    item.with(kRelease).alwaysWritten().integer(
+        "maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
+        "Maximum time to process one message, in seconds. A terminating worker has this "
+        "long to finish.");
+    readCount(item, out);
+    if (!item.writes() || out.health != WorkerHealth()) {
+        readHealth(item.with(kRelease), out.health);
+    }
+    readWorkerHttp(item.with(kProgram), out);
+    item.with(kProgram).oneOf(
+        "bindings", out.withoutBindings, {{"All", false}, {"None", true}},
+        "`None` withholds the servers' passwords from the worker. It then gets no "
+        "bindings, nothing of `spec.env` and `spec.envFrom`, and not the web tier's "
+        "service account.");
+    readOverrides(item.with(kProgram), out.overrides, kOverridesBesideWeb);
+}
+
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out) {
-    spec.list("workers", {.most = 16, .key = "name"},
+    spec.list("workers", out, {.most = 16, .key = "name"},
               "Long-running processes beside the web tier. Each runs as a fixed number of pods "
               "or as a singleton, or scales with the backlog of a queue or of Redis lists.",
-              [&](Fields& item) { readWorker(item, out.emplace_back()); });
+              readWorker);
+    if (spec.walks()) {
+        return;
+    }
     if (cache) {
         markJobsInCache(out, *cache);
     }

@@ -88,6 +88,8 @@ struct Worker {
     bool hasRoute() const { return http && !(http->path.empty() && http->host.empty()); }
 };
 
+void readWorker(Fields& item, Worker& out);
+
 // Also records in `cache` whether it holds jobs.
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out);

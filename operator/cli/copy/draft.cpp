@@ -1,7 +1,10 @@
 #include "cli/copy/draft.h"
 
 #include <algorithm>
+#include <format>
+#include <regex>
 
+#include "api/selection.h"
 #include "cli/copy/entrance.h"
 #include "cli/copy/processes.h"
 #include "cli/database/restore_command.h"
@@ -236,6 +239,31 @@ base::Status addLife(const Flags& flags, base::WallTime now, Json& spec) {
     return {};
 }
 
+// Removes each field below `value` that names a Secret, a host or an account, unless an earlier step
+// has chosen its value for the copy. A new field therefore never leads to the source.
+void dropOtherReferences(Json& value, const std::string& path, Draft& out) {
+    static const std::regex kChosen(
+        R"(.*(secretKeyRef\.name|secretRef\.name|secret\.secretName|imagePullSecrets\[\]\.name|)"
+        R"(overrides\.serviceAccountName|http\.host)|loadBalancer\.(host|tlsSecretName)|)"
+        R"((database\.restore|geo\.regions|bucket\.external).*)");
+    if (value.is_array()) {
+        for (auto& item : value) {
+            dropOtherReferences(item, path + "[]", out);
+        }
+    }
+    for (auto member = value.begin(); value.is_object() && member != value.end();) {
+        const auto inner = path.empty() ? member.key() : std::format("{}.{}", path, member.key());
+        const auto* field = api::declaredField(inner);
+        if (field != nullptr && field->traits.names != api::Names::Nothing &&
+            !std::regex_match(inner, kChosen)) {
+            out.leaveOut(std::format("`{}`: add your own to the manifest", inner));
+            member = value.erase(member);
+        } else {
+            dropOtherReferences(*member++, inner, out);
+        }
+    }
+}
+
 }  // namespace
 
 void Draft::leaveOut(const std::string& what) {
@@ -293,6 +321,7 @@ base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::Wall
     if (!done) {
         return base::fail(done.error().message);
     }
+    dropOtherReferences(spec, "", out);
     out.manifest = {{"apiVersion", api::kApiVersion},
                     {"kind", api::kKind},
                     {"metadata",

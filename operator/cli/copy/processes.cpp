@@ -4,6 +4,7 @@
 #include <map>
 #include <regex>
 
+#include "api/selection.h"
 #include "cli/common/addresses.h"
 #include "cli/common/generated_names.h"
 #include "plan/database/names.h"
@@ -16,26 +17,17 @@ using base::textAt;
 
 std::set<std::string> secretsWithKeys(const api::ScalableApp& app, const Flags& flags) {
     std::set<std::string> out{plan::backupName(app.name), plan::regionsSecretName(app)};
-    const auto addStore = [&](const auto& section) {
-        if (section) {
-            out.insert({section->encryptionSecretName,
-                        section->bucket ? section->bucket->secretName : ""});
-        }
-    };
-    if (app.database) {
-        addStore(app.database->backup);
-        addStore(app.database->restore);
-        if (const auto& import = app.database->import) {
-            out.insert({import->secretName, import->replicationSecretName});
+    static const api::Selection kDataSecrets(
+        [](const api::Field& field) { return field.traits.names == api::Names::DataSecret; });
+    auto named = kDataSecrets.write(app);
+    if (flags.asksFor("bucket")) {
+        named.erase("bucket");
+    }
+    for (const auto& name : named.flatten()) {
+        if (name.is_string()) {
+            out.insert(name.get<std::string>());
         }
     }
-    if (const auto& external = app.externalDatabase) {
-        out.insert({external->secretName, external->readOnlySecretName});
-    }
-    if (app.bucket && !flags.asksFor("bucket")) {
-        out.insert(app.bucket->externalSecretName);
-    }
-    out.erase("");
     return out;
 }
 

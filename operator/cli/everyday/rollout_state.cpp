@@ -4,6 +4,7 @@
 
 #include "api/object.h"
 #include "api/release_entry.h"
+#include "api/selection.h"
 #include "cli/status/causes.h"
 #include "plan/release/release_record.h"
 #include "plan/tier.h"
@@ -23,12 +24,17 @@ bool blamesEarlierRelease(const Json& app) {
 }
 
 bool changesOnlyPrograms(const Json& before, const Json& now) {
+    static const api::Selection kOfRelease(
+        [](const api::Field& field) { return field.traits.effect >= api::Effect::Release; });
     const auto rest = [](const Json& app) {
-        auto spec = app.value("spec", Json::object());
-        for (const char* field : {"web", "workers", "jobs", "migration", "env", "envFrom"}) {
-            spec.erase(field);
+        auto out = Json::object();
+        const auto spec = app.value("spec", Json::object());
+        for (const auto& field : spec.items()) {
+            if (!kOfRelease.reaches(field.key())) {
+                out[field.key()] = field.value();
+            }
         }
-        return spec;
+        return out;
     };
     return before.contains("spec") && base::sameJson(rest(before), rest(now));
 }

@@ -5,8 +5,8 @@
 
 #include "api/release_entry.h"
 #include "api/scalable_app.h"
+#include "api/selection.h"
 #include "cli/common/release_notes.h"
-#include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
 namespace cli {
@@ -57,6 +57,17 @@ void restoreField(Json& object, const std::string& prefix, const std::string& fi
     }
 }
 
+// Restores each direct member of `parent`, such as "workers[].", whose effect is in that range.
+void restoreMembers(Json& object, const std::string& prefix, std::string_view parent,
+                    api::Effect least, api::Effect most, const Json& then) {
+    for (const auto& field : api::declaredFields()) {
+        if (field.path.starts_with(parent) && field.path.rfind('.') + 1 == parent.size() &&
+            field.traits.effect >= least && field.traits.effect <= most) {
+            restoreField(object, prefix, field.path.substr(parent.size()), then);
+        }
+    }
+}
+
 void restoreProgram(Json& program, const std::string& prefix, const std::vector<std::string>& paths,
                     const Json& then) {
     for (const auto& path : paths) {
@@ -68,8 +79,8 @@ void restoreProgram(Json& program, const std::string& prefix, const std::vector<
         // The current replica count stays, unless the worker is re-added or its kind of scaling
         // changes.
         if (field == "name" || field == "queue" || field == "redis" || field == "singleton") {
-            restoreField(program, prefix, "replicas", then);
-            restoreField(program, prefix, "scaling", then);
+            restoreMembers(program, prefix, "workers[].", api::Effect::Count, api::Effect::Count,
+                           then);
         }
     }
 }
@@ -110,9 +121,9 @@ void restorePrograms(Json& spec, const std::string& list, const std::vector<std:
 
 Json restoredSpec(Json spec, const Json& now, const Json& then) {
     const auto paths = plan::differingSettings(now, then);
-    for (const auto& field : plan::sharedReleaseFields()) {
-        if (std::ranges::count(paths, field.name) > 0) {
-            restoreField(spec, "", field.name, then);
+    for (const auto& field : api::declaredFields()) {
+        if (!field.path.contains('.') && std::ranges::contains(paths, field.path)) {
+            restoreField(spec, "", field.path, then);
         }
     }
     restoreProgram(spec["web"], "web.", paths, then);
@@ -122,8 +133,8 @@ Json restoredSpec(Json spec, const Json& now, const Json& then) {
     if (!then.contains("migration.command")) {
         spec.erase("migration");
     } else if (spec.contains("migration")) {
-        restoreField(spec["migration"], "migration.", "command", then);
-        restoreField(spec["migration"], "migration.", "args", then);
+        restoreMembers(spec["migration"], "migration.", "migration.", api::Effect::Release,
+                       api::Effect::Tested, then);
     }
     return spec;
 }

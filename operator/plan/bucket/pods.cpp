@@ -129,6 +129,7 @@ base::Result<Json> bucketStatefulSet(const api::ScalableApp& app, const SetView&
     Json inputs = templateInputs("", app.bucket->resources, app.bucket->overrides);
     inputs["path"] = app.bucket->path;
     inputs["publicPrefixes"] = app.bucket->publicPrefixes;
+    addDeclaredInputs(app, api::kBucketPods, inputs);
     if (Json backup = fileBackupInputs(app); !backup.is_null()) {
         inputs["backup"] = std::move(backup);
     }

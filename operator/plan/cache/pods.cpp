@@ -282,6 +282,7 @@ Json cachePodInputs(const ScalableApp& app, const CacheSet& set,
         out["proxyImage"] = proxyImage(app);
     }
     addExporterInput(app, out);
+    addDeclaredInputs(app, api::kCachePods, out);
     return out;
 }
 

@@ -354,6 +354,7 @@ Json memberInputs(const Cluster& db, const std::string& image, const Json* prese
         out["reindex"] = true;
     }
     addExporterInput(db.app, out);
+    addDeclaredInputs(db.app, api::kDatabasePods, out);
     return out;
 }
 

@@ -169,6 +169,7 @@ base::Result<Json> poolerDeployment(const ScalableApp& app, const api::Pooler& p
         inputs["protectsStatements"] = true;
     }
     addExporterInput(app, inputs);
+    addDeclaredInputs(app, api::kPoolerPods, inputs);
     // A pooler runs the members' bundle, so it has a release's fixes only after they do.
     return withKeptTemplate(std::move(out), running, inputs,
                             bundleRelease(clusterOf(app), observed));

@@ -172,6 +172,7 @@ Json brokerPodInputs(const ScalableApp& app, const Observed& observed) {
     Json out = templateInputs(queue.image, queue.resources, queue.overrides);
     out[kImageIsDefault] = imageIsDefaultInput(app, "queue", hasDefaultImage(app, "queue"));
     out["replicas"] = queue.replicas;
+    addDeclaredInputs(app, api::kQueuePods, out);
     if (brokersUseIpv6(app, observed)) {
         out["ipv6"] = true;
     }

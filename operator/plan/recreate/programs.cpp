@@ -1,8 +1,6 @@
 #include "plan/recreate/programs.h"
 
 #include <algorithm>
-#include <array>
-#include <string_view>
 
 #include "plan/common/annotations.h"
 #include "plan/diff.h"
@@ -17,11 +15,6 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// With other values of these, a pod still runs the same program.
-constexpr std::array<std::string_view, 7> kBesideTheProgram{
-    "resources", "health",           "drainSeconds",        "replicas",
-    "scaling",   "imagePullSecrets", "maxProcessingSeconds"};
-
 // Jobs run the image and the environment of the web pods, and a run never overlaps the next.
 Json programHashes(const ScalableApp& app) {
     auto out = Json::object();
@@ -29,9 +22,7 @@ Json programHashes(const ScalableApp& app) {
     for (const auto& setting : settings.items()) {
         const std::string& path = setting.key();
         const auto dot = path.rfind('.');
-        const auto field = dot == std::string::npos ? path : path.substr(dot + 1);
-        if (!path.starts_with("jobs.") && path != release_fact::kTiers &&
-            std::ranges::count(kBesideTheProgram, field) == 0) {
+        if (effectOfSetting(path) >= api::Effect::Program) {
             out[dot == std::string::npos ? "web" : path.substr(0, dot)][path] = setting.value();
         }
     }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/selection.h"
 #include "plan/canary/record.h"
 #include "plan/common/annotations.h"
 #include "plan/common/children.h"
@@ -11,7 +12,6 @@
 #include "plan/pod/environment.h"
 #include "plan/pod/web_pods.h"
 #include "plan/release/id_mark.h"
-#include "plan/release/shared_fields.h"
 #include "plan/release/stored.h"
 
 namespace plan {
@@ -76,14 +76,12 @@ Json firstDigestContent(const api::ScalableApp& app) {
 }
 
 std::string plainReleaseDigest(const api::ScalableApp& app) {
+    static const api::Selection kLaterFields([](const api::Field& field) {
+        return field.traits.effect == api::Effect::Tested && !field.traits.frozen;
+    });
     auto content = firstDigestContent(app);
-    for (const auto& field : sharedReleaseFields()) {
-        if (field.inDigest != InDigest::IfSet) {
-            continue;
-        }
-        if (auto value = field.inSpec(app); !value.is_null()) {
-            content[field.name] = std::move(value);
-        }
+    if (auto later = kLaterFields.write(app); !later.empty()) {
+        content["spec"] = std::move(later);
     }
     return intentHash(content).substr(0, kReleaseIdDigits);
 }

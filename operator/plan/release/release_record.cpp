@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "api/selection.h"
 #include "plan/common/annotations.h"
 
 namespace plan {
@@ -16,12 +17,6 @@ constexpr size_t kLongestRecord = 96 << 10;
 
 bool endsInField(const std::string& path, std::initializer_list<std::string_view> fields) {
     return std::ranges::count(fields, std::string_view(path).substr(path.rfind('.') + 1)) > 0;
-}
-
-bool isPartOfRelease(const std::string& path) {
-    return !endsInField(path,
-                        {"replicas", "scaling", "imagePullSecrets", release_fact::kTiers,
-                         release_fact::kStandby, release_fact::kMigrated, release_fact::kReturned});
 }
 
 bool knowsSetting(const Json& settings, const std::string& path) {
@@ -95,6 +90,19 @@ std::vector<RecordedRelease> parseReleases(const std::string& text) {
 
 }  // namespace
 
+api::Effect effectOfSetting(const std::string& path) {
+    if (endsInField(path, {"imagePullSecrets", release_fact::kTiers, release_fact::kStandby,
+                           release_fact::kMigrated, release_fact::kReturned})) {
+        return api::Effect::Immediate;
+    }
+    const size_t first = path.find('.');
+    const size_t last = path.rfind('.');
+    const auto* field =
+        api::declaredField(first == last ? path : path.substr(0, first) + "[]" + path.substr(last));
+    // A newer operator may have recorded a field that this one does not know.
+    return field == nullptr ? api::Effect::Release : field->traits.effect;
+}
+
 bool hasAllSettings(const Json& settings) {
     return settings.contains("web.port");
 }
@@ -104,7 +112,8 @@ std::vector<std::string> differingSettings(const Json& before, const Json& after
     std::vector<std::string> out;
     for (const auto& change : changes.items()) {
         const std::string& path = change.key();
-        if (isPartOfRelease(path) && knowsSetting(before, path) && knowsSetting(after, path)) {
+        if (effectOfSetting(path) >= api::Effect::Release && knowsSetting(before, path) &&
+            knowsSetting(after, path)) {
             out.push_back(path);
         }
     }

@@ -40,6 +40,9 @@ inline constexpr const char* kReturned = "returned";
 // them again, and are no part of a release.
 base::Json releaseSettings(const api::ScalableApp& app);
 
+// Returns the effect of the field behind a path of `releaseSettings`.
+api::Effect effectOfSetting(const std::string& path);
+
 // Returns false for a short record: a stored release that has only images, commands, arguments and
 // environment, and no jobs. Version 0.3 wrote this form, and it stays until ten releases have followed.
 bool hasAllSettings(const base::Json& settings);

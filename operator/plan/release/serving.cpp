@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "plan/release/shared_fields.h"
+#include "api/selection.h"
 #include "plan/release/stored.h"
 
 namespace plan {
@@ -27,24 +27,26 @@ bool bindsDatabaseOf(const ScalableApp& recorded, const ScalableApp& spec) {
            (recorded.database || (recorded.externalDatabase && spec.database->import));
 }
 
-// Pod counts are not part of a release.
 void useServingPrograms(const ScalableApp& recorded, ScalableApp& out) {
-    for (const auto& field : sharedReleaseFields()) {
-        field.copy(recorded, out);
-    }
-    out.jobs = recorded.jobs;
-    const auto web = std::exchange(out.web, recorded.web);
-    out.web.replicas = web.replicas;
-    out.web.autoscaling = web.autoscaling;
-    out.web.canary = web.canary;
-    out.web.recreates = web.recreates;
-    const auto workers = std::exchange(out.workers, recorded.workers);
+    using api::Effect;
+    static const api::Selection kHeld(
+        [](const api::Field& field) { return field.traits.effect >= Effect::Held; });
+    static const api::Selection kImmediate(
+        [](const api::Field& field) { return field.traits.effect == Effect::Immediate; });
+    static const api::Selection kCounts(
+        [](const api::Field& field) { return field.traits.effect == Effect::Count; });
+    const auto workers = out.workers;
+    kHeld.copy(recorded, out);
     for (auto& worker : out.workers) {
         const auto now = std::ranges::find(workers, worker.name, &api::Worker::name);
-        if (now != workers.end() && now->queue == worker.queue &&
-            now->redisLists == worker.redisLists && now->singleton == worker.singleton) {
-            worker.replicas = now->replicas;
-            worker.scaling = now->scaling;
+        if (now == workers.end()) {
+            continue;
+        }
+        kImmediate.copy(*now, worker);
+        // The present pod count only fits a worker that is still counted in the same way.
+        if (now->queue == worker.queue && now->redisLists == worker.redisLists &&
+            now->singleton == worker.singleton) {
+            kCounts.copy(*now, worker);
         }
     }
 }

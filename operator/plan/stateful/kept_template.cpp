@@ -1,9 +1,11 @@
 #include "plan/stateful/kept_template.h"
 
 #include <array>
+#include <map>
 #include <utility>
 #include <vector>
 
+#include "api/selection.h"
 #include "plan/common/annotations.h"
 #include "plan/common/image_tag.h"
 #include "plan/diff.h"
@@ -155,6 +157,22 @@ Json templateInputs(const std::string& image, const api::Resources& resources,
     return {{"image", image},
             {"resources", {{"requests", resources.requests}, {"limits", resources.limits}}},
             {"overrides", overridesAsInput(overrides)}};
+}
+
+void addDeclaredInputs(const api::ScalableApp& app, unsigned pods, Json& inputs) {
+    static const auto kByPods = [] {
+        std::map<unsigned, api::Selection> out;
+        for (unsigned bit = 1; bit <= api::kLastPods; bit <<= 1U) {
+            out.try_emplace(bit, [&](const api::Field& field) {
+                return (field.traits.restarts & bit) != 0 && !field.traits.frozen;
+            });
+        }
+        return out;
+    }();
+    // Hashed here, because `withKeptTemplate` drops empty values, which may differ from the default.
+    if (const auto fields = kByPods.at(pods).write(app); !fields.empty()) {
+        inputs["spec"] = intentHash(fields);
+    }
 }
 
 Json withRequestedRestart(Json workload, const Json* running) {

@@ -30,6 +30,10 @@ inline constexpr const char* kPreviousRelease = "0.8";
 base::Json templateInputs(const std::string& image, const api::Resources& resources,
                           const api::Overrides& overrides);
 
+// Adds the fields that are declared to restart `pods` (api/traits.h), if they differ from their
+// defaults. The caller adds the frozen fields.
+void addDeclaredInputs(const api::ScalableApp& app, unsigned pods, base::Json& inputs);
+
 // Whether the spec chooses the image of that tier.
 bool namesImage(const base::Json& spec, const std::string& tier);
 bool hasDefaultImage(const api::ScalableApp& app, const std::string& tier);

@@ -1,8 +1,11 @@
-// Every field of the spec is part of a release unless it is named here.
+// Every field of the spec has the effects that its declaration states.
 #include <gmock/gmock.h>
 
-#include <regex>
+#include <fstream>
+#include <sstream>
 
+#include "api/selection.h"
+#include "cli/everyday/rollout_state.h"
 #include "cli/release/settings_rollback.h"
 #include "plan/diff.h"
 #include "plan/release/canary_cluster.h"
@@ -16,27 +19,12 @@ namespace {
 
 using base::Json;
 
-bool isNamedIn(const std::regex& names, const std::string& path) {
-    return std::regex_search(path, names, std::regex_constants::match_continuous);
-}
-
-// They take effect at once, and a rollback leaves them.
-bool isOutsideRelease(const std::string& path) {
-    static const std::regex kNames(
-        R"((management|commonMetadata|deletionPolicy|progressDeadlineSeconds|maintenance|monitoring|copy|)"
-        R"(zones|loadBalancer|resilience|cdn|geo|database|cache|queue|bucket|)"
-        R"(web\.(replicas|autoscaling|canary|rollout|warmUpSeconds|restartOnConfigChange)|)"
-        R"(workers\[\]\.(replicas|scaling)|(.*\.overrides\.)?imagePullSecrets|)"
-        R"(migration\.(timeoutSeconds|shards|guard|env|resources|overrides))\b)");
-    return isNamedIn(kNames, path);
-}
-
-// Part of a release, but a change of them alone starts no canary.
-bool isUntestedByCanary(const std::string& path) {
-    static const std::regex kNames(
-        R"((runAsUser|fsGroup|allowRoot|workers|jobs|migration|)"
-        R"(web\.(port|ports|health|drainSeconds|resources|volumes|initContainers|sidecars|overrides))\b)");
-    return isNamedIn(kNames, path);
+// The path of a spec field may go on into a map or a list of texts.
+api::Effect effectOf(std::string path) {
+    while (api::declaredField(path) == nullptr) {
+        path.resize(path.find_last_of(".["));
+    }
+    return api::declaredField(path)->traits.effect;
 }
 
 Json resourceWith(const Json& spec) {
@@ -58,7 +46,7 @@ std::string idWithCanary(api::ScalableApp app) {
 TEST(ReleaseFields, AreRecordedHeldRolledBackAndTested) {
     int tried = 0;
     for (const auto& field : test::specFields(test::specSchema(CRDS))) {
-        if (isOutsideRelease(field.path) || field.specs[0] == field.specs[1]) {
+        if (effectOf(field.path) < api::Effect::Release || field.specs[0] == field.specs[1]) {
             continue;
         }
         SCOPED_TRACE(field.path);
@@ -78,10 +66,93 @@ TEST(ReleaseFields, AreRecordedHeldRolledBackAndTested) {
         const auto back = cli::planRollback(resource, {{.number = 1, .settings = recorded}}, 1);
         ASSERT_TRUE(back) << back.error().message;
         EXPECT_THAT(changesOf(appWith(resource.patch(back->patch)["spec"])), testing::IsEmpty());
-        EXPECT_EQ(idWithCanary(serving) == idWithCanary(candidate), isUntestedByCanary(field.path));
+        EXPECT_EQ(idWithCanary(serving) == idWithCanary(candidate),
+                  effectOf(field.path) != api::Effect::Tested);
         ++tried;
     }
     EXPECT_GT(tried, 200);
+}
+
+TEST(ReleaseFields, AllHaveTraits) {
+    api::Problem problem;
+    api::checkTraits(api::declaredFields(), problem);
+    EXPECT_EQ(problem.text(), "");
+}
+
+TEST(ReleaseFields, AreRefusedWithoutADecision) {
+    api::Walk walk;
+    api::Problem problem;
+    api::Fields web(walk, {.path = "web", .traits = api::section(api::kRelease), .byDefault = {}},
+                    problem);
+    std::string text;
+    web.text("color", text, {1, 8}, "A color.");
+    web.with(api::kRelease).text("secretName", text, {1, 8}, "A Secret.");
+    web.with(api::kRelease).list("items", {.most = 1}, "Items.", [&](api::Fields& item) {
+        item.text("name", text, {1, 8}, "A name.");
+    });
+    api::checkTraits(walk.listed, problem);
+    for (const char* expected : {"web.color: declare its effects", "web.secretName: declare what",
+                                 "web.items[].name: pass the vector", "0 fields are frozen"}) {
+        EXPECT_THAT(problem.text(), testing::HasSubstr(expected));
+    }
+}
+
+// A new field joins a digest or the template inputs through such a selection.
+TEST(ReleaseFields, AreWrittenOnlyIfTheyDifferFromTheirDefaults) {
+    const api::Selection selection([](const api::Field& field) {
+        return field.path == "cache.failoverAfterSeconds" ||
+               field.path == "cache.overrides.tolerations[].tolerationSeconds";
+    });
+    auto app = plan_test::app(R"({"image":"shop:1"})",
+                              R"({"cache":{"overrides":{"tolerations":[{"key":"a"}]}}})");
+    EXPECT_EQ(base::dumpJson(selection.write(app)), "{}");
+    app.cache->failoverAfterSeconds = 42;
+    app.cache->overrides.tolerations[0].tolerationSeconds = 0;
+    EXPECT_EQ(base::dumpJson(selection.write(app)),
+              R"({"cache":{"failoverAfterSeconds":42,)"
+              R"("overrides":{"tolerations":[{"tolerationSeconds":0}]}}})");
+}
+
+// The policy has to see each tier's overrides, and the hosts and the certificate of the entrance.
+TEST(ReleaseFields, ThatNameAnAccountOrAPublicHostAreInTheAdmissionPolicy) {
+    std::ostringstream policy;
+    policy << std::ifstream(CRDS "/../charts/scalableapp/templates/admission.yaml").rdbuf();
+    auto text = policy.str();
+    std::erase(text, '?');
+    int tried = 0;
+    for (const auto& field : api::declaredFields()) {
+        auto path = field.path;
+        if (field.traits.names == api::Names::Account) {
+            path.resize(path.rfind('.'));
+        } else if (field.traits.names == api::Names::Nothing ||
+                   !path.starts_with("loadBalancer.") || path.contains("imagePullSecrets")) {
+            continue;
+        }
+        if (const auto list = path.find("[]"); list != std::string::npos) {
+            path.replace(list, 2, ".orValue([]).map(each, each");
+        }
+        EXPECT_TRUE(text.contains("object.spec." + path)) << field.path;
+        ++tried;
+    }
+    EXPECT_GE(tried, 15);
+}
+
+TEST(ReleaseFields, DoNotMakeDeployBlameAServer) {
+    const auto resource = [](int number, const Json& more) {
+        auto out = resourceWith({{"web", {{"image", "shop:1"}}}, {"cache", Json::object()}});
+        out["spec"].update(more);
+        out["status"]["web"]["releases"].push_back({{"number", number}});
+        out["status"]["conditions"].push_back({{"type", "CacheReady"}, {"status", "True"}});
+        return out;
+    };
+    const auto cause = plan::causeInStatus({{"tier", "cache"}, {"reason", "Unschedulable"}});
+    const auto before = resource(1, Json::object());
+    for (const Json& more : {Json{{"runAsUser", 1000}}, Json{{"fsGroup", 1000}},
+                             Json{{"allowRoot", true}}, Json{{"libpqTimeouts", true}}}) {
+        EXPECT_TRUE(cli::isOfServerLeftAlone(before, resource(2, more), cause)) << more;
+    }
+    EXPECT_FALSE(
+        cli::isOfServerLeftAlone(before, resource(2, {{"cache", {{"memoryMiB", 512}}}}), cause));
 }
 
 TEST(ReleaseFields, KeepTheRecordAndTheIdThatOperator06Stored) {

@@ -1,0 +1,43 @@
+// Selects fields of the spec by their traits (traits.h), and writes or copies their values.
+//
+//   static const api::Selection kHeld([](const api::Field& field) { return ...; });
+//   kHeld.copy(recorded, planned);
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <string_view>
+
+#include "api/scalable_app.h"
+
+namespace api {
+
+// Returns all fields of the spec in the order of their declarations, each before its members.
+const std::deque<Field>& declaredFields();
+
+// Returns null if the spec has no such field.
+const Field* declaredField(std::string_view path);
+
+// Reports each field whose traits are missing or cannot work.
+void checkTraits(const std::deque<Field>& fields, Problem& problem);
+
+// Constructing a selection visits every field, so keep it in a static variable.
+class Selection {
+  public:
+    explicit Selection(const std::function<bool(const Field&)>& selects);
+
+    // Whether the field or one of its members is selected.
+    bool reaches(const std::string& path) const { return reached_.contains(path); }
+
+    // Returns the selected fields that differ from their defaults, in the form of a spec.
+    base::Json write(const ScalableApp& app) const;
+
+    // Copies the selected fields. A list or an optional object is copied as a whole or not at all.
+    void copy(ScalableApp from, ScalableApp& to) const;
+    void copy(Worker from, Worker& to) const;
+
+  private:
+    Walk::Reached reached_;
+};
+
+}  // namespace api
