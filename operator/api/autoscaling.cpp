@@ -12,7 +12,7 @@ namespace {
 
 constexpr int64_t kMinutesOfAWeek = 10080;
 
-// What the API server can check of a cron expression: all but the order within a range.
+// Returns the CEL rule for a cron expression. It checks everything except the order within a range.
 std::string cronCel() {
     const auto field = [](const std::string& value) {
         const auto item = "([*?]|(" + value + ")(-(" + value + "))?)(/0*[1-9][0-9]*)?";
@@ -34,7 +34,7 @@ void checkScheduleStart(Fields& from, const std::string& start) {
     // The operator refuses only the schedule, and goes on managing the rest of the application.
     if (const auto cron = base::Cron::parse(start); !cron && from.problem().refuseUnknown) {
         from.rule(false, rule + "; \"" + base::oneLine(start) + "\": " + cron.error().message,
-                  kSaidElsewhere);
+                  kCheckedElsewhere);
     }
 }
 

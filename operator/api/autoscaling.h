@@ -1,6 +1,4 @@
-// `spec.web.autoscaling`.
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.web.autoscaling`.
 #pragma once
 
 #include <cstdint>
@@ -34,7 +32,7 @@ struct Autoscaling {
 };
 
 void readAutoscaling(Fields& from, Autoscaling& out);
-// The rules that involve other sections.
+// Checks the rules that involve other sections of the spec.
 void checkAutoscaling(Fields& spec, const ScalableApp& app);
 
 }  // namespace api

@@ -8,7 +8,7 @@ namespace {
 
 constexpr int64_t kWeekSeconds = 604800;
 
-// These values end in a configuration file, one to a line.
+// The patterns here are strict, because each value becomes a line of a configuration file.
 void readEndpoint(Fields& from, Bucket& out, std::string_view about) {
     from.naming(Names::Host).text("endpoint", out.endpoint, {1, 253}, about);
     requirePattern(from, "endpoint", out.endpoint, "^(https?://)?[-.A-Za-z0-9]+(:[0-9]+)?/?$",
@@ -62,7 +62,8 @@ void readAzure(Fields& from, Bucket& out) {
                    "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`.");
 }
 
-// pgBackRest takes the 404 with which Google answers the deletion of a missing object as an error.
+// Refuses Google's S3 endpoint. It answers the deletion of a missing object with 404, which is an error
+// to pgBackRest.
 void refuseGoogleAsS3(Fields& from, const Bucket& bucket) {
     from.rule(!bucket.endpoint.contains("storage.googleapis.com"),
               "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`",

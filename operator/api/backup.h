@@ -1,9 +1,4 @@
-// What a spec says about the backups of its database, and about a restore from one.
-//
-//   std::optional<api::Backup> backup;
-//   api::readBackup(database, backup);     // spec.database.backup
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.database.backup` and `spec.database.restore`.
 #pragma once
 
 #include <cstdint>
@@ -17,15 +12,15 @@ namespace api {
 
 enum class Store { S3, Gcs, Azure };
 
-// The name of its field: "s3", "gcs" or "azure".
+// Returns the name of the store's field: "s3", "gcs" or "azure".
 const char* fieldOf(Store store);
 
 struct Bucket {
     Store store = Store::S3;
-    std::string endpoint;              // empty: the provider's public one
-    std::string bucket;                // or Azure's container
-    std::string region = "us-east-1";  // of S3
-    std::string account;               // of Azure
+    std::string endpoint;              // empty: the provider's public endpoint
+    std::string bucket;                // for Azure, the container
+    std::string region = "us-east-1";  // only for S3
+    std::string account;               // only for Azure
     std::string path;
     std::string secretName;  // empty: the pod's own identity
     bool operator==(const Bucket&) const = default;
@@ -43,10 +38,10 @@ struct Backup {
     std::string schedule = "0 3 * * *";
     std::string timeZone;
     int64_t retentionDays = 14;
-    bool keepsServing = false;  // `whenStalled`
+    bool keepsServing = false;  // `whenStalled: KeepServing`
     std::optional<Bucket> bucket;
-    std::string encryptionSecretName;  // empty: the operator creates one
-    Storage storage{.sizeGiB = 20};    // without a bucket
+    std::string encryptionSecretName;  // empty: the operator creates the Secret
+    Storage storage{.sizeGiB = 20};    // used only without a bucket
     Rehearsal rehearsal;
     Resources resources;
     Overrides overrides;

@@ -1,9 +1,4 @@
-// What a spec says about the application's cache and its visitors' sessions.
-//
-//   std::optional<api::Cache> cache;
-//   api::readCache(spec, cache);     // spec.cache, with every default filled in
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.cache`: Redis for cached data and for sessions.
 #pragma once
 
 #include <cstdint>
@@ -23,22 +18,22 @@ enum class CachePersistence { None, AppendOnly };
 struct Cache {
     std::string image = kRedisImage;
     CachePurpose purpose = CachePurpose::Cache;
-    bool highlyAvailable = true;  // three members with Sentinel; else a single one
-    int64_t memoryMiB = 256;      // the container's limit
-    std::string evictionPolicy;   // as in the spec; empty: as safe as the purpose needs
-    int64_t ttlSeconds = 300;     // published to the application: Redis has none for all keys
-    std::optional<CachePersistence> persistence;  // none: as safe as the purpose needs
+    bool highlyAvailable = true;  // three members with Sentinel instead of one
+    int64_t memoryMiB = 256;      // the container's memory limit
+    std::string evictionPolicy;   // empty: the default for the purpose
+    int64_t ttlSeconds = 300;     // passed to the application; Redis has no global TTL
+    std::optional<CachePersistence> persistence;  // empty: the default for the purpose
     int64_t failoverAfterSeconds = 3;
     Storage storage;  // a size of 0: derived from memoryMiB
     std::vector<NameValue> parameters;
     Overrides overrides;
-    std::string proxyImage = kHaproxyImage;  // no field: the HAProxy beside each member
-    // No fields: readWorkers() derives both for the set of `purpose: Cache`. The first is true if a
-    // worker names `redis.lists` in that set. The second is also true for a worker that does not say
-    // where its jobs are.
+    std::string proxyImage = kHaproxyImage;  // the HAProxy sidecar; not in the spec
+    // The next two are not in the spec. readWorkers() derives them for the set of `purpose: Cache`. The
+    // first is true if a worker names `redis.lists` in that set. The second is also true for a worker
+    // that does not say where its jobs are.
     bool holdsJobs = false;
     bool mayHoldJobs = false;
-    bool sessionsMayHoldJobs = false;  // as `mayHoldJobs`, for the session store
+    bool sessionsMayHoldJobs = false;  // like `mayHoldJobs`, for the session store
     bool operator==(const Cache&) const = default;
 };
 

@@ -1,8 +1,4 @@
-// `spec.web.canary`: a share of the visitors tries a new release before everyone gets it.
-//
-//   if (app.web.canary) { ... app.web.canary->percent ... }
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.web.canary`: a share of the visitors tries a new release before everyone gets it.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +19,7 @@ struct Canary {
 
 void readCanary(Fields& web, std::optional<Canary>& out);
 
-// The rules between the canary and other sections of the spec.
+// Checks the rules between the canary and other sections of the spec.
 void checkCanary(Fields& spec, const ScalableApp& app);
 
 }  // namespace api

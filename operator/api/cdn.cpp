@@ -131,7 +131,7 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
             out.push_back(std::move(path));
         });
     cdn.rule(!out.empty(), "`paths` must have at least one item: nothing else is cached",
-             kSaidElsewhere);
+             kCheckedElsewhere);
 }
 
 void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
@@ -169,7 +169,7 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
     bool given = cdn.find("origins") != nullptr;
     cdn.rule(!given || !origins.empty(),
              "`origins` must have at least one item, or be left out: then it is the web tier",
-             kSaidElsewhere);
+             kCheckedElsewhere);
     if (given) {
         out = std::move(origins);
     }

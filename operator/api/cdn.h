@@ -1,11 +1,5 @@
-// What a spec says about the edge of an application: the cache in front of it, and the providers
-// and regions that its configuration is exported for.
-//
-//   std::optional<api::Cdn> cdn;
-//   api::readCdn(spec, cdn);          // spec.cdn, with every default filled in
-//   cdn->paths.front().ttlSeconds;
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.cdn`: the caching edges in front of an application, and the providers for which
+// their configuration is exported.
 #pragma once
 
 #include <cstdint>
@@ -23,32 +17,33 @@ inline constexpr const char* kWebOrigin = "web";  // the application's own pods
 
 struct CacheKey {
     std::vector<std::string> headers;
-    // None: the whole query. Else only these parameters count, and the origin sees no others.
+    // The query parameters in the cache key. The origin sees no others. Without a list, the whole query
+    // counts.
     std::optional<std::vector<std::string>> query;
     bool operator==(const CacheKey&) const = default;
 
-    // Whether answers may differ by this header of a request; the case does not count.
+    // Whether responses may differ by this request header. The name is case-insensitive.
     bool hasHeader(const std::string& name) const;
 };
 
 struct CdnPath {
     std::string match;  // "*" stands for any characters
     int64_t ttlSeconds = 0;
-    int64_t clientTTLSeconds = 0;  // 0: a client asks each time whether what it has is still good
+    int64_t clientTTLSeconds = 0;  // 0: clients revalidate on every request
     CacheKey cacheKey;
     int64_t negativeTTLSeconds = 10;
-    bool ttlFromOrigin = false;  // in place of the three lifetimes above
+    bool ttlFromOrigin = false;  // replaces the three lifetimes above
     std::vector<std::string> bypassCookies = {};
     bool compress = false;
     bool operator==(const CdnPath&) const = default;
 
     bool isCached() const { return ttlSeconds > 0 || ttlFromOrigin; }
 
-    // `match` as a regular expression of PCRE: nginx and VCL take it.
+    // Returns `match` as a PCRE expression, for nginx and VCL.
     std::string pattern() const;
-    // Likewise for a Cookie header with one of `bypassCookies`.
+    // Returns a PCRE expression for a Cookie header with one of `bypassCookies`.
     std::string bypassPattern() const;
-    // Whether it matches all that the other one does.
+    // Whether this rule matches every path that `other` matches.
     bool covers(const CdnPath& other) const;
 };
 
@@ -68,7 +63,7 @@ struct CdnProvider {
     std::string name;
     CdnProviderType type = CdnProviderType::CloudFront;
     int64_t weight = 100;
-    std::string domain;  // that the provider gave; empty: not known yet
+    std::string domain;  // assigned by the provider; empty: not known yet
     bool operator==(const CdnProvider&) const = default;
 };
 
@@ -76,9 +71,9 @@ struct Cdn {
     std::string image = kNginxImage;
     int64_t replicasPerZone = 1;
     int64_t cacheSizeMiB = 512;
-    Resources resources;         // of each nginx pod; what is not given is the operator's choice
-    Overrides overrides;         // of the nginx pods
-    std::vector<CdnPath> paths;  // the first that matches counts
+    Resources resources;         // for each nginx pod; unset values get defaults
+    Overrides overrides;         // for the nginx pods
+    std::vector<CdnPath> paths;  // the first match applies
     int64_t staleIfErrorSeconds = 86400;
     int64_t staleWhileRevalidateSeconds = 60;
     std::vector<CdnOrigin> origins{{.name = kWebOrigin, .host = ""}};

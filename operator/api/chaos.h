@@ -1,13 +1,6 @@
-// ChaosExperiment and ChaosRun as typed values: what is asked of a chaos run.
-//
-//   auto spec = api::parseChaosSpec(object);     // the whole object, as the API server gave it
-//   if (!spec) { ... spec.error().message names the field }
-//   spec->fault.type;                                  // "PodKill"
-//
-// The definitions are made from the same code, so that an object that was stored before a field
-// existed means the same. Bounds are the API server's business; here only what would make no sense
-// at all is refused.
-// Thread safety: plain values, pure functions.
+// The spec of a ChaosExperiment and of a ChaosRun as typed values. The CRDs are generated from the same
+// code, so an object that was stored before a field existed gets the same default. The API server
+// checks the bounds, and the parser refuses only values that cannot work at all.
 #pragma once
 
 #include <array>
@@ -24,11 +17,11 @@
 
 namespace api {
 
-// What a fault can aim at (chaos/registry.cpp says how).
+// The tiers that a fault can target. chaos/registry.cpp defines each target.
 inline constexpr std::array kChaosTiers{"Web",   "LoadBalancer", "CDN",    "Database", "Cache",
                                         "Queue", "Workers",      "Pooler", "Bucket"};
 
-// Ended runs of earlier generations of an experiment.
+// The default number of finished runs that are kept from earlier generations of an experiment.
 inline constexpr int64_t kDefaultRunsHistory = 20;
 
 struct ChaosTarget {
@@ -36,7 +29,7 @@ struct ChaosTarget {
     std::string role;  // empty: any
     std::string zone;  // empty: any
     int64_t count = 1;
-    std::optional<int64_t> cluster = {};  // of a sharded database; empty: 0
+    std::optional<int64_t> cluster = {};  // the cluster of a sharded database; empty: 0
     std::string worker = {};              // empty: any
     bool operator==(const ChaosTarget&) const = default;
 };
@@ -75,13 +68,13 @@ struct ChaosDependency {
 struct ChaosFault {
     std::string type = "PodKill";
     std::optional<int64_t> graceSeconds;       // empty: the fault's own default
-    std::optional<int64_t> durationSeconds;    // of a fault that lasts; empty: 60
+    std::optional<int64_t> durationSeconds;    // for a lasting fault; empty: 60
     std::string method;                        // ZoneOutage: "" or Composite, Power
-    std::optional<int64_t> requestsPerSecond;  // LoadStep: what is added
+    std::optional<int64_t> requestsPerSecond;  // LoadStep: the added load
     std::optional<ChaosRamp> ramp = {};        // LoadRamp
     std::optional<ChaosBurst> burst = {};      // QueueBurst
     std::string part = {};                     // Freeze: "" or Server, Commits, Replication, Replay
-    std::optional<int64_t> percent = {};       // Freeze: of each second; empty: 100
+    std::optional<int64_t> percent = {};       // Freeze: share of each second; empty: 100
     std::optional<ChaosDependency> dependency = {};
     bool oneAtATime = false;  // PodKill
     bool operator==(const ChaosFault&) const = default;
@@ -112,10 +105,10 @@ struct ChaosRequest {
 struct ChaosLoad {
     int64_t requestsPerSecond = 50;
     std::string path = "/";
-    std::optional<std::string> host;  // empty: that of the application's health check
+    std::optional<std::string> host;  // empty: the host of the health check
     std::map<std::string, std::string> headers;
-    std::optional<int64_t> writesPerSecond;    // of a ledger in the database; empty: there is none
-    std::optional<int64_t> messagesPerSecond;  // the same through the queue
+    std::optional<int64_t> writesPerSecond;    // writes to a ledger in the database; empty: none
+    std::optional<int64_t> messagesPerSecond;  // ledger messages through the queue
     std::optional<int64_t> cpuMillicores;      // the CPU request of each pod of the run
     ChaosRequest request = {};
     std::vector<ChaosJourney> journeys = {};       // without the closing check
@@ -134,8 +127,8 @@ struct ChaosAutoscaling {
 };
 
 struct ChaosQueue {
-    std::optional<int64_t> lostMessages;   // confirmed, and never delivered
-    std::optional<int64_t> maxDuplicates;  // delivered once more
+    std::optional<int64_t> lostMessages;   // confirmed, but never delivered
+    std::optional<int64_t> maxDuplicates;  // messages that are delivered again
     bool operator==(const ChaosQueue&) const = default;
 
     bool asks() const { return lostMessages || maxDuplicates; }
@@ -156,7 +149,7 @@ struct ChaosExpectations {
     std::optional<int64_t> redundancyRestoredSeconds;
     std::string failover = "Ignore";  // Required | Forbidden | Ignore
     std::optional<int64_t> maxWriteOutageSeconds;
-    std::optional<int64_t> lostWrites;  // acknowledged, and not there at the end
+    std::optional<int64_t> lostWrites;  // acknowledged, but missing at the end
     ChaosAutoscaling autoscaling;
     ChaosQueue queue;
     std::optional<int64_t> minRequestsPerSecond = {};   // LoadRamp
@@ -175,15 +168,15 @@ struct ChaosSafety {
     bool expectOutage = false;
     bool allowSharedNodes = false;
     int64_t abortAfterSeconds = 300;
-    std::optional<int64_t> abortErrorPercent;  // of the last seconds: the fault is taken back
+    std::optional<int64_t> abortErrorPercent;  // a recent error rate that ends the fault
     bool replaceBrokenPods = false;
     bool operator==(const ChaosSafety&) const = default;
 };
 
 struct ChaosExperimentSpec {
     std::string app;
-    int64_t runs = 1;      // of this generation, one after the other
-    bool control = false;  // one more run before them, with the load and without the fault
+    int64_t runs = 1;      // consecutive runs for each generation
+    bool control = false;  // adds a first run with the load but without the fault
     ChaosTarget target;
     ChaosFault fault;
     ChaosSteadyState steadyState;
@@ -193,13 +186,13 @@ struct ChaosExperimentSpec {
     bool operator==(const ChaosExperimentSpec&) const = default;
 };
 
-// The `spec` of a ChaosExperiment or of a ChaosRun, which carries the same fields as an immutable
-// copy.
+// Parses the `spec` of a whole ChaosExperiment or ChaosRun. A run has an immutable copy of its
+// experiment's fields. An error names the field.
 base::Result<ChaosExperimentSpec> parseChaosSpec(const base::Json& object);
-// The fields that both have, and the template in a ChaosSchedule.
+// Declares the fields that an experiment, a run and the template in a ChaosSchedule share.
 void readChaosSpec(Fields& spec, ChaosExperimentSpec& out);
 
-// The schemas of the whole resources, but for what the chaos process alone writes.
+// These return the schemas of the resources, without the fields that only the chaos controller writes.
 base::Json describeChaosExperiment(Problem& problem);
 base::Json describeChaosRun(Problem& problem);
 

@@ -113,7 +113,7 @@ std::set<std::string> placeholdersOf(const JourneyStep& step) {
     return out;
 }
 
-// Empty if each placeholder has a value.
+// Returns an error message, or an empty string if each placeholder has a value.
 std::string placeholderProblem(const ChaosJourney& journey, const JourneyStep& step,
                                const std::set<std::string>& known) {
     std::set<std::string> inPath;

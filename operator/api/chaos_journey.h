@@ -1,10 +1,5 @@
-// A journey of a chaos run's load: what one visitor does, step by step.
-//
-//   auto journey = api::parseChaosJourney(json);     // an item of spec.load.journeys
-//   if (auto usable = api::checkJourney(*journey); !usable) { ... }
-//
-// The controller and the probe read the same description.
-// Thread safety: plain values, pure functions.
+// A journey in a chaos run's load: the requests of one visitor, step by step. The controller and the
+// probe both parse it with this code.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +18,7 @@ namespace api {
 
 class Fields;
 
-// The admission policy checks the Secret of each with a rule of its own.
+// The admission policy has one rule for the Secret of each journey, so it must follow this limit.
 inline constexpr size_t kMaxJourneys = 8;
 inline constexpr std::string_view kSecretPrefix = "secret.";
 inline constexpr const char* kUniqueValue = "unique";
@@ -61,9 +56,9 @@ struct ChaosJourney {
     std::string secretName;
     std::vector<JourneyStep> login;
     std::vector<JourneyStep> steps;
-    std::string json;  // as it was written, for the probe
+    std::string json;  // the original text, for the probe
     bool closingCheck = false;
-    std::optional<int64_t> withinSeconds = {};  // of a closing check
+    std::optional<int64_t> withinSeconds = {};  // only for a closing check
     bool operator==(const ChaosJourney&) const = default;
 };
 
@@ -79,9 +74,9 @@ void readJourneys(Fields& load, std::vector<ChaosJourney>& journeys,
                   std::vector<ChaosJourney>& closingChecks);
 base::Result<ChaosJourney> parseChaosJourney(const base::Json& item);
 
-// What the API server cannot check, such as a placeholder that nothing gives a value.
+// Checks the rules that the API server cannot check, such as that each placeholder has a value.
 base::Status checkJourney(const ChaosJourney& journey);
-// The same for all of a load, and that the closing check fits the journeys.
+// Checks all journeys of a load, and that the closing check fits them.
 base::Status checkJourneys(const std::vector<ChaosJourney>& journeys,
                            const std::vector<ChaosJourney>& closingChecks);
 
@@ -89,7 +84,7 @@ base::Status checkJourneys(const std::vector<ChaosJourney>& journeys,
 std::string withPlaceholders(std::string_view text,
                              const std::function<std::string(const std::string&)>& valueOf);
 
-// The keys of its Secret that a journey uses.
+// Returns the keys that a journey reads from its Secret.
 std::set<std::string> secretKeysOf(const ChaosJourney& journey);
 
 }  // namespace api

@@ -22,7 +22,8 @@ std::string readLoadHeaderName(Fields& item) {
     return name;
 }
 
-// One Secret for all of them: an admission policy can afford only two permission checks.
+// All secret headers come from one Secret, because an admission rule can afford only two permission
+// checks.
 void readSecretHeaders(Fields& from, ChaosRequest& out) {
     from.requiredText("secretName", out.secretName, {1, 253}, "name a Secret in this namespace",
                       "Name of the Secret. The experiment's author needs permission to read it.");
@@ -53,7 +54,8 @@ void readLoadRequest(Fields& from, ChaosRequest& out) {
                 [&](Fields& secret) { readSecretHeaders(secret, out); });
 }
 
-// No account and no patch: with those, an author could run any program with another identity.
+// These overrides have no service account and no patch, with which an author could run any program
+// under another identity.
 void readRunOverrides(Fields& load, Overrides& out) {
     load.object("overrides",
                 "Further settings of the pods that the run starts, for the policies of a cluster. "

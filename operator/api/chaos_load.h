@@ -1,4 +1,4 @@
-// Reads `spec.load` of a chaos experiment. Thread safety: pure functions.
+// The fields of `spec.load` of a chaos experiment.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@ namespace api {
 
 void readLoad(Fields& spec, ChaosLoad& out);
 
-// The fields that the steps of a journey have too.
+// These declare fields that the load shares with the steps of a journey.
 void readLoadHeader(Fields& item, std::map<std::string, std::string>& out);
 void readExpectedStatus(Fields& from, std::optional<int64_t>& out, std::string_view about);
 

@@ -1,8 +1,4 @@
-// ChaosSchedule as a typed value: when which experiment is to be run.
-//
-//   auto spec = api::parseChaosSchedule(object);    // error: the field that makes no sense
-//
-// Thread safety: plain values, pure functions.
+// The spec of a ChaosSchedule as a typed value: which experiment runs when.
 #pragma once
 
 #include <cstdint>
@@ -17,13 +13,13 @@ namespace api {
 
 struct Problem;
 
-// When nothing may begin: on these days of the week and between these dates, from a time of day to
-// another. What is not set does not restrict.
+// A period in which no run may start, given by days of the week, dates and times of day. A field that
+// is not set does not narrow the period.
 struct QuietHours {
     std::string name;
     std::vector<std::string> days;  // Mon, Tue, Wed, Thu, Fri, Sat, Sun
-    int64_t fromMinute = 0;         // of the local day
-    int64_t toMinute = 24 * 60;     // not after `from`: on the next day
+    int64_t fromMinute = 0;         // minutes since local midnight
+    int64_t toMinute = 24 * 60;     // on the next day, unless it is after `fromMinute`
     std::string fromDate;           // YYYY-MM-DD, inclusive
     std::string toDate;             // inclusive
     bool operator==(const QuietHours&) const = default;
@@ -39,13 +35,13 @@ struct ChaosScheduleSpec {
     int64_t cooldownSeconds = 0;
     int64_t successfulRunsHistoryLimit = 10;
     int64_t failedRunsHistoryLimit = 10;
-    std::string app;  // of the experiment
+    std::string app;  // the application that the experiment targets
     bool operator==(const ChaosScheduleSpec&) const = default;
 };
 
 base::Result<ChaosScheduleSpec> parseChaosSchedule(const base::Json& object);
 
-// The schema of the whole resource, but for its status.
+// Returns the schema of the resource without its status.
 base::Json describeChaosSchedule(Problem& problem);
 
 }  // namespace api

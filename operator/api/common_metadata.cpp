@@ -21,7 +21,8 @@ struct MetadataPart {
 constexpr std::array<MetadataPart, 2> kMetadataParts{
     {{"labels", &CommonMetadata::labels}, {"annotations", &CommonMetadata::annotations}}};
 
-// The operator would fight with the controller that writes such a key. Patroni writes `status`.
+// Whether another controller writes this key, and would fight with the operator over it. Patroni writes
+// `status`.
 bool isKeyOfController(const std::string& key) {
     const std::array prefixes{"scalableapp.dev/",           "app.kubernetes.io/",
                               "apps.kubernetes.io/",        "batch.kubernetes.io/",
@@ -117,7 +118,7 @@ CommonMetadata commonMetadataIn(const Json& metadata) {
     for (const auto& part : kMetadataParts) {
         const auto present = metadata.value(part.field, Json::object());
         for (const auto& key : base::arrayAt(keys, std::string("/") + part.field)) {
-            // Anybody who may edit the object can write this list.
+            // The list is not trusted, because anybody who may edit the object can write it.
             if (auto name = base::textAt(key, "");
                 present.contains(name) && !isKeyOfController(name)) {
                 auto value = base::textAt(present.at(name), "");

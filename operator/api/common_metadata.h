@@ -1,8 +1,5 @@
-// `spec.commonMetadata`: the user's labels and annotations for every object of an application.
-//
-//   api::addCommonMetadata(app.commonMetadata, pod["metadata"]);
-//
-// Thread safety: pure functions.
+// The fields of `spec.commonMetadata`: the user's labels and annotations for every object of an
+// application.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -16,13 +13,14 @@ inline constexpr const char* kCommonKeysAnnotation = "scalableapp.dev/common-met
 
 void readCommonMetadata(Fields& spec, CommonMetadata& out);
 
-// Of a whole resource that the API server has accepted.
+// Returns the common metadata of a whole resource that the API server has accepted.
 CommonMetadata commonMetadataOf(const base::Json& app);
 
-// A key that `metadata` already has keeps its value, because it came from a more specific field.
+// Adds the labels and annotations to `metadata`. An existing key keeps its value, because it came from
+// a more specific field.
 void addCommonMetadata(const CommonMetadata& common, base::Json& metadata);
 
-// What addCommonMetadata has added to `metadata`, with the present values.
+// Returns the entries that addCommonMetadata has added to `metadata`, with their present values.
 CommonMetadata commonMetadataIn(const base::Json& metadata);
 
 // Undoes addCommonMetadata.

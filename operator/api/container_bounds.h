@@ -1,8 +1,6 @@
 // Variants of the readers for containers inside a list. The API server multiplies the cost of a CEL
 // rule by the bounds of all lists around it, so with the web tier's bounds the rules for the
 // containers of 16 workers would exceed its budget.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstddef>
@@ -13,8 +11,8 @@
 namespace api {
 
 struct ContainerBounds {
-    size_t containers = 8;   // of each kind
-    size_t variables = 128;  // in the `env` of each
+    size_t containers = 8;   // for init containers, and again for sidecars
+    size_t variables = 128;  // in the `env` of each container
 };
 
 void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds);

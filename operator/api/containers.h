@@ -1,12 +1,5 @@
-// What pods that run the application's own programs have beside its container: further environment,
-// volumes, containers before it and beside it, ports.
-//
-//   api::readEnvFrom(web, out.parts.envFrom);
-//   api::readVolumes(web, out.parts.volumes);
-//   api::readFurtherContainers(web, out.parts);    // after the volumes, which they name
-//   api::readPorts(web, out.ports);
-//
-// Thread safety: plain values, pure functions.
+// The further parts of a pod that runs the application's programs: `envFrom`, volumes, init containers,
+// sidecars and ports. Read the volumes before the containers, which refer to them.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +13,7 @@
 
 namespace api {
 
-// Every key of a Secret or a ConfigMap as a variable. Exactly one of the two is set.
+// A Secret or a ConfigMap whose keys all become variables. Exactly one of the two is set.
 struct EnvSource {
     std::string secret;
     std::string configMap;
@@ -30,14 +23,14 @@ struct EnvSource {
 
 struct Container {
     std::string name;
-    std::string image;  // empty: the application's, with its environment and volumes
+    std::string image;  // empty: the application's image, environment and volumes
     std::vector<std::string> command;
     std::vector<std::string> args;
     std::vector<EnvVar> env;
     std::vector<EnvSource> envFrom;
     std::vector<VolumeMount> volumeMounts;
     Resources resources;
-    std::optional<int64_t> runAsUser;  // the image's own when not given
+    std::optional<int64_t> runAsUser;  // empty: the image's user
     bool operator==(const Container&) const = default;
 };
 

@@ -1,6 +1,4 @@
 // `spec.copy`: marks an application as a copy of another one, for staging or review.
-//
-// Thread safety: plain values, pure functions.
 #pragma once
 
 #include <optional>
@@ -16,13 +14,13 @@ struct Copy {
     std::string expiresAt;          // RFC 3339; empty: never
     std::vector<std::string> mask;  // a command; empty: the data is not masked
     bool streamed = false;          // the plugin loads the data
-    // Empty: yes, unless the copy was made without isolation by an operator before 0.9.
+    // Unset means isolated, unless an operator before 0.9 created the copy without isolation.
     std::optional<bool> isolated = {};
     bool operator==(const Copy&) const = default;
 };
 
 void readCopy(Fields& spec, std::optional<Copy>& out);
-// The rules that involve other sections, or the previous spec.
+// Checks the rules that involve other sections or the previous spec.
 void checkCopy(Fields& spec, const ScalableApp& app);
 
 }  // namespace api

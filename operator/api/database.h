@@ -1,9 +1,4 @@
-// What a spec says about the application's database.
-//
-//   std::optional<api::Database> database;
-//   api::readDatabase(spec, database, external);   // spec.database, with every default filled in
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.database`.
 #pragma once
 
 #include <cstdint>
@@ -22,11 +17,11 @@
 
 namespace api {
 
-// What a commit waits for: the choice between losing writes and refusing them, in the open.
+// When a commit is acknowledged. This is the choice between losing writes and refusing them.
 enum class Durability {
-    Synchronous,        // a standby has it, or there is no answer
-    PreferSynchronous,  // a standby has it, unless none is there
-    Asynchronous        // the primary has it
+    Synchronous,        // once a standby has the commit
+    PreferSynchronous,  // likewise, but only while a standby is available
+    Asynchronous        // once the primary has the commit
 };
 
 inline constexpr const char* kDefaultLocale = "C.UTF-8";
@@ -37,7 +32,7 @@ struct DatabaseTls {
     bool operator==(const DatabaseTls&) const = default;
 };
 
-// Of the ServiceAccounts of the members and the backup pods.
+// The metadata of the ServiceAccounts of the members and the backup pods.
 struct ServiceAccountMetadata {
     std::vector<NameValue> annotations;
     std::vector<NameValue> labels;
@@ -48,15 +43,15 @@ struct Database {
     std::string image = kPostgresImage;
     int64_t replicas = 2;  // standbys beside the primary
     Storage storage{.sizeGiB = 10};
-    std::optional<int64_t> maxSizeGiB;  // up to which the volumes grow by themselves
+    std::optional<int64_t> maxSizeGiB;  // the limit of automatic volume growth
     int64_t growAtPercent = 85;
-    Resources resources;  // of each member; what is not given is the operator's choice
-    // Not given: as strict as the standbys allow without stopping writes for the loss of one.
+    Resources resources;  // for each member; unset values get defaults
+    // If unset, the strictest mode in which the loss of one standby does not stop writes.
     std::optional<Durability> durability;
-    std::vector<NameValue> parameters;  // those that people may set
+    std::vector<NameValue> parameters;  // only those of database_parameters.h
     Overrides overrides;
     std::string locale = kDefaultLocale;
-    bool reindexes = false;  // `collationChange`
+    bool reindexes = false;  // `collationChange: Reindex`
     ServiceAccountMetadata serviceAccount;
     DatabaseObjects objects;
     std::optional<DatabaseTls> tls;
@@ -66,7 +61,8 @@ struct Database {
     std::optional<Import> import;
     std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
     std::optional<Sharding> sharding;
-    // Not part of the spec. The planner has put the data's image in place of a default that does not fit.
+    // Not part of the spec. True if the planner has replaced a default image that does not fit the data
+    // by the data's own image.
     bool keepsImage = false;
     // Not part of the spec. The defaults for data of earlier major versions, and whether the planner
     // has chosen one of them.
@@ -76,7 +72,8 @@ struct Database {
     bool operator==(const Database&) const = default;
 };
 
-// Sets at most one of the two: an external database has none of the operator's tiers.
+// Sets at most one of `out` and `external`, because an external database has none of the operator's
+// tiers.
 void readDatabase(Fields& spec, std::optional<Database>& out,
                   std::optional<ExternalDatabase>& external);
 

@@ -1,9 +1,5 @@
-// What a spec says about a database that runs elsewhere, and about moving data into the operator's
-// database or up to a newer PostgreSQL.
-//
-//   api::readImport(database, out.import);     // spec.database.import
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.database.external` and `spec.database.import`, for a database that runs
+// elsewhere.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +26,7 @@ struct Import {
 void readExternal(Fields& database, std::optional<ExternalDatabase>& out);
 void readImport(Fields& database, std::optional<Import>& out);
 
-// Rules of the whole resource, because they depend on the status.
+// These rules belong to the whole resource, because they depend on the status.
 void protectUnfinishedImport(Fields& root);
 void protectUnfinishedRestore(Fields& root);
 

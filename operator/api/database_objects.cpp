@@ -9,7 +9,7 @@
 namespace api {
 namespace {
 
-// PostgreSQL's and Patroni's names, and those whose variable DATABASE_NAME_URL exists already.
+// Whether PostgreSQL or Patroni uses the name, or its variable DATABASE_NAME_URL exists already.
 bool isReserved(const std::string& name) {
     static const std::set<std::string> kNames{"app",       "postgres",  "replicator", "rewind",
                                               "template0", "template1", "public",     "none",
@@ -47,7 +47,8 @@ void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
               [&](Fields& item) {
                   auto& one = out.databases.emplace_back();
                   readName(item, one.name, "Name of the database and of its owner.");
-                  // Only the API server checks it, because it lets an unchanged value pass.
+                  // Only the API server checks this rule, because the API server lets an unchanged
+                  // value pass.
                   item.serverRule(
                       "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro",
                       {"!self.matches('^(all|pgbouncer|.*_ro)$')", "name"});

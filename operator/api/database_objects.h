@@ -1,9 +1,4 @@
-// What a spec declares inside the database: extensions, further databases and roles.
-//
-//   api::DatabaseObjects objects;
-//   api::readDatabaseObjects(database, objects);
-//
-// Thread safety: plain values, pure functions.
+// The objects that a spec declares inside the database: extensions, further databases and roles.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +11,9 @@
 namespace api {
 
 struct FurtherDatabase {
-    std::string name;  // also of the role that owns it
+    std::string name;  // also the name of the owning role
     std::vector<std::string> extensions;
-    std::optional<int64_t> cluster = {};  // of `sharding`
+    std::optional<int64_t> cluster = {};  // the number of a cluster of `sharding`
     bool operator==(const FurtherDatabase&) const = default;
 };
 

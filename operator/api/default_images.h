@@ -1,13 +1,9 @@
-// The servers' images for applications that name none. Each has a full version, so that all nodes
-// run the same one, and no registry decides when it changes. Defaults are not stored in
-// applications, so they follow the operator.
-//
-//   std::string image = api::kRedisImage;
-//
-// Each is a version in tests/tested-versions, and a published tag of the official image. A tier
-// keeps its image if the default cannot use its data (plan/stateful/data_image.h). That is judged
-// by the tag, so if PostgreSQL's images move on from Debian 13, name the system here, as in
-// 18.20-trixie.
+// The servers' images for applications that name none. Each has a full version, so that all nodes run
+// the same image, and no registry decides when it changes. Defaults are not stored in applications, so
+// they follow the operator. Each image is a version in tests/tested-versions, and a published tag of
+// the official image. A tier keeps its image if the default cannot use its data
+// (plan/stateful/data_image.h). The tag decides this, so if PostgreSQL's images move on from Debian 13,
+// name the system here, as in 18.20-trixie.
 #pragma once
 
 #include <array>

@@ -1,11 +1,5 @@
-// What a definition says of one object: its fields and its rules, collected while the functions
-// that read it go over them (Fields::describe).
-//
-//   api::Description web("spec.web", problem);
-//   web.integer("port", "The port that the application listens on.", {1, 65535}, 8080);
-//   web.schema();    // {"type": "object", ..., "properties": {"port": {...}}}
-//
-// Thread safety: as for a plain value.
+// Builds the OpenAPI schema of one object from the fields and rules that its reader declares
+// (`api::describe` in fields.h).
 #pragma once
 
 #include <cstdint>
@@ -22,9 +16,9 @@ struct Problem;
 struct TextBounds {
     size_t least = 0;
     size_t most = 0;
-    // An empty text is what the API server fills in, so that rules on changes see one.
+    // Makes the empty string the schema's default, so that transition rules always see a value.
     bool emptyByDefault = false;
-    const char* pattern = nullptr;  // of the schema alone
+    const char* pattern = nullptr;  // checked only by the API server
 };
 
 struct IntegerBounds {
@@ -34,29 +28,29 @@ struct IntegerBounds {
 
 struct ListBounds {
     size_t most = 0;
-    const char* key = nullptr;  // the field by which items are told apart, and merged
+    const char* key = nullptr;  // the field that identifies an item in a merge
     size_t least = 0;
 };
 
-// A rule as the API server checks it, in CEL. `at`: the field that is `self`, for example "host" or
-// "annotations[].name"; empty: the object that has the rule.
+// A validation rule in CEL, for the API server. `at` is the field that becomes `self`, such as "host"
+// or "annotations[].name". If `at` is empty, `self` is the object that declares the rule.
 struct Cel {
     const char* rule = "";
     const char* at = "";
-    const char* messageExpression = "";  // a message that names the values; empty: the fixed one
+    const char* messageExpression = "";  // names the values; empty: the fixed message
 };
 
-// The schema says the same in another place: by the bounds of a field, or further up.
-inline constexpr Cel kSaidElsewhere{};
+// Stands for a rule that the schema already enforces, by a field's bounds or by a rule of a parent.
+inline constexpr Cel kCheckedElsewhere{};
 
-// What an object that is left out is to the API server's rules.
+// Whether the API server leaves an omitted object missing, or fills it in with its defaults.
 enum class Absent { Missing, AllDefaults };
 
 class Description {
   public:
     Description(std::string path, Problem& problem) : path_(std::move(path)), problem_(problem) {}
 
-    // A default that is null, or that of a required field, is none.
+    // A field gets no default if `byDefault` is null or the field is required.
     void text(const char* name, std::string_view about, TextBounds bounds, base::Json byDefault);
     void integer(const char* name, std::string_view about, IntegerBounds bounds,
                  base::Json byDefault);
@@ -74,7 +68,7 @@ class Description {
 
     void require(const char* name) { required_.push_back(name); }
     void rule(const std::string& message, const Cel& cel);
-    // The texts of a list differ from each other.
+    // Marks a list of strings as a set.
     void different(const char* name);
 
     base::Json schema() const;

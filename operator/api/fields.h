@@ -1,23 +1,9 @@
-// Reads one JSON object field by field and remembers what is wrong with it, in the words of the API
-// server: "spec.web.port: Invalid value: 0: must be between 1 and 65535".
-//
-//   void readWeb(api::Fields& from, Web& out) {
-//       from.integer("port", out.port, 1, 65535, "The port that the application listens on.");
-//   }
-//   api::Problem problem;
-//   api::Fields web(spec["web"], "spec.web", problem);
-//   readWeb(web, out);
-//   web.end();                                     // refuses what nobody asked for
-//   if (problem.found()) { return base::fail(problem.text()); }
-//
-// The same functions describe the fields: crds/ and docs/fields.md are made from them. What `out`
-// has before it is read is the default.
-//
-//   base::Json schema = api::describe([](api::Fields& from) { Web web; readWeb(from, web); }, problem);
-//
-// So they may not depend on what is there: every field is asked for each time, and an object or an
-// item of a list is entered once although there is none. Thread safety: as for a plain value. It
-// refers to the object and the problem: both must outlive it.
+// Declares the fields of a JSON object. One function, such as `readWeb`, declares each field with its
+// bounds, its description and its traits (traits.h), and serves three purposes. It parses the object
+// and reports problems in the words of the API server. It yields the schema, from which crds/ and
+// docs/fields.md are generated. And it walks over a parsed spec (selection.h). The value of `out`
+// before the call is the field's default. The function must declare every field on every call, whatever
+// the object contains. A `Fields` refers to its object and its `Problem`, which must outlive it.
 #pragma once
 
 #include <any>
@@ -41,20 +27,20 @@
 namespace api {
 
 struct Problem {
-    std::vector<std::string> all;  // each is one line
-    bool sound = true;             // every field by itself: only rules across them are broken
+    std::vector<std::string> all;  // one line for each problem
+    bool sound = true;             // each field is valid by itself
     bool refuseUnknown = true;
-    // The API server has checked it by the same fields and rules. Only numbers that would make no
-    // sense at all are problems: nothing may be done less than once.
+    // True if the API server has already validated the object. Then only numbers that cannot work at
+    // all are problems: those below 1, or below their minimum if that is lower.
     bool trusting = false;
 
     bool found() const { return !all.empty(); }
     void add(const std::string& what, bool ofOneField = true);
-    // A line for each.
+    // Returns all problems, one on each line.
     std::string text() const;
 };
 
-// The words of an enum with their values, as people write them.
+// The values of an enum, each with its spelling in a manifest.
 template <class Value>
 using Words = std::vector<std::pair<const char*, Value>>;
 
@@ -77,9 +63,10 @@ struct Walk {
 
 class Fields {
   public:
-    // Anything but an object is a problem, and reads as an empty one.
+    // Parses `object`. A value that is not an object is a problem, and reads as an empty object.
     Fields(const base::Json& object, std::string path, Problem& problem);
-    // Describes instead: no field is there, and what is asked for is written down.
+    // Records the declarations in `description` instead of reading. No field is present, and each
+    // object and list is entered once.
     Fields(Description& description, Problem& problem);
     // Walks over the members of `parent` instead of reading. No field is present.
     Fields(Walk& walk, const Field& parent, Problem& problem);
@@ -102,12 +89,12 @@ class Fields {
     bool writes() const { return walks() && walk_->mode == Walk::Mode::Write; }
     base::Json takeWritten() { return std::move(written_); }
 
-    // Null: the field is absent (an explicit null counts as absent, as in the API server).
+    // Returns null if the field is absent. An explicit null counts as absent, as in the API server.
     const base::Json* find(const char* name);
-    // Before the field itself is read.
+    // Makes a field required. Call this before the field is declared.
     const base::Json* require(const char* name, const char* remedy);
 
-    // `about`: a sentence for people. With an empty one the field is not described.
+    // `about` is the field's description. If it is empty, the field is left out of the schema.
     void text(const char* name, std::string& out, TextBounds bounds, std::string_view about);
     void text(const char* name, std::optional<std::string>& out, TextBounds bounds,
               std::string_view about);
@@ -118,11 +105,12 @@ class Fields {
     void integer(const char* name, std::optional<int64_t>& out, int64_t least, int64_t most,
                  std::string_view about);
     void boolean(const char* name, bool& out, std::string_view about);
-    // False if omitted, but without a default that the API server would add to stored objects.
+    // A boolean that is false if omitted, but has no default that the API server would add to stored
+    // objects.
     void flag(const char* name, bool& out, std::string_view about);
     void oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                std::string_view about);
-    // With a value for each word. Nothing: it may be left out, and then means neither of them.
+    // An enum with a value for each word. An optional `out` stays empty if the field is omitted.
     template <class Value>
     void oneOf(const char* name, std::optional<Value>& out,
                const Words<std::type_identity_t<Value>>& words, std::string_view about);
@@ -132,23 +120,23 @@ class Fields {
                std::string_view about);
     void texts(const char* name, std::vector<std::string>& out, size_t maxItems, size_t maxLength,
                std::string_view about);
-    // Some of these words, each once.
+    // A set of strings, each of which is one of `values`.
     void words(const char* name, std::vector<std::string>& out,
                const std::vector<std::string>& values, std::string_view about);
     void textMap(const char* name, std::map<std::string, std::string>& out, size_t maxProperties,
                  size_t maxLength, std::string_view about);
-    // An object, as itself or as JSON text; `out` is the text.
+    // An object that is written either as an object or as JSON text. `out` gets the text.
     void jsonObject(const char* name, std::string& out, size_t maxLength, std::string_view about);
-    // By resource name, as written: {"cpu": "100m"}.
+    // A map of quantities by resource name, kept as written: {"cpu": "100m"}.
     void quantities(const char* name, std::map<std::string, std::string>& out,
                     std::string_view about);
-    // Calls `read` with each object of a list and its path.
+    // Calls `read` for each object of a list.
     void list(const char* name, ListBounds bounds, std::string_view about,
               const std::function<void(Fields&)>& read);
-    // Calls `read` when the field is there.
+    // Calls `read` if the object is present.
     void object(const char* name, std::string_view about, const std::function<void(Fields&)>& read,
                 Absent absent = Absent::Missing);
-    // These two also create the item or the object, and so a walk can visit existing ones.
+    // These two also create the item or the object. A walk needs them to visit existing ones.
     template <class Item>
     void list(const char* name, std::vector<Item>& out, ListBounds bounds, std::string_view about,
               const std::function<void(Fields&, std::type_identity_t<Item>&)>& read);
@@ -156,16 +144,15 @@ class Fields {
     void object(const char* name, std::optional<Value>& out, std::string_view about,
                 const std::function<void(Fields&, std::type_identity_t<Value>&)>& read);
 
-    // A rule across fields: a problem when it does not hold. Only asked as long as every field is
-    // sound, as in the API server: one that is missing would break rules that nobody has broken.
+    // A rule across fields, which is a problem unless it `holds`. As in the API server, it counts only
+    // while every field is valid by itself, because a missing field would also break unrelated rules.
     void rule(bool holds, const std::string& message, const Cel& cel);
-    // A rule that only the API server can check, because it is about a change, or that is checked
-    // here in other words.
+    // A rule for the API server only. It either concerns a change, or is checked here in another way.
     void serverRule(const std::string& message, const Cel& cel);
-    // The texts of a list that has been read must differ.
+    // Requires the strings of a list that has already been read to be unique.
     void different(const char* name, const std::vector<std::string>& texts);
 
-    // Refuses fields that nothing above asked for.
+    // Reports the object's fields that were not declared.
     void end();
 
     std::string pathOf(const std::string& name) const;
@@ -186,18 +173,18 @@ class Fields {
     void walkItems(const char* name, Field list, size_t count,
                    const std::function<void(Fields&, size_t)>& read);
 
-    // How the problem of a required field that is absent begins.
+    // Returns the beginning of the message for a missing required field.
     std::string missing(const std::string& name) const;
-    // Every item of a list with its path, once the list itself is sound.
+    // Calls `each` with every item of a list and its path, if the list itself is valid.
     void items(const char* name, size_t maxItems,
                const std::function<void(const base::Json&, const std::string&)>& each);
     void invalid(const std::string& path, const base::Json& value, const std::string& remedy);
     bool isOneOf(const std::string& path, const base::Json& value,
                  const std::vector<std::string>& values);
     bool textWithin(const std::string& path, const base::Json& value, TextBounds bounds);
-    // An item whose key another one has already.
+    // Reports this item if an earlier item has the same key.
     void refuseTwice(const char* key, std::set<std::string>& seen);
-    // Whether this is to be written down.
+    // Whether the field goes into the schema.
     bool describes(std::string_view about) const {
         return description_ != nullptr && !about.empty();
     }
@@ -214,10 +201,10 @@ class Fields {
     base::Json written_;
 };
 
-// The schema of the object that `read` reads. Problems are mistakes in the description itself.
+// Returns the schema of the object that `read` declares. Problems are mistakes in the declarations.
 base::Json describe(const std::function<void(Fields&)>& read, Problem& problem);
 
-// The one of `candidates` that was probably meant; empty: none is close.
+// Returns the candidate of which `text` is probably a misspelling, or an empty string.
 std::string didYouMean(const std::string& text, const std::vector<std::string>& candidates);
 
 template <class Value>

@@ -1,8 +1,5 @@
-// `spec.geo`: this cluster's region, and the second region that has a copy of the database.
-//
-//   if (const api::Region* peer = api::peerOf(app.geo)) { ... peer->database ... }
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.geo`: this cluster's region, and the second region that has a copy of the
+// database.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +23,7 @@ struct Region {
     std::string database;  // "host:port"
     std::string web;       // "https://host" or "http://host:port"
     std::vector<std::string> continents;
-    std::vector<std::string> clusters = {};  // as `database`, for cluster 1, 2 and so on
+    std::vector<std::string> clusters = {};  // like `database`, for cluster 1, 2 and so on
     bool operator==(const Region&) const = default;
 };
 
@@ -49,7 +46,7 @@ struct RegionService {
 struct Geo {
     GeoRole role = GeoRole::Active;
     std::string region;
-    bool dns = true;  // whether its records are exported
+    bool dns = true;  // whether DNS records are exported
     std::vector<Region> regions = {};
     PrimaryRegion primary = {};  // only with `regions`
     RegionService service = {};
@@ -61,16 +58,17 @@ inline bool hasRegions(const std::optional<Geo>& geo) {
     return geo && !geo->regions.empty();
 }
 
-// The other region; null: there is none.
+// Returns the other region, or null if there is none.
 const Region* peerOf(const std::optional<Geo>& geo);
 
 void readGeo(Fields& spec, std::optional<Geo>& out);
 
-// What regions need of the rest of the spec.
+// Checks the rules between the regions and the rest of the spec.
 void checkWithRegions(Fields& spec, const std::optional<Geo>& geo,
                       const std::optional<Database>& database, const LoadBalancer& loadBalancer);
 
-// Rules about changes, on the root because they also apply when `geo` is removed.
+// Declares the transition rules. They belong to the root, because they also apply when `geo` is
+// removed.
 void protectRegions(Fields& root);
 
 }  // namespace api

@@ -1,8 +1,4 @@
-// `spec.maintenance`: visitors get a 503 page, and workers and jobs stop.
-//
-//   if (app.maintenance.enabled) { ... app.maintenance.page ... }
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.maintenance`: visitors get a 503 page, and workers and jobs stop.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +9,7 @@ namespace api {
 
 class Fields;
 
-// HAProxy keeps a response that it sends itself in one buffer.
+// The page's size limit in bytes. HAProxy keeps a response that it generates in one buffer.
 inline constexpr size_t kLongestMaintenancePage = 32768;
 
 struct Maintenance {

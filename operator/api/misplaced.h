@@ -1,9 +1,6 @@
-// Fields that people put where a Deployment, an Ingress or another chart has them, and where they
-// are here.
+// Hints for fields that users put where a Deployment, an Ingress or another chart has them.
 //
 //   api::whereItBelongs("spec.web.imagePullSecrets");   // "it is `web.overrides.imagePullSecrets`"
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -12,11 +9,11 @@
 
 namespace api {
 
-// Empty: nobody knows.
+// Returns where the field at `path` belongs, or an empty string if that is unknown.
 std::string whereItBelongs(const std::string& path);
 
-// A map in the place of a list of names and values, as the list has it; empty: it is no such list.
-// Values are not told: they may be secret.
+// Returns advice for a map that was written in place of a list of names and values, or an empty string
+// if `field` is no such list. The advice omits the values, which may be secret.
 std::string listForMap(const std::string& field, const base::Json& map);
 
 }  // namespace api

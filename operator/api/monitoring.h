@@ -1,8 +1,5 @@
-// `spec.monitoring`: metrics and logs that are off by default, because turning them on restarts pods.
-//
-//   if (app.monitoring.exporters) { ... }
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.monitoring`: metrics and logs that are off by default, because turning them on
+// restarts pods.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,4 @@
-// Names that become part of the names of objects, containers or volumes.
-//
-//   api::isLabel("log-shipper");    // true; "Log", "-a" and "" are none
-//
-// Thread safety: pure functions.
+// Validates names that become part of the names of objects, containers or volumes.
 #pragma once
 
 #include <string>
@@ -11,7 +7,8 @@ namespace api {
 
 inline constexpr const char* kLabelCel = "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')";
 
-// Lower-case letters, digits and '-', and no '-' at an end: what kLabelCel takes.
+// Whether `name` has only lower-case letters, digits and '-', with no '-' at either end, like
+// kLabelCel.
 bool isLabel(const std::string& name);
 
 }  // namespace api

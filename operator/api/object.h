@@ -1,9 +1,5 @@
-// Reads what every Kubernetes object has: its controller, its deletion and its conditions.
-//
-//   if (api::controllerOf(pod).kind == "StatefulSet") { ... }
-//   if (api::hasCondition(job, "Complete")) { ... }
-//
-// Results point into the object. Thread safety: pure functions.
+// Reads the parts that every Kubernetes object has: its controller, its deletion and its conditions.
+// Results point into the object.
 #pragma once
 
 #include <string_view>
@@ -19,13 +15,13 @@ struct Controller {
     std::string_view uid;
 };
 
-// The owner that is marked `controller`. Other tools add owners, in any order.
+// Returns the owner that is marked `controller`. Other tools add owners, in any order.
 Controller controllerOf(const base::Json& object);
 bool isControlledBy(const base::Json& object, const base::Json& owner);
 
 bool isDeleting(const base::Json& object);
 
-// Null if the status has no condition of that type.
+// Returns null if the status has no condition of that type.
 const base::Json* conditionOf(const base::Json& object, std::string_view type);
 // Whether the condition is present and True.
 bool hasCondition(const base::Json& object, std::string_view type);

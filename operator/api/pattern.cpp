@@ -7,7 +7,7 @@
 namespace api {
 namespace {
 
-// The C library's, because std::regex adds much code to the operator.
+// Uses the C library's regular expressions, because std::regex adds much code to the operator.
 bool matches(const std::string& value, const char* pattern) {
     regex_t compiled;
     if (value.contains('\0') || regcomp(&compiled, pattern, REG_EXTENDED | REG_NOSUB) != 0) {

@@ -1,10 +1,6 @@
-// Reads a pod: whether it is ready, which container is the tier's own, and how a container is doing.
-//
-//   const auto worker = api::mainContainerStatus(pod);
-//   if (api::isReadyPod(pod) && worker.lastExit) { ... }
-//
-// Containers are found by name. The kubelet sorts their statuses by name, and a service mesh may
-// inject its proxy as the first container. Thread safety: pure functions.
+// Reads a pod's readiness, its main container and the state of its containers. Containers are found by
+// name, because the kubelet sorts their statuses by name, and a service mesh may inject its proxy as
+// the first container.
 #pragma once
 
 #include <cstddef>
@@ -18,14 +14,14 @@
 
 namespace api {
 
-// The Ready condition is True, and the pod is not terminating.
+// Whether the Ready condition is True and the pod is not terminating.
 bool isReadyPod(const base::Json& pod);
 
-// When the pod last became ready or unready.
+// Returns when the pod last became ready or unready.
 std::optional<base::WallTime> readinessChangedAt(const base::Json& pod);
 
-// The container that runs the tier's program, such as `web` or `postgres`. In a pod that the
-// operator did not plan, it is the first one. An empty object if the pod has no containers.
+// Returns the container that runs the tier's program, such as `web` or `postgres`. In a pod that the
+// operator did not plan, this is the first container. Returns an empty object if there is none.
 const base::Json& mainContainer(const base::Json& pod);
 size_t mainContainerIndex(const base::Json& pod);
 
@@ -51,11 +47,11 @@ struct ContainerStatus {
     std::string imageId;
 };
 
-// Finds init containers too.
+// Returns the status of a container or an init container.
 ContainerStatus containerStatus(const base::Json& pod, std::string_view name);
 ContainerStatus mainContainerStatus(const base::Json& pod);
 
-// The entry in the pod's status, for callers that pass it on. Null if there is none.
+// Returns the container's raw entry in the pod's status, or null if there is none.
 const base::Json* containerStatusEntry(const base::Json& pod, std::string_view name);
 const base::Json* mainContainerStatusEntry(const base::Json& pod);
 

@@ -1,10 +1,5 @@
-// What every tier of pods may say about them, in the same words: resources, and the bounded
-// overrides for what no field covers.
-//
-//   api::readResources(from, web.resources, "What each pod asks for and may use.");
-//   api::readOverrides(from, web.overrides, "What is put onto the pods beyond the fields above.");
-//
-// Thread safety: plain values, pure functions.
+// The fields that all tiers of pods share: variables, resources, storage, and the `overrides` for
+// settings that no other field covers.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +35,7 @@ struct KeyReference {
     bool operator==(const KeyReference&) const = default;
 };
 
-// Exactly one of all but the name is set.
+// An environment variable. Exactly one of the members after `name` is set.
 struct EnvVar {
     std::string name;
     std::optional<std::string> value;
@@ -51,7 +46,7 @@ struct EnvVar {
     bool operator==(const EnvVar&) const = default;
 };
 
-// Of each member of a tier that holds data.
+// The volume of each member of a tier that holds data.
 struct Storage {
     int64_t sizeGiB = 0;
     std::string storageClassName = {};  // empty: the cluster's default
@@ -62,7 +57,7 @@ struct Toleration {
     std::string key;
     std::string operator_ = "Equal";
     std::string value;
-    std::string effect;  // empty: all
+    std::string effect;  // empty: all effects
     std::optional<int64_t> tolerationSeconds;
     bool operator==(const Toleration&) const = default;
 };
@@ -90,13 +85,13 @@ inline constexpr const char* kOverridesBesideDatabase =
 
 void readEnv(Fields& from, std::vector<EnvVar>& out);
 void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about);
-// `about`: a sentence on the field of this tier.
-// `more` reads further fields of the storage.
+// Declares `storage` with the description `about`. `more` declares further members.
 void readStorage(Fields& tier, Storage& out, std::string_view about,
                  const std::function<void(Fields&)>& more = {});
 void readResources(Fields& tier, Resources& out, std::string_view about);
 void readOverrides(Fields& tier, Overrides& out, std::string_view about);
-// Of an object of the operator's own, beside the annotations that it writes itself.
+// Declares the user's annotations for an object that the operator creates, and refuses the operator's
+// own prefix.
 void readAnnotations(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about);

@@ -1,9 +1,4 @@
-// What a spec says about the connection pooler of its database.
-//
-//   std::optional<api::Pooler> pooler;
-//   api::readPooler(database, parameters, pooler);     // spec.database.pooler
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.database.pooler`.
 #pragma once
 
 #include <cstdint>
@@ -24,8 +19,8 @@ inline constexpr int64_t kTransactionPoolSize = 20;
 struct Pooler {
     std::string mode = kSessionMode;
     int64_t replicas = 2;
-    int64_t maxClientConnections = 1000;      // of each pod
-    int64_t poolSize = kTransactionPoolSize;  // likewise
+    int64_t maxClientConnections = 1000;      // for each pod
+    int64_t poolSize = kTransactionPoolSize;  // for each pod
     // Whether the spec has these fields. Their defaults depend on other fields.
     bool namesMode = false;
     bool namesPoolSize = false;
@@ -34,12 +29,12 @@ struct Pooler {
     bool operator==(const Pooler&) const = default;
 };
 
-// `parameters` are the database's.
+// `parameters` are the database's settings, from which the default pool size is derived.
 void readPooler(Fields& database, const std::vector<NameValue>& parameters,
                 std::optional<Pooler>& out);
 
-// Gives a pooler whose spec names no mode the defaults of `Transaction` mode. That is for shards, and
-// for a pooler that was created while `Transaction` was the default.
+// Applies the defaults of `Transaction` mode to a pooler whose spec names no mode. Shards need this,
+// and so does a pooler that was created while `Transaction` was the default.
 void defaultToTransactionMode(Pooler& pooler);
 
 }  // namespace api

@@ -163,7 +163,7 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                           queue.queues.push_back(std::move(one));
                       });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",
-                      kSaidElsewhere);
+                      kCheckedElsewhere);
             from.rule(namesDiffer(queue.queues),
                       "two of `queues` have the same name in RabbitMQ: change one `brokerName`",
                       {"self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || "

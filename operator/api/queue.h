@@ -1,8 +1,4 @@
-// What a spec says about the application's message queue.
-//
-//   api::readQueue(spec, queue);         // spec.queue, with every default filled in
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.queue`: the application's message broker and its queues.
 #pragma once
 
 #include <cstdint>
@@ -20,18 +16,18 @@ namespace api {
 // One quorum queue, with a dead-letter queue of its own.
 struct MessageQueue {
     std::string name;
-    int64_t deliveryLimit = 20;             // then a message goes to the dead letters
-    int64_t messageTTLSeconds = 0;          // 0: for ever
+    int64_t deliveryLimit = 20;             // redeliveries before a message is dead-lettered
+    int64_t messageTTLSeconds = 0;          // 0: no limit
     std::optional<int64_t> maxLength = {};  // further messages are dropped; empty: no limit
-    std::string brokerName = {};            // its name in RabbitMQ; empty: `name`
+    std::string brokerName = {};            // the name in RabbitMQ; empty: `name`
     bool operator==(const MessageQueue&) const = default;
 };
 
 struct Queue {
     std::string image = kRabbitmqImage;
-    int64_t replicas = 3;  // or 1
+    int64_t replicas = 3;  // 1 or 3
     Storage storage{.sizeGiB = 5};
-    Resources resources;  // of each broker; what is not given is the operator's choice
+    Resources resources;  // for each broker; unset values get defaults
     std::vector<MessageQueue> queues;
     std::vector<NameValue> parameters;  // keys of rabbitmq.conf
     Overrides overrides;

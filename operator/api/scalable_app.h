@@ -1,14 +1,6 @@
-// ScalableApp as a typed value: what a person asked for, with every default filled in.
-//
-//   auto app = api::parseScalableApp(object);              // a manifest: everything is checked
-//   if (!app) { say(app.error().message); }  // a line each: "spec.web.port: Invalid value: 0: ..."
-//   app->web.port;                           // 8080 when it was not given
-//   api::parseScalableApp(object, api::UnknownFields::Ignore);   // an object of the API server
-//
-// crds/scalableapps.yaml is made from the same code, so that a check without a cluster and the API
-// server agree (tests/api/cases serves both). An operator ignores fields it
-// does not know: a newer definition may carry them, with defaults that nobody wrote. Thread safety:
-// plain values, pure functions.
+// A ScalableApp as a typed value, with every default filled in. crds/scalableapps.yaml is generated
+// from the same code, so the offline check and the API server agree (tests/api/cases tests both). The
+// operator ignores unknown fields, because a newer CRD may add them to an object as defaults.
 #pragma once
 
 #include <algorithm>
@@ -45,13 +37,14 @@ namespace api {
 inline constexpr const char* kApiVersion = "scalableapp.dev/v1alpha1";
 inline constexpr const char* kKind = "ScalableApp";
 
-// What the schema cannot show as a default, because it depends on other fields.
-inline constexpr int64_t kDefaultWebReplicas = 2;  // where there is no autoscaling
+// The number of web pods without autoscaling. The schema cannot show a default that depends on other
+// fields.
+inline constexpr int64_t kDefaultWebReplicas = 2;
 
 struct Health {
     std::string path = "/healthz";
     std::string livenessPath;     // empty: `path`
-    std::optional<int64_t> port;  // empty: that of requests
+    std::optional<int64_t> port;  // empty: `web.port`
     int64_t startupSeconds = 60;
     std::vector<NameValue> headers;
     bool operator==(const Health&) const = default;
@@ -62,14 +55,14 @@ struct Web {
     std::vector<std::string> command;
     std::vector<std::string> args;
     int64_t port = 8080;
-    std::vector<Port> ports;  // further ones
+    std::vector<Port> ports;  // the ports besides `port`
     std::vector<EnvVar> env;
     PodParts parts;
     Resources resources;
     std::optional<int64_t> replicas;  // never together with autoscaling
     std::optional<Autoscaling> autoscaling;
     std::optional<Canary> canary;
-    bool recreates = false;  // `rollout`
+    bool recreates = false;  // `rollout: Recreate`
     Health health;
     int64_t drainSeconds = 5;
     std::optional<int64_t> warmUpSeconds;
@@ -77,7 +70,7 @@ struct Web {
     Overrides overrides;
     bool operator==(const Web&) const = default;
 
-    // The fewest pods that are asked for, and the most there may be.
+    // These return the minimum and the maximum number of pods that the spec allows.
     int64_t leastReplicas() const {
         return autoscaling ? autoscaling->minReplicas : replicas.value_or(kDefaultWebReplicas);
     }
@@ -119,14 +112,14 @@ struct ScalableApp {
     std::string name;
     std::string uid;
     int64_t generation = 0;
-    std::string createdAt;  // empty: it is only a manifest
+    std::string createdAt;  // empty for a manifest that is not stored yet
 
     Management management = Management::Manage;
-    DeletionPolicy deletionPolicy = DeletionPolicy::Retain;  // of data volumes
+    DeletionPolicy deletionPolicy = DeletionPolicy::Retain;  // applies to data volumes
     int64_t progressDeadlineSeconds = 600;
     CommonMetadata commonMetadata;
-    std::vector<Zone> zones;  // empty: pods spread softly over what there is
-    // For every process of the application: web, workers, migration and jobs.
+    std::vector<Zone> zones;  // empty: a best-effort spread over the cluster's zones
+    // The next six fields apply to every process of the application: web, workers, migration and jobs.
     std::vector<EnvVar> env;
     std::vector<EnvSource> envFrom;
     std::optional<int64_t> runAsUser;
@@ -139,7 +132,8 @@ struct ScalableApp {
     std::optional<Cdn> cdn;
     std::optional<Geo> geo;
     std::optional<Database> database;
-    std::optional<ExternalDatabase> externalDatabase;  // `database.external`, in place of it
+    // `database.external`; `database` is then empty.
+    std::optional<ExternalDatabase> externalDatabase;
     std::optional<Cache> cache;
     std::optional<Queue> queue;
     std::optional<Uploads> bucket;
@@ -150,7 +144,7 @@ struct ScalableApp {
     Monitoring monitoring;
     std::optional<Copy> copy;
 
-    // Not part of the spec. The operator sets it, and other programs get it from the status.
+    // Not part of the spec. The operator sets the platform, and other programs read it from the status.
     Platform platform;
 
     bool scalesByRequests() const {
@@ -162,13 +156,13 @@ struct ScalableApp {
                            [](const Worker& worker) { return worker.hasRoute(); });
     }
 
-    // A tier of its own, in front of the web tier.
+    // Whether the application has HAProxy pods in front of the web tier.
     bool hasLoadBalancerTier() const {
         return loadBalancer.algorithm.has_value() || resilience.any() || web.canary.has_value() ||
                maintenance.enabled || scalesByRequests() || routesToWorkers();
     }
 
-    // The spec that the fields above were parsed from. Null: they were not parsed.
+    // The JSON that the fields above were parsed from. Null if they were not parsed.
     std::shared_ptr<const base::Json> rawSpec;
 
     // Set by plan::Releases while a migration or a canary holds the spec's release. The pointers are
@@ -179,24 +173,24 @@ struct ScalableApp {
         const ScalableApp* bound = nullptr;
         bool unrecorded = false;   // pods exist, but their settings are unknown
         bool staysAtZero = false;  // no web pod may start before the migration has ended
-        RecreateStep recreateStep = RecreateStep::None;  // this one outlasts the hold
+        RecreateStep recreateStep = RecreateStep::None;  // stays set after the hold has ended
         bool awaitsStop = false;  // nothing of the spec's release may run yet
     };
     Hold hold;
 
-    // The application with the programs that serve, and with those of the spec.
+    // These return the application with the serving release's programs, and with the spec's programs.
     const ScalableApp& serving() const { return hold.serving != nullptr ? *hold.serving : *this; }
     const ScalableApp& candidate() const {
         return hold.candidate != nullptr ? *hold.candidate : *this;
     }
-    // The application with only the data tiers that its programs are bound to.
+    // Returns the application with only the data tiers that its programs are bound to.
     const ScalableApp& bound() const { return hold.bound != nullptr ? *hold.bound : *this; }
 
-    // As it was last written: transition times continue from here.
+    // The conditions of the last written status, from which transition times continue.
     Conditions conditions;
-    // What a plan needs of the rest of that status.
+    // The other parts of that status that a plan needs.
     Remembered remembered;
-    // The same as it was written, for the plugin to show. The planner does not read it.
+    // That status as JSON, for the plugin to show. The planner does not read it.
     base::Json lastStatus = base::Json::object();
 
     // Sets `remembered` and `lastStatus`, and leaves `conditions` as they are.
@@ -205,15 +199,15 @@ struct ScalableApp {
 
 enum class UnknownFields { Refuse, Ignore };
 
-// `object`: the whole resource. Error: one line, "<path>: <what is wrong>: <remedy>", the first
-// breach found.
+// Parses a whole resource. An error has one line for each problem: "<path>: <what is wrong>: <remedy>".
 base::Result<ScalableApp> parseScalableApp(const base::Json& object,
                                            UnknownFields unknown = UnknownFields::Refuse);
 
 // Declares the fields of the spec.
 void readSpec(Fields& spec, ScalableApp& out);
 
-// The schema of the whole resource, but for its status (operator/definitions).
+// Returns the schema of the resource without its status, which operator/definitions adds. Reports
+// fields whose traits are missing.
 base::Json describeScalableApp(Problem& problem);
 
 }  // namespace api

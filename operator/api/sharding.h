@@ -1,9 +1,4 @@
-// What a spec says about the shards of its database.
-//
-//   std::optional<api::Sharding> sharding;
-//   api::readSharding(database, sharding);     // spec.database.sharding
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.database.sharding`.
 #pragma once
 
 #include <cstdint>
@@ -37,7 +32,7 @@ struct ShardPlacement {
 struct Sharding {
     int64_t logicalShards = 0;
     int64_t clusters = 1;
-    std::optional<int64_t> replicas;  // of each further cluster; empty: the database's
+    std::optional<int64_t> replicas;  // for each further cluster; empty: as in `database`
     ShardStrategy strategy = ShardStrategy::ConsistentHashing;
     std::vector<ShardedTable> tables;
     std::vector<std::string> copiedTables;
@@ -48,7 +43,8 @@ struct Sharding {
 
 void readSharding(Fields& database, std::optional<Sharding>& out);
 
-// Rules on the whole resource, which depend on where the status says that the data is.
+// Declares the rules that depend on where the status says the data is. They belong to the whole
+// resource.
 void protectShards(Fields& root);
 
 }  // namespace api

@@ -1,9 +1,5 @@
-// The fields of a tier's `storage`, for a tier that states the rules on their changes itself. Others
-// use readStorage() of pod_fields.h.
-//
-//   tier.object("storage", about, [&](Fields& from) { api::readStorageFields(from, out); });
-//
-// Thread safety: as Fields.
+// The members of `storage`, for a tier that declares its own transition rules. Other tiers use
+// readStorage() of pod_fields.h.
 #pragma once
 
 #include "api/fields.h"

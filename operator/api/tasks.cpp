@@ -68,7 +68,7 @@ void checkSchedule(Fields& from, const std::string& schedule) {
     if (const auto cron = base::Cron::parse(schedule);
         !cron && isSchedule(schedule) && from.problem().refuseUnknown) {
         from.rule(false, "`schedule` \"" + base::oneLine(schedule) + "\": " + cron.error().message,
-                  kSaidElsewhere);
+                  kCheckedElsewhere);
     }
 }
 
@@ -118,7 +118,7 @@ void readJobs(Fields& spec, const std::string& appName, std::vector<Job>& out) {
                 "and end with a letter or digit",
                 {kLabelCel, "name"});
             item.rule(appName.size() + job.name.size() <= kLongestJobNames, kLongJobNames,
-                      kSaidElsewhere);
+                      kCheckedElsewhere);
             item.requiredText("schedule", job.schedule, {1, 200},
                               "say when it runs, for example `0 6 * * *`",
                               "Cron expression with five fields (minute, hour, day of month, "

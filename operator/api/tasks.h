@@ -1,10 +1,5 @@
-// What a spec lets run to its end with the application's image: the migration before a release, and
-// jobs on a schedule.
-//
-//   api::readMigration(spec, app.migration);
-//   api::readJobs(spec, app.name, app.jobs);
-//
-// Thread safety: plain values, pure functions.
+// The tasks that run to completion in the application's image: `spec.migration` before a release, and
+// the scheduled `spec.jobs`.
 #pragma once
 
 #include <cstdint>
@@ -17,10 +12,10 @@
 
 namespace api {
 
-// Where a migration or a job differs from the web tier.
+// The settings in which a migration or a job differs from the web tier.
 struct TaskSettings {
     std::vector<EnvVar> env;
-    Resources resources;  // empty: the web tier's
+    Resources resources;  // empty: the web tier's resources
     Overrides overrides;
     bool operator==(const TaskSettings&) const = default;
 };
@@ -44,7 +39,7 @@ struct Migration {
 struct Job {
     std::string name;
     std::string schedule;
-    std::string timeZone;  // empty: that of the cluster's controllers
+    std::string timeZone;  // empty: the time zone of the cluster's controllers
     std::vector<std::string> command;
     int64_t timeoutSeconds = 3600;
     int64_t retries = 0;
@@ -53,15 +48,16 @@ struct Job {
     bool operator==(const Job&) const = default;
 };
 
-// The rule on a field `schedule` that becomes the schedule of a CronJob.
+// Checks a field `schedule` that becomes the schedule of a CronJob.
 void checkSchedule(Fields& from, const std::string& schedule);
 
 void readMigration(Fields& spec, std::optional<Migration>& out);
 
-// `ownDatabase`: the spec has a database that the operator runs.
+// Checks that `migration.guard` has a database that the operator runs, which `ownDatabase` states.
 void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ownDatabase);
 
-// A CronJob's name may have 52 characters, and these two are part of it.
+// The limit for the names of the application and of a job together. Both are part of a CronJob's name,
+// which may have 52 characters.
 inline constexpr size_t kLongestJobNames = 47;
 inline constexpr const char* kLongJobNames =
     "metadata.name and the name of a job must have at most 47 characters together: names of "

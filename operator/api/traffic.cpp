@@ -216,7 +216,7 @@ void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out)
                             "and begin and end with a letter or digit",
                             {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", "name"});
                   item.rule(appName.size() + zone.name.size() <= kMaxNames, kLongZoneNames,
-                            kSaidElsewhere);
+                            kCheckedElsewhere);
                   out.push_back(std::move(zone));
               });
     spec.rule(

@@ -1,9 +1,4 @@
-// What a spec says about the way of a request: zones, load balancer, resilience.
-//
-//   std::vector<api::Zone> zones;
-//   api::readZones(spec, app.name, zones);    // spec.zones, with the weights resolved
-//
-// Thread safety: plain values, pure functions.
+// The fields for the path of a request: `spec.zones`, `spec.loadBalancer` and `spec.resilience`.
 #pragma once
 
 #include <cstdint>
@@ -31,10 +26,10 @@ inline constexpr const char* kLongZoneNames =
     "metadata.name and the name of a zone must have at most 58 characters together: names of "
     "Services are derived from them";
 
-// Names in `zones` are part of the names of Services: both together must fit into one.
+// Declares `zones`. The names of the application and of a zone must fit into a Service's name together.
 void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out);
 
-// How many of them are to have pods.
+// Returns the number of zones that are not drained.
 int64_t activeZones(const std::vector<Zone>& zones);
 
 enum class Algorithm { RoundRobin, WeightedRoundRobin, LeastConnections, SourceIPHash };
@@ -42,19 +37,19 @@ enum class Exposure { ClusterIP, LoadBalancer, Ingress, Gateway };
 
 struct LoadBalancer {
     std::string image = kHaproxyImage;
-    std::optional<Algorithm> algorithm;  // none: a plain Service, unless a resilience clause is set
+    std::optional<Algorithm> algorithm;  // empty: a plain Service, unless a feature needs HAProxy
     int64_t replicas = 2;
-    Resources resources;  // of each HAProxy pod; what is not given is the operator's choice
-    Overrides overrides;  // of the HAProxy pods
+    Resources resources;  // for each HAProxy pod; unset values get defaults
+    Overrides overrides;  // for the HAProxy pods
     Exposure exposure = Exposure::ClusterIP;
-    std::string host;                    // of Ingress and Gateway, never of another exposure
-    std::vector<std::string> hosts;      // likewise; "*.shop.example" stands for any
-    std::string tlsSecretName;           // likewise
-    std::vector<NameValue> annotations;  // of the object by which requests come in
+    std::string host;                // the next three: only for Ingress and Gateway
+    std::vector<std::string> hosts;  // may have wildcards, as in "*.shop.example"
+    std::string tlsSecretName;
+    std::vector<NameValue> annotations;  // for the object that receives the requests
     std::vector<NameValue> serviceAnnotations;
-    bool nodePort = false;   // `service.type`
-    std::string healthPath;  // that the outermost proxies answer themselves; empty: none
-    int64_t drainSeconds = kDefaultProxyDrainSeconds;  // of HAProxy pods and edges
+    bool nodePort = false;   // `service.type: NodePort`
+    std::string healthPath;  // answered by the outermost proxies; empty: none
+    int64_t drainSeconds = kDefaultProxyDrainSeconds;  // for HAProxy pods and edges
     bool externalTLS = false;
     bool outlierDetection = true;
     std::optional<int64_t> trustedProxies;
@@ -78,7 +73,7 @@ struct LoadBalancer {
     }
     bool tlsEndsInFront() const { return externalTLS || !tlsSecretName.empty(); }
     bool servesHttps() const { return !host.empty() && tlsEndsInFront(); }
-    // Scheme and host as visitors see them. Empty without `host`.
+    // Returns the scheme and host as visitors see them, or an empty string without `host`.
     std::string publicUrl() const {
         return host.empty() ? "" : (servesHttps() ? "https://" : "http://") + host;
     }
@@ -96,14 +91,14 @@ struct CircuitBreaker {
 struct Bulkhead {
     int64_t maxConcurrentRequests = 0;  // at one web pod, from all balancers together
     int64_t maxPendingRequests = 100;   // waiting for a pod, at all balancers together
-    bool fair = false;                  // `order`
+    bool fair = false;                  // `order: Fair`
     std::optional<int64_t> maxWaitMilliseconds = {};
     bool operator==(const Bulkhead&) const = default;
 };
 
 struct Retry {
-    int64_t attempts = 2;           // beside the first
-    int64_t baseMilliseconds = 50;  // before the second retry twice as long, and so on; 0: at once
+    int64_t attempts = 2;           // retries after the first attempt
+    int64_t baseMilliseconds = 50;  // doubles with each retry; 0: no delay
     int64_t maxMilliseconds = 1000;
     int64_t budgetPercent = 20;
     bool operator==(const Retry&) const = default;
@@ -140,7 +135,7 @@ struct Resilience {
 };
 
 void readLoadBalancer(Fields& spec, LoadBalancer& out);
-// After the load balancer, whose number of pods the bulkhead is split over.
+// Call this after readLoadBalancer, because the bulkhead is split over the load balancer's pods.
 void readResilience(Fields& spec, const LoadBalancer& loadBalancer, Resilience& out);
 
 }  // namespace api

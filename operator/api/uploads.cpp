@@ -23,7 +23,8 @@ void readOwnBucket(Fields& from, Uploads& out) {
     requirePattern(from, "path", out.path, "^/[a-z0-9][-a-z0-9]+[a-z0-9]$",
                    "must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', "
                    "such as /uploads");
-    // The policy that names them has to fit into the 4 KiB that ext4 has for extended attributes.
+    // The bucket policy with these prefixes has to fit into the 4 KiB that ext4 has for extended
+    // attributes.
     from.with(frozen(restarting(kBucketPods)))
         .texts("publicPrefixes", out.publicPrefixes, 16, 64,
                "Folders, such as `media/`, whose files anyone may read. They cannot be listed.");
@@ -45,7 +46,8 @@ void readOwnBucket(Fields& from, Uploads& out) {
                   "Further settings of the bucket's pod.");
 }
 
-// A broader rule such as `/*` is no mistake: edges exempt the bucket from it.
+// Whether the rule caches paths of the bucket in particular. A broader rule such as `/*` is allowed,
+// because edges exempt the bucket from it.
 bool cachesBelow(const CdnPath& rule, const std::string& path) {
     return rule.isCached() && (rule.match == path || rule.match.starts_with(path + "/") ||
                                rule.match.starts_with(path + "*"));

@@ -1,6 +1,5 @@
-// `spec.bucket`: an S3 bucket for the application's files. api::Bucket is that of the backups.
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.bucket`: an S3 bucket for the application's files. api::Bucket is the bucket of
+// the backups.
 #pragma once
 
 #include <optional>
@@ -19,7 +18,7 @@ struct Uploads {
     Storage storage{.sizeGiB = 10};
     Resources resources;
     Overrides overrides;
-    std::vector<std::string> publicPrefixes;  // of keys; each ends with '/'
+    std::vector<std::string> publicPrefixes;  // key prefixes, each ending with '/'
     bool publicEndpoint = false;
     bool operator==(const Uploads&) const = default;
 
@@ -28,7 +27,7 @@ struct Uploads {
 };
 
 void readUploads(Fields& spec, std::optional<Uploads>& out);
-// The rules that involve other sections.
+// Checks the rules that involve other sections of the spec.
 void checkUploads(Fields& spec, const ScalableApp& app);
 
 }  // namespace api

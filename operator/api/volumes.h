@@ -1,10 +1,5 @@
-// The volumes of the pods that run the application's own programs, each in one line of the spec:
-// what it is, and where the program sees it.
-//
-//   api::readVolumes(web, out.volumes);
-//   api::readVolumeMounts(sidecar, out.volumeMounts);   // further containers name them
-//
-// Thread safety: plain values, pure functions.
+// The volumes of the pods that run the application's programs. One item of the spec has both a volume's
+// source and its mount path.
 #pragma once
 
 #include <optional>
@@ -16,8 +11,8 @@
 namespace api {
 
 struct VolumeMount {
-    std::string name;       // of the volume
-    std::string mountPath;  // empty: only other containers have it
+    std::string name;       // the volume's name
+    std::string mountPath;  // empty: only other containers mount the volume
     std::string subPath;
     bool readOnly = false;
     bool operator==(const VolumeMount&) const = default;
@@ -25,11 +20,11 @@ struct VolumeMount {
 
 struct EmptyDir {
     bool inMemory = false;
-    std::string sizeLimit;  // a quantity; empty: none
+    std::string sizeLimit;  // a quantity; empty: no limit
     bool operator==(const EmptyDir&) const = default;
 };
 
-// Exactly one of the four is set.
+// A volume with its mount. Exactly one of the four sources is set.
 struct Volume {
     VolumeMount mount;  // into the application's own container
     std::string configMap;
@@ -39,7 +34,7 @@ struct Volume {
     bool operator==(const Volume&) const = default;
 };
 
-// An object that names another one of the namespace by its field `key`; empty: it is not there.
+// Declares an object `field` whose member `key` names another object of that `kind` in the namespace.
 void readReference(Fields& from, const char* field, const char* key, const std::string& about,
                    const std::string& kind, std::string& out);
 void readVolumes(Fields& pod, std::vector<Volume>& out);

@@ -46,7 +46,7 @@ void checkWorkerRoute(Fields& spec, const ScalableApp& app, const Worker& worker
         spec.rule(holds,
                   std::string(message) + " (worker `" + worker.name + "`, route " + route.host +
                       route.path + ")",
-                  kSaidElsewhere);
+                  kCheckedElsewhere);
     };
     const auto hasSameRoute = [&](const Worker& other) {
         return other.http && other.http->host == route.host && other.http->path == route.path;
@@ -107,7 +107,7 @@ void checkWorkerRoutes(Fields& spec, const ScalableApp& app) {
             continue;
         }
         spec.rule(app.name.size() + worker.name.size() <= kLongestWorkerServiceNames,
-                  kLongWorkerNames + (" (worker `" + worker.name + "`)"), kSaidElsewhere);
+                  kLongWorkerNames + (" (worker `" + worker.name + "`)"), kCheckedElsewhere);
         if (worker.hasRoute()) {
             checkWorkerRoute(spec, app, worker, *worker.http);
         }

@@ -1,4 +1,4 @@
-// The fields and rules of `workers[].http`. Thread safety: as Fields.
+// The fields and rules of `workers[].http`.
 #pragma once
 
 #include "api/fields.h"
@@ -8,13 +8,14 @@ namespace api {
 
 struct ScalableApp;
 
-// After the worker's other fields.
+// Call this after the worker's other fields, which its rules read.
 void readWorkerHttp(Fields& worker, Worker& out);
 
-// Refuses routes that collide or that no request can reach. After the rest of the spec.
+// Refuses routes that collide or that no request can reach. Call this after the rest of the spec is
+// read.
 void checkWorkerRoutes(Fields& spec, const ScalableApp& app);
 
-// The API server sees the application's name only at the root.
+// Limits the length of the workers' Service names. Only a rule at the root sees the application's name.
 void limitWorkerServiceNames(Fields& root);
 
 }  // namespace api

@@ -130,7 +130,8 @@ void readRedis(Fields& worker, Worker& out) {
                 {"!has(self.redis) || !has(self.queue)"});
 }
 
-// With a session store, the jobs are there.
+// Records whether the cache holds jobs. If there is a session store, the jobs are in that store
+// instead.
 void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
     const bool isCache = cache.purpose == CachePurpose::Cache;
     bool& mayHoldJobs = isCache ? cache.mayHoldJobs : cache.sessionsMayHoldJobs;
@@ -150,7 +151,7 @@ void refuseEvictedJobs(Fields& spec, const std::optional<Cache>& cache) {
         "`CacheAndSession` and send the jobs to $(SESSION_URL)";
     spec.rule(!evictsJobs || !spec.problem().refuseUnknown,
               "`cache.evictionPolicy: " + (cache ? cache->evictionPolicy : "") + "`" + remedy,
-              kSaidElsewhere);
+              kCheckedElsewhere);
     const std::string message =
         "'`cache.evictionPolicy: %s`" + remedy + "'.format([self.cache.evictionPolicy])";
     spec.serverRule(
@@ -228,7 +229,7 @@ void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<
         spec.rule(worker.queue.empty() || has(queue, worker.queue),
                   "worker `" + worker.name + "` has `queue: " + worker.queue +
                       "`, which must be the name of one of `queue.queues`",
-                  kSaidElsewhere);
+                  kCheckedElsewhere);
     }
     spec.serverRule(
         "`queue` of each of `workers` must be the name of one of `queue.queues`",

@@ -1,9 +1,4 @@
-// What a spec says about workers: long-running processes of the application beside the web tier.
-//
-//   api::readQueue(spec, queue);
-//   api::readWorkers(spec, queue, cache, workers);   // after the tiers that workers refer to
-//
-// Thread safety: plain values, pure functions.
+// The fields of `spec.workers`: long-running processes of the application beside the web tier.
 #pragma once
 
 #include <cstdint>
@@ -23,9 +18,9 @@ struct WorkerScaling {
     bool external = false;  // KEDA or an autoscaler of the user's own sets the count
     int64_t minReplicas = 0;
     int64_t maxReplicas = 10;
-    int64_t messagesPerWorker = 50;   // that one works off within drainTargetSeconds
-    int64_t drainTargetSeconds = 60;  // a backlog is to be gone by then
-    int64_t cooldownSeconds = 60;     // fewer workers only after so long without need for them
+    int64_t messagesPerWorker = 50;   // messages that one worker processes per minute
+    int64_t drainTargetSeconds = 60;  // the target time to clear a backlog
+    int64_t cooldownSeconds = 60;     // the delay before a scale-down
     bool operator==(const WorkerScaling&) const = default;
 };
 
@@ -57,28 +52,28 @@ struct WorkerHttp {
 
 struct Worker {
     std::string name;
-    std::string image;  // empty: the web tier's
+    std::string image;  // empty: the web tier's image
     std::vector<std::string> command;
     std::vector<std::string> args;
     std::vector<EnvVar> env;
     PodParts parts;
-    std::string queue;                    // empty: it does not use the application's broker
-    std::vector<std::string> redisLists;  // keys whose lengths are its backlog, instead of `queue`
+    std::string queue;                    // empty: the worker does not use the broker
+    std::vector<std::string> redisLists;  // lists whose lengths are the backlog, without `queue`
     Resources resources;
-    int64_t maxProcessingSeconds = 60;  // for one message, and so for a worker that is to go
+    int64_t maxProcessingSeconds = 60;  // the time for one message, and so for a shutdown
     WorkerScaling scaling;
     std::optional<int64_t> replicas;
     bool singleton = false;
     WorkerHealth health;
     std::optional<WorkerHttp> http;
-    bool withoutBindings = false;  // and without `spec.env` and `spec.envFrom`
+    bool withoutBindings = false;  // also withholds `spec.env` and `spec.envFrom`
     Overrides overrides;
     bool operator==(const Worker&) const = default;
 
     // Returns `scaling` as it is when the spec leaves it out. Job libraries keep retries and delayed
     // jobs in sorted sets, and only a running worker moves them to the lists.
     WorkerScaling defaultScaling() const { return {.minReplicas = redisLists.empty() ? 0 : 1}; }
-    // Empty: the backlog or an external autoscaler decides.
+    // Returns the fixed number of pods, or nothing if the backlog or an external autoscaler decides.
     std::optional<int64_t> fixedReplicas() const {
         bool fixed =
             replicas || singleton || (queue.empty() && redisLists.empty() && !scaling.external);
@@ -90,7 +85,8 @@ struct Worker {
 
 void readWorker(Fields& item, Worker& out);
 
-// Also records in `cache` whether it holds jobs.
+// Declares `workers`, after the tiers that workers refer to. Also records in `cache` whether it holds
+// jobs.
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out);
 

@@ -23,7 +23,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// They become part of a request's path.
+// Validates the names in the flags, because they become part of a request's path.
 base::Status checkNames(const Flags& flags) {
     static const std::regex kLabel("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
     if (!std::regex_match(flags.name, kLabel)) {
@@ -47,7 +47,7 @@ int64_t volumeGiBOf(const NamedApp& source) {
     return plan::largestGiB(each);
 }
 
-// One run of the verb.
+// One run of the command.
 class Run {
   public:
     Run(const Globals& globals, const Flags& flags, const NamedApp& named, Source source)
@@ -79,7 +79,8 @@ class Run {
     int print(const Draft& draft) const {
         const bool isText = globals_.output == "text";
         (isText ? std::cout : std::cerr) << commentsOn(draft, source_.app, flags_);
-        // A manifest that goes straight to a file or to kubectl is not read, and this can harm the source.
+        // Nobody reads a manifest that goes straight to a file or to kubectl, so a risk to the source
+        // is also printed.
         if (isText && isatty(STDOUT_FILENO) == 0 && !draft.riskToSource.empty()) {
             std::cerr << "note: " << draft.riskToSource << "\n";
         }
@@ -88,7 +89,7 @@ class Run {
     }
 
     int create(const Draft& draft) {
-        // Whatever the API server would refuse, before anything exists.
+        // A dry run finds the API server's objections before anything is created.
         const auto tried = named_.client.tryCreate(reconcile::scalableApps(), draft.manifest, {});
         if (!tried) {
             return complain("the copy cannot be created: " + tried.error().str(), kFailed);
@@ -113,7 +114,7 @@ class Run {
                                 "newer data, delete the copy and make it again",
                             kFailed);
         }
-        // Its mask is meant for the schema of its own source.
+        // A copy's mask only fits the schema of its own source.
         const auto ofSource = plan::annotationOf(copy, kSourceAnnotation);
         if (!ofSource.empty() && ofSource != named_.key.str()) {
             return complain(key_.str() + " is a copy of " + ofSource + ": name that as the source",
@@ -175,7 +176,7 @@ class Run {
         job.remove();
         done = done ? follower.finish() : done;
         follower.reportIsolation();
-        // The copy stays, and must go on as soon as its mask is corrected.
+        // The copy stays, and must continue as soon as its mask is corrected.
         if (const auto lifted = flags_.load ? follower.liftHold() : base::Status(); !lifted) {
             std::cerr << "warning: the copy may wait five minutes before it goes on: "
                       << lifted.error().message << "\n";

@@ -1,6 +1,4 @@
 // `kubectl scalableapp copy SOURCE --name NAME`: prints or creates a small copy of an application.
-//
-// Thread safety: the main thread.
 #pragma once
 
 #include "cli/common/command.h"

@@ -30,7 +30,7 @@ void keepIfAsked(Json& owner, const char* field, const std::string& part, const 
     }
 }
 
-// They are sized for the resources of the source.
+// Removes the memory settings, which are sized for the resources of the source.
 void dropMemoryParameters(Json& database) {
     static const std::set<std::string> kOfMemory{
         "autovacuum_work_mem", "effective_cache_size", "huge_pages",  "maintenance_work_mem",
@@ -39,7 +39,8 @@ void dropMemoryParameters(Json& database) {
                 [](const Json& one) { return kOfMemory.contains(textAt(one, "/name")); });
 }
 
-// Backups go to a PVC with a passphrase of its own, because the source's keys can write.
+// A copy's backups go to a PVC with their own passphrase, because the source's keys can write to its
+// bucket.
 void shrinkBackups(Json& database, const Flags& flags, Draft& out) {
     keepIfAsked(database, "backup", "backups", flags, out);
     if (flags.asksFor("backups")) {
@@ -107,9 +108,9 @@ void shrinkBucket(const Flags& flags, Json& bucket, Draft& out) {
 void keepWorkers(const Flags& flags, Json& spec, Draft& out) {
     bool leftOut = false;
     removeItems(spec, "workers", [&](const Json& worker) {
-        const bool goes = !flags.asksFor("workers") && !worker.contains("http");
-        leftOut = leftOut || goes;
-        return goes;
+        const bool isLeftOut = !flags.asksFor("workers") && !worker.contains("http");
+        leftOut = leftOut || isLeftOut;
+        return isLeftOut;
     });
     if (leftOut) {
         out.leaveOut("workers: --with workers");
@@ -152,7 +153,8 @@ void shrinkServers(const Source& source, const Flags& flags, Json& spec, Draft& 
     }
 }
 
-// Only the source's Secret with nothing but the passphrase can be shared, and only in its namespace.
+// Adds the restore from the source's bucket. The copy shares only a Secret that has nothing but the
+// passphrase, and only in the source's namespace.
 base::Status restoreFromBucket(const Source& source, const Flags& flags, Json restore, Json& spec,
                                Draft& out) {
     const auto& backup = *source.app.database->backup;
@@ -217,7 +219,7 @@ base::Status addData(const Source& source, const Flags& flags, Json& spec, Draft
     return {};
 }
 
-base::Status addLife(const Flags& flags, base::WallTime now, Json& spec) {
+base::Status addCopySection(const Flags& flags, base::WallTime now, Json& spec) {
     spec["deletionPolicy"] = "Delete";
     spec["copy"] = Json::object();
     // The default is written too, because an operator before 0.9 isolates only on request.
@@ -313,8 +315,8 @@ base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::Wall
     spec.erase("maintenance");
     shrinkPrograms(source, flags, spec, out);
     shrinkServers(source, flags, spec, out);
-    // In this order, because each builds on the one before.
-    auto done = addLife(flags, now, spec);
+    // Each step builds on the previous one.
+    auto done = addCopySection(flags, now, spec);
     done = done ? addData(source, flags, spec, out) : done;
     done = done ? separateEntrance(app, flags, spec, out) : done;
     done = done ? separateProcesses(app, flags, spec, out) : done;

@@ -1,10 +1,4 @@
-// The manifest of a copy, derived from the spec of its source.
-//
-//   auto draft = cli::copying::draftOf({.object = object, .app = app}, flags, now);
-//   draft->manifest;    // valid
-//   draft->leftOut;     // "jobs: --with jobs"
-//
-// Thread safety: pure functions.
+// Derives the manifest of a copy from the spec of its source.
 #pragma once
 
 #include <set>
@@ -23,15 +17,15 @@ inline constexpr const char* kSourceAnnotation = "scalableapp.dev/copy-of";  // 
 struct Source {
     base::Json object;
     api::ScalableApp app;
-    int64_t volumeGiB = 0;  // of its database, which may have grown by itself; 0: not known
+    int64_t volumeGiB = 0;  // the present size of the database's volume; 0: unknown
 };
 
 struct Draft {
     base::Json manifest = {};
-    std::vector<std::string> leftOut = {};  // each with the way to ask for it
+    std::vector<std::string> leftOut = {};  // as in "jobs: --with jobs"
     std::vector<std::string> notes = {};
-    std::string riskToSource = {};  // one of the notes
-    // That its pods need and the operator does not create.
+    std::string riskToSource = {};  // repeats one of the notes
+    // The objects that the copy's pods need and that the operator does not create.
     std::set<std::string> secrets = {};
     std::set<std::string> configMaps = {};
 
@@ -41,7 +35,7 @@ struct Draft {
 
 std::string namespaceOfCopy(const api::ScalableApp& source, const Flags& flags);
 
-// The `database` of a restore to --time. Error: the source has no such backup.
+// Returns the `database` section of a restore to --time, or an error if the source has no such backup.
 base::Result<base::Json> restoredDatabase(const Source& source, const Flags& flags);
 
 base::Result<Draft> draftOf(const Source& source, const Flags& flags, base::WallTime now);

@@ -24,7 +24,7 @@ std::vector<std::string> hostsIn(const Json& balancer) {
     return out;
 }
 
-// By its name, an annotation that may ask visitors to sign in, or admit only some of them.
+// Whether the annotation's name suggests that it requires a sign-in or admits only some visitors.
 bool mayRestrictAccess(const std::string& annotation) {
     static const std::regex kRestricts(
         "auth|oidc|jwt|sign-?in|snippet|middleware|plugins|(allow|white)-?list|allowed|"
@@ -33,7 +33,8 @@ bool mayRestrictAccess(const std::string& annotation) {
     return std::regex_search(annotation, kRestricts);
 }
 
-// The source's host names become the copy's. What could still take the source's visitors goes.
+// Replaces the source's host names by the copy's, and removes annotations that could still take the
+// source's visitors.
 void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Json& owner,
                          Draft& out) {
     static const std::regex kClaims(
@@ -68,7 +69,7 @@ void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Jso
     });
 }
 
-// The source has only a Service, whose annotations mean nothing to the copy's Ingress.
+// Reports the annotations of a source that has only a Service. They mean nothing to the copy's Ingress.
 void leaveOutServiceAnnotations(const Json& balancer, Draft& out) {
     for (const char* list : {"/annotations", "/service/annotations"}) {
         for (const auto& one : base::arrayAt(balancer, list)) {
@@ -122,7 +123,8 @@ base::Status setHost(const api::ScalableApp& source, const Flags& flags, Json& b
     return {};
 }
 
-// A copy has one host, which stands for the source's first. It cannot serve a further one.
+// Moves the workers' routes on the source's first host to the copy's only host, and removes routes on
+// other hosts.
 void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& spec, Draft& out) {
     for (size_t i = 0; i < base::arrayAt(spec, "/workers").size(); ++i) {
         auto& worker = spec["workers"][i];
@@ -141,7 +143,7 @@ void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& sp
     }
 }
 
-// The copy keeps HAProxy also where only a canary, autoscaling or a route had asked for it.
+// The copy keeps HAProxy even if the source has it only for a canary, autoscaling or a route.
 void shrinkBalancer(const api::ScalableApp& source, const Flags& flags, Json& balancer) {
     balancer.erase("replicas");
     const bool lostReason =
@@ -167,7 +169,7 @@ void shrinkEdges(Json& cdn, Draft& out) {
     cdn.erase("providers");
 }
 
-// A copy's regions are a pair of their own, and this one writes.
+// Gives the copy its own pair of regions, with this region as the primary.
 base::Status setRegions(const api::ScalableApp& source, const Flags& flags, Json& spec,
                         Draft& out) {
     if (flags.regions.empty()) {

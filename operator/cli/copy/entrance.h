@@ -1,6 +1,4 @@
 // Keeps the source's visitors and its other region away from a copy: `loadBalancer`, `cdn` and `geo`.
-//
-// Thread safety: pure function.
 #pragma once
 
 #include "cli/copy/draft.h"

@@ -1,6 +1,4 @@
 // The command line of `copy`, and the values that have to be parsed.
-//
-// Thread safety: plain values, pure functions.
 #pragma once
 
 #include <chrono>
@@ -15,7 +13,7 @@ namespace cli::copying {
 struct Flags {
     std::string source = {};
     std::string name = {};
-    std::string namespace_ = {};  // empty: that of the source
+    std::string namespace_ = {};  // empty: the source's namespace
     bool apply = false;
     bool load = false;
     bool empty = false;
@@ -29,7 +27,7 @@ struct Flags {
     std::optional<std::string> expires = {};
     std::vector<std::string> with = {};
     std::vector<std::string> env = {};      // NAME=VALUE
-    std::vector<std::string> envFrom = {};  // Secrets
+    std::vector<std::string> envFrom = {};  // names of Secrets
     std::vector<std::string> regions = {};  // NAME=DATABASE,WEB
     std::optional<double> maxLockSeconds = {};
     int timeoutSeconds = 7200;
@@ -37,13 +35,13 @@ struct Flags {
     bool asksFor(const std::string& part) const;
 };
 
-// The values of --with.
+// Returns the values that --with accepts.
 const std::vector<std::string>& optionalParts();
 
-// As a container's command. Plain words need no shell, which the image may lack.
+// Returns --mask as a container's command. Plain words get no shell, which the image may lack.
 base::Result<std::vector<std::string>> maskCommand(const std::string& text);
 
-// "3d", "12h", "90m" or "45s".
+// Parses a duration such as "3d", "12h", "90m" or "45s".
 base::Result<std::chrono::seconds> lifetimeOf(const std::string& text);
 
 }  // namespace cli::copying

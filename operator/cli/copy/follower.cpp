@@ -24,7 +24,7 @@ using std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kCopyPoll{500};
 constexpr std::chrono::minutes kHoldFor{5};
-// A cause may be gone again at the operator's next look.
+// How long a stall must last to count, because its cause may be gone in the operator's next reconcile.
 constexpr std::chrono::seconds kStalledFor{5};
 
 std::string endOfHold() {
@@ -172,7 +172,7 @@ base::Status Follower::load(const Target& source, SourceJob& job) {
     }
     loaded->erase("leftOut");
     report_["data"] = *loaded;
-    // Another load has finished meanwhile, and its mark may be further already.
+    // Another load has finished in the meantime, and may already have advanced the copy's step.
     if (loaded->contains("loadedBefore") && refresh() && step() != plan::kWaitingForData) {
         return {};
     }
@@ -191,7 +191,7 @@ std::optional<Json> Follower::podOfJob(const std::string& job) const {
     return newest == pods.end() ? std::nullopt : std::make_optional<Json>(*newest);
 }
 
-// The copy may be deleted next, and the log with it.
+// Prints the Job's log now, because the copy may be deleted next.
 void Follower::showLog(const std::string& job) const {
     const auto pod = podOfJob(job);
     if (!pod) {

@@ -1,11 +1,6 @@
-// Takes a copy that exists from its empty database to Ready: streams the data, waits for the mask,
-// and measures the migration. The operator enforces the order (plan/common/copy_gate.h).
-//
-//   cli::copying::Follower follower(copy, flags, report);
-//   auto done = follower.load(source, job);
-//   done = done ? follower.finish() : done;
-//
-// Thread safety: the main thread. Blocking: until it is done, --timeout, or an interrupt.
+// Takes an existing copy from its empty database to Ready: streams the data, waits for the mask, and
+// measures the migration. The operator enforces the order (plan/common/copy_gate.h). Calls block the
+// main thread until the step ends, --timeout passes, or the user interrupts.
 #pragma once
 
 #include <functional>
@@ -21,7 +16,7 @@ namespace cli::copying {
 
 class Follower {
   public:
-    // Adds what it learns to `report` (report.h).
+    // The follower adds its results to `report` (report.h).
     Follower(const Target& copy, const Flags& flags, base::Json& report);
 
     base::Status load(const Target& source, SourceJob& job);
@@ -31,16 +26,16 @@ class Follower {
     // Lets the operator release the data, which it would otherwise do only when the hold expires.
     base::Status liftHold();
 
-    // The application's pods may have the data.
+    // Whether the application's pods may use the data.
     bool isReleased() const { return released_; }
 
   private:
-    // `hasDeadline`: the step takes no longer than `progressDeadlineSeconds`.
+    // Waits until `done` returns true. With `hasDeadline`, the limit is `progressDeadlineSeconds`.
     base::Status await(const std::function<bool()>& done, bool hasDeadline);
     base::Status refresh();
     std::string step() const;
     base::Json condition(const std::string& type) const;
-    // Error: there is no PVC of the database, or one could not be changed.
+    // Annotates the database's PVCs. Fails if there is none, or if one cannot be changed.
     base::Status annotateClaims(const base::Json& annotations);
     void renewHold();
     base::Result<Container> primary() const;

@@ -39,7 +39,8 @@ base::Status checkExist(kube::Client& client, const kube::ResourceType& type,
     return {};
 }
 
-// Only the store knows what keys may do, but the source's own can certainly write.
+// Refuses the source's own keys, which can certainly write. Only the object store knows what other keys
+// may do.
 base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, const Flags& flags,
                        const Draft& draft) {
     const auto given = client.get(secretType(), {namespaceOfCopy(source, flags), flags.secret}, {});
@@ -72,7 +73,7 @@ base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, con
     return {};
 }
 
-// Deletes those with the copy's label that are not older than it. Returns how many there were.
+// Deletes the objects with the copy's label that are not older than the copy, and returns their number.
 base::Result<size_t> removeCreated(kube::Client& client, const kube::ResourceType& type,
                                    const api::ScalableApp& copy) {
     const auto list = client.list(type, labelledAs({copy.namespace_, copy.name}), {});
@@ -136,14 +137,14 @@ base::Status checkReferences(kube::Client& client, const api::ScalableApp& sourc
     return done && !flags.secret.empty() ? checkKeys(client, source, flags, draft) : done;
 }
 
-// It does not stop for an interrupt, which may be the reason for it.
+// Ignores interrupts, because an interrupt may be the reason for the removal.
 base::Status removeCopy(kube::Client& client, const api::ScalableApp& copy) {
     const auto removed =
         client.remove(reconcile::scalableApps(), {copy.namespace_, copy.name}, copy.uid, {});
     if (!removed && !removed.error().is(kube::ErrorKind::NotFound)) {
         return base::fail(removed.error().str());
     }
-    // A PVC that was only just created has no owner yet. Once they are gone, so are the pods for
+    // A PVC that was only just created has no owner yet. Once the PVCs are gone, so are the pods for
     // which the operator would create a Secret again.
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
     auto left = removeCreated(client, claimType(), copy);

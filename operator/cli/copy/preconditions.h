@@ -1,6 +1,5 @@
-// What the cluster has to be like before a copy is made, and how one that failed is removed again.
-//
-// Thread safety: the main thread. Blocking: requests to the API server.
+// Checks the cluster before a copy is created, and removes a copy that has failed. Calls block on
+// requests to the API server.
 #pragma once
 
 #include <string>
@@ -11,18 +10,21 @@
 
 namespace cli::copying {
 
-// The PVCs of the application; `tier` may be empty.
+// Returns the PVCs of the application. `tier` may be empty.
 kube::ApiResult<std::vector<base::Json>> claimsOf(kube::Client& client, const kube::ObjectKey& app,
                                                   const std::string& tier);
 
-// No application has the name, and none has left PVCs under it. What the caller may not read passes.
+// Checks that no application has the name or has left PVCs under it. Objects that the caller may not
+// read are ignored.
 base::Status checkNameIsFree(kube::Client& client, const kube::ObjectKey& copy);
 
-// Its Secrets and ConfigMaps exist, and --secret has other keys than the source's backups.
+// Checks that the copy's Secrets and ConfigMaps exist, and that --secret has other keys than the
+// source's backups.
 base::Status checkReferences(kube::Client& client, const api::ScalableApp& source,
                              const Flags& flags, const Draft& draft);
 
-// Deletes the application, waits for its PVCs to go, and deletes the Secrets that were created for it.
+// Deletes the application, waits until its PVCs are gone, and deletes the Secrets that were created for
+// it.
 base::Status removeCopy(kube::Client& client, const api::ScalableApp& copy);
 
 }  // namespace cli::copying

@@ -53,14 +53,14 @@ class Separation {
             }
             given_[text.substr(0, equals)] = text.substr(equals + 1);
         }
-        ofProcess(spec);
+        separateProcess(spec);
         for (const char* tier : {"web", "migration", "loadBalancer", "cdn", "database", "cache",
                                  "queue", "bucket", "workers", "jobs"}) {
-            ofEach(spec, tier);
+            separateEach(spec, tier);
         }
         for (size_t i = 0; i < base::arrayAt(spec, "/web/health/headers").size(); ++i) {
             auto& header = spec["web"]["health"]["headers"][i];
-            header["value"] = ofCopy(textAt(header, "/value"), textAt(header, "/name"));
+            header["value"] = rewriteAddresses(textAt(header, "/value"), textAt(header, "/name"));
         }
         noteKeptVariables();
         return addGiven(spec);
@@ -87,16 +87,16 @@ class Separation {
         return flags_.name + child.substr(source_.name.size());
     }
 
-    std::string ofCopy(const std::string& value, const std::string& variable = "") const {
+    std::string rewriteAddresses(const std::string& value, const std::string& variable = "") const {
         const NewAddress target{flags_.name, namespaceOfCopy(source_, flags_), flags_.host};
         return Addresses(source_, target, generated_.services).rewritten(value, variable);
     }
 
-    void ofWords(Json& process, const std::string& field) {
+    void separateArguments(Json& process, const std::string& field) {
         std::string previous;  // such as --host
         for (size_t i = 0; i < base::arrayAt(process, "/" + field).size(); ++i) {
             const auto word = textAt(process[field][i], "");
-            if (const auto own = ofCopy(word, previous.starts_with('-') ? previous : "");
+            if (const auto own = rewriteAddresses(word, previous.starts_with('-') ? previous : "");
                 own != word) {
                 process[field][i] = own;
                 out_.note("a container's `" + field + "` names the copy in place of the source");
@@ -118,7 +118,7 @@ class Separation {
         }
     }
 
-    // Changes the name of a generated Secret to that of the copy's.
+    // Returns whether the copy may use the Secret. A generated Secret's name is changed to the copy's.
     bool admitsSecret(Json& name, bool isMounted = false) {
         const auto secret = name.get<std::string>();
         if (withKeys_.contains(secret)) {
@@ -146,10 +146,11 @@ class Separation {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
-        // Matches a value, or a URL's host, that comes from other variables. Those are checked too.
+        // Matches a value, or a URL's host, that comes from other variables, which are checked
+        // separately.
         static const std::regex kDerived(
             R"((\$\([-.\w]+\))+|[-+.:\w]+://([^/@]*@)?\$\([-.\w]+\)(:[^/@]*)?([/?].*)?)");
-        if (const auto own = ofCopy(value, name); own != value) {
+        if (const auto own = rewriteAddresses(value, name); own != value) {
             variable["value"] = own;
             out_.note("the variable " + name + " names the copy in place of the source");
         } else if (value.size() < 1024 && std::regex_match(value, kDerived)) {
@@ -200,7 +201,7 @@ class Separation {
         return !volume.contains("secret") || admitsSecret(volume["secret"]["secretName"], true);
     }
 
-    void ofVolumes(Json& process) {
+    void separateVolumes(Json& process) {
         std::set<std::string> gone;
         removeItems(process, "volumes", [&](Json& volume) {
             return !admitsVolume(volume) && gone.insert(textAt(volume, "/name")).second;
@@ -213,8 +214,9 @@ class Separation {
         }
     }
 
-    // Labels could put a pod behind a Service of the source, and the others can give it any identity.
-    void ofOverrides(Json& overrides) {
+    // Labels could put a pod behind a Service of the source, and the other overrides can give it any
+    // identity.
+    void separateOverrides(Json& overrides) {
         for (const char* field :
              {"labels", "annotations", "serviceAccountName", "podTemplatePatch"}) {
             if (!flags_.asksFor("overrides") && overrides.erase(field) != 0) {
@@ -223,37 +225,37 @@ class Separation {
         }
     }
 
-    void ofProcess(Json& process) {
+    void separateProcess(Json& process) {
         removeItems(process, "env", [&](Json& variable) { return !admitsVariable(variable); });
         removeItems(process, "envFrom", [&](Json& from) {
             noteConfigMap(textAt(from, "/configMapRef/name"));
             return from.contains("secretRef") && !admitsSecret(from["secretRef"]["name"]);
         });
-        ofVolumes(process);
-        ofWords(process, "command");
-        ofWords(process, "args");
+        separateVolumes(process);
+        separateArguments(process, "command");
+        separateArguments(process, "args");
         if (process.contains("overrides")) {
-            ofOverrides(process["overrides"]);
+            separateOverrides(process["overrides"]);
         }
         if (!flags_.asksFor("resources") && process.erase("resources") != 0) {
             out_.leaveOut("resources: --with resources");
         }
         for (const char* part : {"initContainers", "sidecars", "pooler", "backup"}) {
-            ofEach(process, part);
+            separateEach(process, part);
         }
     }
 
-    void ofEach(Json& owner, const char* field) {
+    void separateEach(Json& owner, const char* field) {
         if (!owner.contains(field)) {
             return;
         }
         auto& value = owner[field];
         if (value.is_object()) {
-            ofProcess(value);
+            separateProcess(value);
             return;
         }
         for (auto& item : value) {
-            ofProcess(item);
+            separateProcess(item);
         }
     }
 
@@ -268,13 +270,13 @@ class Separation {
 
 }  // namespace
 
-void removeItems(Json& owner, const char* field, const std::function<bool(Json&)>& goes) {
+void removeItems(Json& owner, const char* field, const std::function<bool(Json&)>& shouldRemove) {
     if (!owner.contains(field)) {
         return;
     }
     Json kept = Json::array();
     for (auto& item : owner[field]) {
-        if (!goes(item)) {
+        if (!shouldRemove(item)) {
             kept.push_back(std::move(item));
         }
     }

@@ -1,8 +1,6 @@
-// Keeps the source's credentials, volumes and identities away from the pods of a copy.
-//
-// References to the source's generated Secrets and to its servers become those of the copy. The
-// user's Secrets are left out unless they are asked for, and those with keys to the source's data
-// always. Thread safety: pure functions.
+// Keeps the source's credentials, volumes and identities away from the pods of a copy. References to
+// the source's generated Secrets and servers are redirected to the copy's. The user's Secrets are left
+// out unless they are requested, and Secrets with keys to the source's data are always left out.
 #pragma once
 
 #include <functional>
@@ -14,8 +12,9 @@ namespace cli::copying {
 base::Status separateProcesses(const api::ScalableApp& source, const Flags& flags, base::Json& spec,
                                Draft& out);
 
-// From the list in this field, which goes too if nothing is left. `goes` may change the others.
+// Removes the items for which `shouldRemove` returns true from the list in `field`, and the field
+// itself if no item is left. `shouldRemove` may change the items that stay.
 void removeItems(base::Json& owner, const char* field,
-                 const std::function<bool(base::Json&)>& goes);
+                 const std::function<bool(base::Json&)>& shouldRemove);
 
 }  // namespace cli::copying

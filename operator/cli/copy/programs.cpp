@@ -100,7 +100,7 @@ base::Result<Json> streamData(const Container& from, const Container& to, const 
         loaded->update(dumped.valueOr(Json::object()));
         return loaded;
     }
-    // The end that fails first makes the other one fail too.
+    // The side of the pipe that fails first makes the other side fail too.
     const bool ofDump = !dumped && loaded.error().message.starts_with("the stream ended");
     return base::fail(ofDump ? "the backup cannot be read: " + dumped.error().message
                              : "the data cannot be loaded: " + loaded.error().message);

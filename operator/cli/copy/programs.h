@@ -1,8 +1,5 @@
-// Runs the programs of operator/patroni/copies through the user's kubectl.
-//
-//   auto loaded = cli::copying::streamData(from, to, databases, deadline);
-//
-// Thread safety: the main thread. Blocking: until the programs answer, or an interrupt.
+// Runs the programs of operator/patroni/copies through the user's kubectl. Calls block the main thread
+// until the programs answer or the user interrupts.
 #pragma once
 
 #include <array>
@@ -21,12 +18,12 @@ struct Container {
     std::string name;
 };
 
-// Pipes `copies.dump` into `copies.load`, so the data is never on the caller's disk. Returns what the
-// two have answered, in one object.
+// Pipes `copies.dump` into `copies.load`, so the data is never on the caller's disk. Returns the
+// results of both programs in one object.
 base::Result<base::Json> streamData(const Container& from, const Container& to,
                                     const Words& databases, base::SteadyTime deadline);
 
-// `tables` and `warnings`, as the primary has counted them after the mask.
+// Returns `tables` and `warnings`, as the primary has counted them after the mask.
 base::Result<base::Json> maskedRows(const Container& primary);
 
 class Pipe {
@@ -51,9 +48,10 @@ class Program {
 
     bool hasEnded();
     bool hasSaid(const std::string& text);
-    // False: the deadline or an interrupt came first.
+    // Returns false if the deadline or an interrupt comes before the program's end.
     bool awaitEnd(base::SteadyTime deadline);
-    // Error: its own, or else the last line of kubectl.
+    // Returns the program's result. An error is the program's own, or otherwise the last line of
+    // kubectl.
     base::Result<base::Json> answer() const;
 
   private:
@@ -61,13 +59,14 @@ class Program {
     std::string said_;
 };
 
-// `copies.locks`. It also ends and cleans up when the plugin is killed, because its input ends.
+// Runs `copies.locks`. That program also ends and cleans up when the plugin is killed, because its
+// input ends.
 class LockWatch {
   public:
     LockWatch(const Container& primary, const Words& databases);
 
     base::Status awaitStart();
-    // `locks` and `gaps`.
+    // Ends the watch, and returns `locks` and `gaps`.
     base::Result<base::Json> finish();
 
   private:

@@ -1,8 +1,6 @@
-// What `copy` prints.
-//
-// The report is also its output for programs: name, namespace, ready, seconds, masked, expiresAt,
-// leftOut, notes, error, `data` {backup, lastTransactionAt, sizeMiB}, `mask` {tables, warnings} and
-// `migration` {image, succeeded, seconds, locks, gaps}. Thread safety: pure functions.
+// The output of `copy`. The report is also the output for programs: name, namespace, ready, seconds,
+// masked, expiresAt, leftOut, notes, error, `data` {backup, lastTransactionAt, sizeMiB}, `mask`
+// {tables, warnings} and `migration` {image, succeeded, seconds, locks, gaps}.
 #pragma once
 
 #include <string>
@@ -11,12 +9,12 @@
 
 namespace cli::copying {
 
-// The comments above a printed manifest: what it lacks, and the next steps.
+// Returns the comments above a printed manifest: what the copy lacks, and the next steps.
 std::string commentsOn(const Draft& draft, const api::ScalableApp& source, const Flags& flags);
 
 std::string reportText(const base::Json& report);
 
-// Why the migration fails --max-lock-seconds; empty: it passes.
+// Returns why the migration fails --max-lock-seconds, or an empty string if it passes.
 std::string lockProblem(const base::Json& report, double mostSeconds);
 
 }  // namespace cli::copying

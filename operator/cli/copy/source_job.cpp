@@ -18,7 +18,8 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kSourceRole = "copy";
-// Long enough to read why it failed. Until then its PVC has a copy of the data.
+// How long a finished Job stays, so that the plugin can read why it failed. Its PVC has a copy of the
+// data until then.
 constexpr int64_t kKeepEndedSeconds = 60;
 
 const kube::ResourceType& jobType() {
@@ -52,7 +53,7 @@ base::Result<Json> sourceJobOf(const api::ScalableApp& source, const Json& rehea
     auto& container = pod["spec"]["containers"][0];
     container["command"][3] = "copies.source";
     container["command"].push_back(textAt(database, "/restore/targetTime"));
-    // It differs only for a moment of an earlier major version.
+    // The image differs only if the restore goes back to an earlier major version.
     if (const auto image = textAt(database, "/image", source.database->image);
         image != source.database->image) {
         container["image"] = image;

@@ -1,11 +1,6 @@
-// The Job that restores a backup in the source's namespace, for the plugin to read. It is the
-// source's rehearsal with another program (operator/patroni/copies/source.py).
-//
-//   cli::copying::SourceJob job(target);
-//   auto started = job.start(restoredDatabase, timeoutSeconds);
-//   auto pod = job.awaitPod();
-//
-// Thread safety: the main thread. Blocking: requests to the API server.
+// The Job that restores a backup in the source's namespace, for the plugin to read. It is the source's
+// rehearsal with another program (operator/patroni/copies/source.py). Calls block on requests to the
+// API server.
 #pragma once
 
 #include <string>
@@ -16,7 +11,7 @@
 
 namespace cli::copying {
 
-// `database`: see restoredDatabase().
+// Returns the Job's manifest. `database` is the result of restoredDatabase().
 base::Result<base::Json> sourceJobOf(const api::ScalableApp& source, const base::Json& rehearsal,
                                      const base::Json& database, int64_t timeoutSeconds);
 
@@ -30,7 +25,7 @@ class SourceJob {
     SourceJob& operator=(const SourceJob&) = delete;
 
     base::Status start(const base::Json& database, int64_t timeoutSeconds);
-    // Its name, once the backup is restored.
+    // Waits until the backup is restored, and returns the pod's name.
     base::Result<std::string> awaitPod() const;
     void remove();
 
@@ -38,7 +33,7 @@ class SourceJob {
     const Target& source_;
     kube::ObjectKey key_;
     std::string uid_;            // empty: there is no Job
-    base::SteadyTime deadline_;  // of the Job, which then deletes its pod
+    base::SteadyTime deadline_;  // when the Job times out and deletes its pod
 };
 
 }  // namespace cli::copying

@@ -7,7 +7,7 @@
 namespace cli {
 namespace {
 
-// Those that shape the manifest, which --load does not change.
+// Adds the options that shape the manifest, which --load does not change.
 std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flags) {
     const auto add = [&](const char* name, auto& value, const char* type, const char* about) {
         return command.add_option(name, value, about)->type_name(type);
@@ -16,7 +16,7 @@ std::vector<CLI::Option*> addShapeOfCopy(CLI::App& command, copying::Flags& flag
                               const char* about) {
         return add(name, values, type, about)->allow_extra_args(false);
     };
-    // By a function, so that an empty value, as of a variable that is not set, is not taken for none.
+    // A callback distinguishes an empty value, as from an unset shell variable, from a missing option.
     const auto optional = [&](const char* name, std::optional<std::string>& value, const char* type,
                               const char* about) {
         return command

@@ -15,7 +15,8 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// While a release is held, the web pods and workers are those of an earlier one.
+// Whether the root cause belongs to an earlier release, whose web pods and workers run while the new
+// release is held.
 bool blamesEarlierRelease(const Json& app) {
     const auto tier = rootCauseOf(app).tier;
     const auto& release = lastReleaseOf(app);

@@ -15,7 +15,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Jobs run the image and the environment of the web pods, and a run never overlaps the next.
+// Returns a hash for each program. Jobs have none, because they run the image and the environment of
+// the web pods, and a run never overlaps the next.
 Json programHashes(const ScalableApp& app) {
     auto out = Json::object();
     const auto settings = releaseSettings(app);
@@ -32,8 +33,8 @@ Json programHashes(const ScalableApp& app) {
     return out;
 }
 
-// A worker that is only added or only dropped runs beside nothing else than before. One that takes
-// the place of another may be its next version.
+// Whether old and new programs must not run together. A worker that is only added or only dropped is no
+// conflict, but a worker that replaces another may be its next version.
 bool programsConflict(const Json& before, const Json& after) {
     const auto lacksWorkerOf = [](const Json& one, const Json& other) {
         return std::ranges::any_of(other.items(), [&](const auto& program) {
@@ -71,7 +72,7 @@ bool interruptsServingRelease(const ScalableApp& spec, const Observed& observed)
     const auto* store = releaseStoreOf(observed);
     const auto text = store == nullptr ? "" : annotationOf(*store, kServingAnnotation);
     const auto hashes = store == nullptr ? "" : annotationOf(*store, kProgramsAnnotation);
-    // Parsing a spec takes long, and most applications never need it here.
+    // Parsing the stored spec is slow, and most applications never need it here.
     if (!spec.web.recreates && hashes.empty() && !text.contains(R"("rollout":"Recreate")") &&
         recreateRecordIn(observed).step < api::RecreateStep::StoppingWeb) {
         return false;

@@ -1,8 +1,5 @@
-// Whether a release changes the programs, so that `web.rollout: Recreate` has to stop the old ones.
-//
-//   if (plan::interruptsFor(before, after)) { ... announce it ... }
-//
-// Thread safety: pure functions.
+// Decides whether a release changes the programs, so that `web.rollout: Recreate` has to stop the old
+// ones.
 #pragma once
 
 #include <string>
@@ -12,17 +9,18 @@
 
 namespace plan {
 
-// On the release store, in place of a spec that is too large for it.
+// The result of programsText(), on the release store in place of a spec that is too large to store.
 inline constexpr const char* kProgramsAnnotation = "scalableapp.dev/programs";
 
-// Hashes of what web pods, each worker and the migration run, as JSON.
+// Returns JSON with a hash of the program of the web pods, of each worker and of the migration.
 std::string programsText(const api::ScalableApp& app);
 
-// One of the two has `Recreate`, so that a return to a manifest without the field is covered too.
+// Whether the change interrupts the application. `Recreate` in either spec counts, which covers a
+// rollback to a manifest without the field.
 bool interruptsFor(const api::ScalableApp& before, const api::ScalableApp& after);
 
-// The same for the stored serving release. Once the web pods are being stopped, it holds for any
-// other programs, whatever the two specs say.
+// Like interruptsFor, for the stored serving release. Once the web pods are being stopped, any change
+// of the programs counts, whatever the two specs say.
 bool interruptsServingRelease(const api::ScalableApp& spec, const Observed& observed);
 
 }  // namespace plan

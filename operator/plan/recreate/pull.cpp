@@ -19,7 +19,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Without volumes, because the serving pods may hold them, and small enough for a full node.
+// Returns the Job that pulls one image. It has no volumes, because the serving pods may hold them, and
+// is small enough for a full node.
 Json pullJobOf(const ScalableApp& app, Json pod, const Json& container) {
     constexpr size_t kDigits = 10;
     Json puller{{"command", Json::array({kPullCommand})},
@@ -51,7 +52,7 @@ Json pullJobOf(const ScalableApp& app, Json pod, const Json& container) {
     return out;
 }
 
-// Error: the pods of the release cannot be built.
+// Adds a Job for each image. Returns a cause if the pods of the release cannot be built.
 std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs) {
     std::set<std::string> images;
     for (const auto& tier : tiers()) {
@@ -78,7 +79,8 @@ std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs
     return std::nullopt;
 }
 
-// containerd fails to start such a container, and CRI-O to create it.
+// Whether the runtime has tried to run the missing command. containerd fails to start such a container,
+// and CRI-O fails to create it.
 bool hasTriedToStart(const Json& pod, const std::string& container) {
     const auto* entry = api::containerStatusEntry(pod, container);
     if (entry == nullptr) {
@@ -110,7 +112,7 @@ ImagePulls pullImages(const ScalableApp& candidate, const Observed& observed) {
             out.awaitedImage = base::textAt(container, "/image");
             out.cause = fails ? cause : std::nullopt;
         }
-        // One that has ended without a result, as after an eviction, is removed and created again.
+        // A Job that has ended without a result, as after an eviction, is removed and created again.
         if (present == nullptr) {
             out.intents.objects.push_back(std::move(job));
         } else if (isPulled || !isFinished(*present)) {

@@ -1,8 +1,6 @@
-// Pulls the images of a release without running its programs. A Job for each image names a command
-// that does not exist, so the kubelet does all but the start: it pulls the image, resolves the
-// variables and checks the user.
-//
-// Thread safety: a pure function; what is returned refers to what was given.
+// Pulls the images of a release without running its programs. A Job for each image names a command that
+// does not exist, so the kubelet pulls the image, resolves the variables and checks the user, but
+// starts nothing. Results refer to the arguments.
 #pragma once
 
 #include <optional>
@@ -17,8 +15,8 @@ inline constexpr const char* kPullCommand = "/scalableapp-pull-only";
 
 struct ImagePulls {
     TierIntents intents = {};
-    std::string awaitedImage = {};    // empty: none
-    std::optional<Cause> cause = {};  // why that takes long
+    std::string awaitedImage = {};    // empty: no image is awaited
+    std::optional<Cause> cause = {};  // why the pull is slow
 
     bool areDone() const { return !intents.problem && awaitedImage.empty(); }
 };

@@ -1,7 +1,5 @@
 // The progress of a release with `web.rollout: Recreate`. It is an annotation of the release store,
 // so that neither a restart of the operator nor a lost status starts the previous release again.
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +14,10 @@ namespace plan {
 
 struct RecreateRecord {
     api::RecreateStep step = api::RecreateStep::None;
-    std::string programs = {};                    // the id of those whose images were pulled
+    std::string programs = {};                    // the id of the programs whose images were pulled
     std::string stoppedAt = {};                   // RFC 3339
-    bool hasRun = false;                          // a program has started since then
-    std::map<std::string, int64_t> webPods = {};  // by Deployment, before the stop
+    bool hasRun = false;                          // whether a program has started since `stoppedAt`
+    std::map<std::string, int64_t> webPods = {};  // the count of each Deployment before the stop
     bool operator==(const RecreateRecord&) const = default;
 };
 
@@ -27,7 +25,7 @@ const char* nameOf(api::RecreateStep step);
 
 RecreateRecord recreateRecordIn(const Observed& observed);
 
-// Empty: the store has this record already, or does not exist yet.
+// Returns the patch that stores `record`, or nothing if the store already has it or does not exist yet.
 std::optional<Patch> patchToRecord(const RecreateRecord& record, const Observed& observed);
 
 }  // namespace plan

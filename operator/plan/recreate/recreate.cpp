@@ -39,7 +39,7 @@ void tellOfPulls(const ImagePulls& pulls, const std::string& waitsFor, TierState
                        ? "pulling " + pulls.awaitedImage + " before anything is stopped"
                    : waitsFor.empty() ? "the images are pulled"
                                       : "nothing is stopped yet: waiting for " + waitsFor;
-    // No event tells that the grace period of a pod is over.
+    // No event signals the end of a pod's grace period.
     out.requeueAfter = std::chrono::seconds(30);
 }
 

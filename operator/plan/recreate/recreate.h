@@ -1,6 +1,4 @@
-// The tier of a release with `web.rollout: Recreate`. It exists only while one is under way.
-//
-// Thread safety: pure functions.
+// The tier of a release with `web.rollout: Recreate`. It exists only while such a release is under way.
 #pragma once
 
 #include <vector>
@@ -11,7 +9,7 @@ namespace plan {
 
 Tier recreateTier();
 
-// Needs the other tiers' reports: adds to the release's failure whether going back is safe, and keeps
+// Amends the other tiers' reports. It adds to a release's failure whether a rollback is safe, and keeps
 // the application from being Ready before the last step has ended.
 void concludeRecreate(const api::ScalableApp& app, std::vector<TierReport>& reports);
 

@@ -28,8 +28,9 @@ bool anyWebPodIsReady(const Observed& observed) {
     return !readyPodsOf(childrenOf(observed, kWebTier)).empty();
 }
 
-// The interruption would last at least as long as these waits. Without a ready web pod there is
-// nothing to protect, and new load balancers would never become ready.
+// Returns what must be ready before the stop, or an empty string. The interruption would last at least
+// as long as this wait. Without a ready web pod there is nothing to protect, and new load balancers
+// would never become ready.
 std::string reasonNotToStop(const ScalableApp& app, const Observed& observed) {
     if (needsRefusedServer(app, observed)) {
         return "the refused data tier to be corrected";
@@ -67,7 +68,7 @@ bool anyContainerHasStarted(const Json& pod) {
     return false;
 }
 
-// The finished pods of earlier migrations and jobs stay.
+// Whether the new release created the pod. Finished pods of earlier migrations and jobs still exist.
 bool isOfNewRelease(const Json& pod, const RecreateRecord& record) {
     const auto tier = tierOf(pod);
     if (tier == kMigrationTier) {
@@ -107,7 +108,7 @@ void prepareStop(const ScalableApp& app, const Observed& observed, RecreateProgr
     if (anyWebPodIsReady(observed)) {
         out.next = {.step = RecreateStep::FinishingJobs, .programs = intentHash(programsText(app))};
     } else {
-        // After a failed release, what it has done to the data still counts.
+        // The changes that a failed release has made to the data still count.
         beginToStopWeb(observed, out.next);
     }
 }
@@ -153,7 +154,7 @@ RecreateProgress recreateProgress(const ScalableApp& candidate, const Observed& 
         next.step = RecreateStep::Migrating;
         next.stoppedAt = next.hasRun ? next.stoppedAt : base::formatTime(observed.now);
     } else if (step == RecreateStep::Migrating) {
-        // The store has to have the release first, or the previous one would be planned again.
+        // The store must have the new release first, or the previous release would be planned again.
         if (hasStopped && mayRollOut(candidate, observed) &&
             unfinishedMigration(observed) == nullptr &&
             !interruptsServingRelease(candidate, observed)) {

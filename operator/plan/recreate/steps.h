@@ -1,6 +1,4 @@
 // Decides the next step of a release with `web.rollout: Recreate` (README.md).
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <optional>
@@ -20,7 +18,7 @@ void followRecreateRecord(const api::ScalableApp& spec, const Observed& observed
 struct RecreateProgress {
     RecreateRecord next = {};
     std::optional<ImagePulls> pulls = {};  // set until the operator begins to stop the programs
-    std::string waitsFor = {};             // then, besides the images
+    std::string waitsFor = {};             // what the stop waits for besides the images
 };
 
 RecreateProgress recreateProgress(const api::ScalableApp& candidate, const Observed& observed);

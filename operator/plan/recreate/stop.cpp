@@ -31,7 +31,8 @@ bool hasStoppedSince(RecreateStep first, RecreateStep step) {
 
 bool isStoppedAt(RecreateStep step, const Json& object) {
     const auto tier = tierOf(object);
-    // A later one is a person's answer to a failed migration, and must not prolong the outage.
+    // A `run` pod that starts later is a person's response to a failed migration, and must not prolong
+    // the outage.
     if (tier == api::kRunTier) {
         return step >= RecreateStep::FinishingJobs && step < RecreateStep::Migrating;
     }
@@ -66,7 +67,8 @@ bool setsReplicas(const Patch& patch) {
     });
 }
 
-// The autoscaler would begin at its minimum, and the visitors come back all at once.
+// Restores the earlier number of web pods. The autoscaler would begin at its minimum, but the visitors
+// return all at once.
 void restoreWebPods(const ScalableApp& app, const Observed& observed, TierIntents& intents) {
     const auto before = recreateRecordIn(observed).webPods;
     for (auto& scale : intents.scales) {

@@ -1,6 +1,5 @@
-// What the steps of `web.rollout: Recreate` mean for web pods, workers, jobs and load balancers.
-//
-// Thread safety: pure functions; what is returned refers to what was given.
+// The effects of the steps of `web.rollout: Recreate` on web pods, workers, jobs and load balancers.
+// Results refer to the arguments.
 #pragma once
 
 #include <vector>
@@ -16,26 +15,26 @@ bool recreateStopsJobs(const api::ScalableApp& app);
 bool recreateStopsWorker(const api::ScalableApp& app, bool servesHttp);
 bool recreateStopsWeb(const api::ScalableApp& app);
 
-// From the stop of the web pods until a new one is ready.
+// Returns true from the stop of the web pods until a new web pod is ready.
 bool isInterrupted(const api::ScalableApp& app, const Observed& observed);
 
-// A load balancer that still sends the maintenance page, or empty. Each ends the page only after its
-// own health check of a new pod, which can come seconds after the kubelet's.
+// Returns a load balancer that still sends the maintenance page, or an empty string. Each balancer ends
+// the page only after its own health check of a new pod, which can come seconds after the kubelet's.
 std::string balancerWithInterruptionPage(const Observed& observed);
 
-// Pods, and objects that may still start one, of the programs that are to be stopped at `step`.
+// Returns the pods of the programs that `step` stops, and the objects that may still start such a pod.
 // A pod on a lost node counts until it is deleted, because its process may still run.
 std::vector<const base::Json*> stillRunning(api::RecreateStep step, const Observed& observed);
 
-// Scales every such Deployment to zero, also one that no tier plans any more, and deletes the runs of
-// jobs that cannot start.
+// Scales the Deployments of the stopped programs to zero, including those that no tier plans any more,
+// and deletes the runs of jobs that cannot start.
 void stopPrograms(const api::ScalableApp& app, const Observed& observed, TierIntents& out);
 
-// The operator finds pods through their owners, so it would lose those of a deleted workload while
-// they still run.
+// Postpones the removal of workloads. The operator finds pods through their owners, so it would
+// overlook the running pods of a deleted workload.
 void keepPodsInSight(const api::ScalableApp& app, std::vector<Removal>& removals);
 
-// Takes out of another tier's intents whatever would start a pod too early.
+// Removes from another tier's intents everything that would start a pod too early.
 void withholdStarts(const Tier& tier, const api::ScalableApp& app, const Observed& observed,
                     TierIntents& intents);
 

@@ -31,8 +31,9 @@ bool hasNewProgram(const api::ScalableApp& app, const Observed& observed) {
     return stored ? programId(*stored) != programId(app) : liveWebDeployments(observed).empty();
 }
 
-// differs() overlooks a field that only the running item has, such as a removed `prefix`, `value` or
-// `valueFrom`. The API server adds defaults only below those.
+// Whether two items of a container's list are equal. differs() overlooks a field that only the running
+// item has, such as a removed `prefix`, `value` or `valueFrom`. The API server adds defaults only below
+// these fields.
 bool isSameItem(const Json& asked, const Json& found) {
     for (auto field = found.begin(); found.is_object() && field != found.end(); ++field) {
         if (!asked.contains(field.key())) {
@@ -42,7 +43,8 @@ bool isSameItem(const Json& asked, const Json& found) {
     return !differs(asked, found);
 }
 
-// The order counts, because a variable can refer to earlier ones.
+// Whether two pod templates have the same image, command and environment. The order of variables
+// counts, because a variable can refer to earlier ones.
 bool startsSameProgram(const Json& wanted, const Json& running) {
     const auto same = [&](const char* name) {
         const auto field = std::string("/spec/containers/0/") + name;
@@ -63,8 +65,8 @@ bool hasProgramOfSpec(const api::ScalableApp& app, const Json& deployment) {
     return wanted && running != nullptr && startsSameProgram(*wanted, *running);
 }
 
-// Returns the part of the digest that every release id has. Deployments and `status.canary` store
-// ids, so a changed key would make the serving release look new.
+// Returns the frozen fields of the digest, which every release id has. Deployments and `status.canary`
+// store ids, so any change here would make the serving release look new.
 Json firstDigestContent(const api::ScalableApp& app) {
     return {{"image", app.web.image},
             {"command", app.web.command},

@@ -1,8 +1,4 @@
-// What other tiers need to know about the test of a release.
-//
-//   if (plan::canaryTakesVisitors(app)) { ... the web tier does not shrink ... }
-//
-// Thread safety: pure functions.
+// The id of a release and the state of its canary test, for the other tiers.
 #pragma once
 
 #include <string>
@@ -17,10 +13,12 @@ namespace plan {
 
 inline constexpr const char* kCanaryTier = "canary";
 
-// On the web Deployments of an application with `web.canary`, and on the canary's pods.
+// The release's id, on the web Deployments of an application with `web.canary`, and on the canary's
+// pods.
 inline constexpr const char* kReleaseIdAnnotation = "scalableapp.dev/release-id";
 
-// Edges mark with it what they ask on behalf of no single visitor: cache fills and health checks.
+// The header with which edges mark requests that belong to no single visitor: cache fills and health
+// checks.
 inline constexpr const char* kSharedRequestHeader = "X-Edge-Shared";
 
 inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
@@ -31,8 +29,8 @@ inline constexpr const char* kAwaitingPromotion = "AwaitingPromotion";
 // The values of `status.canary.step`.
 namespace canary_step {
 inline constexpr const char* kIdle = "Idle";
-inline constexpr const char* kWaiting = "Waiting";                // for the migration
-inline constexpr const char* kAwaitingRegion = "AwaitingRegion";  // the primary region tests it
+inline constexpr const char* kWaiting = "Waiting";                // waits for the migration
+inline constexpr const char* kAwaitingRegion = "AwaitingRegion";  // the primary region tests
 inline constexpr const char* kStarting = "Starting";
 inline constexpr const char* kTesting = "Testing";
 inline constexpr const char* kSuspended = "Suspended";  // during maintenance
@@ -46,34 +44,36 @@ inline constexpr const char* kWithdrawn = "Withdrawn";
 bool isAccepted(std::string_view step);
 }  // namespace canary_step
 
-// Of the canary's Deployment and of its headless Service.
+// Returns the name of the canary's Deployment and of its headless Service.
 std::string canaryName(const api::ScalableApp& app);
 
-// A digest of the spec's image, command, arguments and environment (shared_fields.h).
+// Returns a digest of the fields that a canary tests (`Effect::Tested` in api/traits.h).
 std::string canaryReleaseId(const api::ScalableApp& app);
 
-// Except those that are being deleted.
+// Returns the web Deployments that are not being deleted.
 std::vector<const base::Json*> liveWebDeployments(const Observed& observed);
 
 bool runsRequestedRelease(const api::ScalableApp& app, const base::Json& webDeployment);
 
-// All web Deployments run another release than the spec's. Without any, the stored release counts.
-// In a region that follows, the first release is new too.
+// Whether no web Deployment runs the spec's release. Without any Deployment, the stored release counts.
+// In a standby region, the first release is new too.
 bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
 
-// The status does not yet record that a new release was accepted.
+// Whether the release is new, and the status does not yet record that it was accepted.
 bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
 
-// What the members pass on to the other region, in the form of `status.geo.peerReleases`.
+// Returns the verdicts that the database members pass on to the other region, in the form of
+// `status.geo.peerReleases`.
 std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
 enum class RegionVerdict : char { Accepted = '+', Withdrawn = '-', Undecided = '?' };
 
-// On the spec's release. The regions may have different environments, so the verdict on a new image,
-// command or arguments counts whatever its environment was.
+// Returns the other region's verdict on the spec's release. The regions may have different
+// environments, so the verdict on a new image, command or arguments counts whatever its environment
+// was.
 RegionVerdict verdictOfOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
-// Visitors may return from the canary at any moment, so the web tier must not shrink.
+// Whether the canary has visitors. They may return at any moment, so the web tier must not shrink.
 bool canaryTakesVisitors(const api::ScalableApp& app);
 
 }  // namespace plan

@@ -31,8 +31,8 @@ int64_t numberOfRelease(const Json& entry) {
 }
 
 struct ReleaseRecord {
-    std::vector<RecordedRelease> releases;  // the last one is the spec's
-    bool stored = false;                    // the cluster has it already
+    std::vector<RecordedRelease> releases;  // the last one is the spec's release
+    bool stored = false;                    // whether the store already has the last release
 };
 
 bool isSameRelease(const Json& one, const Json& other) {
@@ -61,7 +61,7 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
         releases.back().settings = std::move(settings);
         return {.releases = std::move(releases), .stored = true};
     }
-    // Without a record the status keeps its last number. One more would count up with every plan
+    // Without a record, the status keeps its last number. A new number would count up with every plan
     // while nothing is applied.
     const auto& history = app.remembered.release.history;
     const int64_t first = history.empty() ? 1 : numberOfRelease(history.back());
@@ -74,7 +74,7 @@ bool hasEnded(const Json& entry) {
     return base::at(entry, "/finishedAt") != nullptr;
 }
 
-// The entry of the spec's release, without what becomes of it.
+// Returns the status entry of the spec's release, without its outcome.
 Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>& releases,
                       const std::string& startedAt) {
     const auto& last = releases.back();
@@ -91,7 +91,7 @@ Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>
     }
     out["changes"] = changes;
     const auto same = std::find_if(releases.rbegin() + 1, releases.rend(), [&](const auto& one) {
-        // An incomplete record can match both, and then shows no return.
+        // An incomplete record can match both releases, and then does not count as a rollback.
         return isSameRelease(one.settings, last.settings) && !isSameRelease(one.settings, previous);
     });
     if (same != releases.rend()) {
@@ -100,7 +100,7 @@ Json describedRelease(const ScalableApp& app, const std::vector<RecordedRelease>
     return out;
 }
 
-// `next`: the release that takes its place.
+// Ends the entry of a release that `next` replaces.
 void closeRelease(Json& entry, const Json& next) {
     const auto outcome = base::textAt(entry, "/outcome");
     if (outcome != "MigrationFailed" && outcome != "Withdrawn") {
@@ -113,13 +113,14 @@ void closeRelease(Json& entry, const Json& next) {
         entry["finishedAt"] = next.at("startedAt");
     }
     entry.erase("heldBy");
-    if (entry.contains("cause")) {  // its pods go, and ten messages would fill the status
+    if (entry.contains("cause")) {  // the pods end, and ten causes would fill the status
         entry["cause"] = statusOfCause({.tier = base::textAt(entry, "/cause/tier"),
                                         .reason = base::textAt(entry, "/cause/reason")});
     }
 }
 
-// The release that had taken its place was never applied, as while the application is paused.
+// Reopens the entry of a release whose successor was never applied, as happens while the application is
+// paused.
 void reopenRelease(Json& entry) {
     if (api::releaseServedAt(entry).empty()) {
         entry.erase("finishedAt");
@@ -149,8 +150,8 @@ bool changesSetting(const Json& entry, const char* path) {
     return std::ranges::count(base::arrayAt(entry, "/changes"), path) > 0;
 }
 
-// A new image has its events in web/releases.cpp.
-void tellOfSettings(const Json& entry, const char* reason, const char* verb, TierState& out) {
+// Reports an event for a release that changes only settings. web/releases.cpp reports a new image.
+void reportSettingsEvent(const Json& entry, const char* reason, const char* verb, TierState& out) {
     std::string changes;
     for (const auto& change : base::arrayAt(entry, "/changes")) {
         changes += (changes.empty() ? "" : ", ") + base::textAt(change, "");
@@ -206,7 +207,7 @@ void reportHistory(const Releases& releases, const Observed& observed,
         auto entry = describedRelease(app, record.releases, now);
         if (!history.empty()) {
             closeRelease(history.back(), entry);
-            tellOfSettings(entry, "ReleaseStarted", " changes ", out);
+            reportSettingsEvent(entry, "ReleaseStarted", " changes ", out);
         }
         history.push_back(std::move(entry));
     } else if (!record.stored && record.releases.size() > 1) {
@@ -229,8 +230,8 @@ void reportHistory(const Releases& releases, const Observed& observed,
                          : ReleaseOutcome{.outcome = "RollingOut", .migration = ""},
                      releases.heldBy(), now, last);
         if (api::isGoodRelease(last)) {
-            tellOfSettings(last, last.contains("returnsTo") ? "RolledBack" : "Released",
-                           " has changed ", out);
+            reportSettingsEvent(last, last.contains("returnsTo") ? "RolledBack" : "Released",
+                                " has changed ", out);
         }
     }
     history.erase(history.begin(), history.end() - static_cast<ptrdiff_t>(

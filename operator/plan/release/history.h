@@ -1,9 +1,6 @@
-// The list of releases in `status.web.releases`, and their record (plan/release/release_record.h).
-//
-//   plan::reportHistory(releases, observed, reports);
-//
-// A release begins when the spec's settings differ from the last recorded ones, even if its
-// migration or its canary then stops it. Thread safety: pure functions.
+// The list of releases in `status.web.releases`, and their record (release_record.h). A release begins
+// when the spec's settings differ from the last recorded ones, even if its migration or its canary then
+// stops it.
 #pragma once
 
 #include <vector>
@@ -15,13 +12,13 @@
 
 namespace plan {
 
-// The stored releases, ending with that of `app`.
+// Returns the stored releases, ending with the release of `app`.
 std::vector<RecordedRelease> releasesUpTo(const api::ScalableApp& app, const Observed& observed);
 
-// The spec has a newer release than the last status lists.
+// Whether the spec has a newer release than the last status lists.
 bool isUnlistedRelease(const api::ScalableApp& app, const Observed& observed);
 
-// Into the report of the web tier.
+// Adds the list of releases to the report of the web tier.
 void reportHistory(const Releases& releases, const Observed& observed,
                    std::vector<TierReport>& reports);
 

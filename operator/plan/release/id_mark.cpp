@@ -11,12 +11,13 @@ namespace {
 
 using base::Json;
 
-// No hexadecimal digits.
+// The marks are not hexadecimal digits, so a marked id differs from every plain digest.
 constexpr char kMarkOfTimeouts = 't';
 constexpr char kMarkOfNoTimeouts = 'n';
 constexpr const char* kUnmarkedValue = "/unmarkedLibpqTimeouts";
 
-// Empty: the Deployment has no id. The canary's is on its pods.
+// Returns the value of `libpqTimeouts` that has the plain digest, or nothing if the Deployment has no
+// id. The canary's id is on its pods.
 std::optional<bool> unmarkedValueOf(const Json& deployment) {
     const auto* pod = base::at(deployment, "/spec/template");
     if (pod == nullptr || base::viewAt(deployment, "/kind") != "Deployment") {
@@ -54,7 +55,7 @@ bool timeoutsAreUnmarked(const api::ScalableApp& app) {
     return base::boolAt(app.remembered.canary, kUnmarkedValue).value_or(false);
 }
 
-// Without a canary, the id only tells whether measurements are of this release.
+// Without a canary, the id only identifies the release that measurements belong to.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked) {
     if (app.web.canary && app.libpqTimeouts != unmarked) {
         digest.front() = app.libpqTimeouts ? kMarkOfTimeouts : kMarkOfNoTimeouts;

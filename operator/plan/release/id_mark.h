@@ -1,10 +1,8 @@
-// How `libpqTimeouts` counts in the id of a release.
-//
-// Deployments and `status.canary` store release ids, and those ids must not change. An id without a
-// mark can stand for either value, because the digest omits the field. So an application keeps the
-// plain digest for the value that its Deployments have with it, and the other value replaces the
-// first digit by a letter. A new application has the plain digest for `false`.
-// Thread safety: pure functions.
+// How `libpqTimeouts` counts in the id of a release. Deployments and `status.canary` store release ids,
+// which must not change. An id without a mark can stand for either value, because the digest omits the
+// field. So an application keeps the plain digest for the value that its Deployments have with that
+// digest, and the other value replaces the first digit by a letter. A new application has the plain
+// digest for `false`.
 #pragma once
 
 #include <string>
@@ -15,16 +13,17 @@
 
 namespace plan {
 
-// Notes in the remembered `status.canary` which value has the plain digest. The Deployments show it.
+// Reads from the Deployments which value has the plain digest, and notes it in the remembered
+// `status.canary`.
 void recoverUnmarkedValue(const Observed& observed, base::Json& record);
 
 bool timeoutsAreUnmarked(const api::ScalableApp& app);
 
-// `unmarked`: the value that has the plain digest.
+// Returns the release id for `digest`. `unmarked` is the value that has the plain digest.
 std::string withTimeoutsMark(const api::ScalableApp& app, std::string digest, bool unmarked);
 
-// Two regions can differ in that value, because each reads its own Deployments. So the verdicts of a
-// region end with this if `true` has the plain digest there.
+// The suffix of a region's verdicts if `true` has the plain digest there. Two regions can differ in
+// this, because each reads its own Deployments.
 inline constexpr const char* kTimeoutsAreUnmarked = "*";
 
 }  // namespace plan

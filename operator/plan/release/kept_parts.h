@@ -1,8 +1,4 @@
 // Warns of each data tier and worker that is no longer in the spec but still runs.
-//
-//   for (auto& warning : plan::keptPartWarnings(releases, "cache", observed)) { ... }
-//
-// Thread safety: a pure function.
 #pragma once
 
 #include <string>
@@ -23,13 +19,13 @@ inline constexpr const char* kSessionRedis = "the Redis for sessions";
 }  // namespace part_name
 
 struct WorkloadOfPart {
-    std::string part;  // as people know it from the spec
-    std::string kind;  // as kubectl takes it
+    std::string part;  // the part's name in the spec
+    std::string kind;  // the workload's kind, as kubectl accepts it
     std::string name;
     bool operator==(const WorkloadOfPart&) const = default;
 };
 
-// `end` follows "until".
+// Returns the warning for a part that still runs. `end` completes a sentence after "until".
 Warning removalPending(const api::ScalableApp& app, const WorkloadOfPart& kept,
                        const std::string& end, bool deletesData);
 

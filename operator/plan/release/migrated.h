@@ -1,8 +1,4 @@
 // Whether the database has the migration of the spec's release.
-//
-//   if (!plan::mayRollOut(app, observed)) { ... a migration is due or running ... }
-//
-// Thread safety: pure functions.
 #pragma once
 
 #include <string>
@@ -16,29 +12,30 @@ namespace plan {
 
 inline constexpr const char* kMigrationTier = "migration";
 
-// The Job that migrates for the release that the spec asks for; each release has one of its own.
+// Returns the name of the migration Job for the spec's release. Each release has its own Job.
 std::string migrationName(const api::ScalableApp& app);
 
-// Of two releases' settings (release_record.h).
+// Whether the settings of two releases (release_record.h) have the same migration.
 bool haveSameMigration(const base::Json& one, const base::Json& other);
 
-// The release's Job has completed in this cluster.
+// Whether the release's Job has completed in this cluster.
 bool isMigratedHere(const api::ScalableApp& app, const Observed& observed);
 
-// This region's database has the result of the release's migration, wherever that ran.
+// Whether this region's database has the result of the release's migration, wherever the migration ran.
 bool migrationHasArrived(const api::ScalableApp& app);
 
-// Nothing is to be migrated for the release, or it has been.
+// Whether the release needs no migration, or its migration has completed.
 bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 
-// The spec goes back to an older release whose migration has completed and whose Job is gone. To run
-// it again would be wrong: some tools fail on a schema that is newer than they are.
+// Whether the spec returns to an older release whose migration has completed and whose Job is gone.
+// That migration must not run again, because some tools fail on a schema that is newer than they are.
 bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed);
 
-// A migration or a canary holds the spec's release, and there is an earlier one that has to keep running.
+// Whether a migration or a canary holds the spec's release while an earlier release has to keep
+// running.
 bool previousReleaseServes(const api::ScalableApp& app);
 
-// A Job or a pod of a migration that has not ended, other than these Jobs and their pods; null: none.
+// Returns an unfinished Job or pod of a migration, or null. The given Jobs and their pods are ignored.
 const base::Json* unfinishedMigration(const Observed& observed,
                                       const std::vector<const base::Json*>& except = {});
 

@@ -39,7 +39,8 @@ bool workersAreRolledOut(const ScalableApp& app, const Observed& observed) {
            });
 }
 
-// By what the operator has applied, so that variables which others add to a Deployment do not count.
+// Compares the Deployments with what the operator has applied, so that variables which others add do
+// not count.
 bool isRolledOut(const ScalableApp& app, const Observed& observed,
                  const std::vector<TierReport>& reports) {
     return workersAreRolledOut(app, observed) &&

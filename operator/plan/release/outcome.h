@@ -1,9 +1,5 @@
-// Decides what has become of the spec's release, for its entry in `status.web.releases`. The plugin
-// and the chaos controller read that entry through api/release_entry.h.
-//
-//   const auto outcome = plan::outcomeOf(releases, observed, reports);
-//
-// Thread safety: pure functions.
+// Decides the outcome of the spec's release, for its entry in `status.web.releases`. The plugin and the
+// chaos controller read that entry through api/release_entry.h.
 #pragma once
 
 #include <optional>
@@ -19,11 +15,11 @@ namespace plan {
 
 struct ReleaseOutcome {
     std::string outcome;
-    std::string migration;           // empty: the spec has none
-    std::optional<Told> cause = {};  // only of its own migration, canary or pods
+    std::string migration;           // empty: the spec has no migration
+    std::optional<Told> cause = {};  // only from the release's migration, canary or pods
 };
 
-// `reports`: of this plan.
+// `reports` are the tiers' reports in the present plan.
 ReleaseOutcome outcomeOf(const Releases& releases, const Observed& observed,
                          const std::vector<TierReport>& reports);
 

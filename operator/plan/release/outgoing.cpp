@@ -31,8 +31,8 @@ int64_t countLive(const std::vector<const Json*>& children, std::string_view kin
     });
 }
 
-// An outdated store must not bring back a tier that has been removed. Deleting a StatefulSet is how a
-// user removes one whose rollout cannot end.
+// Drops the tiers that no longer exist, so that an outdated store does not bring them back. A user
+// deletes a StatefulSet to remove a tier whose rollout cannot end.
 void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
     const auto forget = [&](const char* tier, auto& settings, int64_t sets = 1) {
         const auto children = childrenOf(observed, tier);
@@ -49,7 +49,7 @@ void forgetRemovedTiers(const Observed& observed, ScalableApp& outgoing) {
     forget("bucket", outgoing.bucket);
 }
 
-// It differs whenever something was added to `app`.
+// Returns a value that changes whenever a part is added to `app`.
 auto extentOfParts(const ScalableApp& app) {
     const auto& database = app.database;
     return std::tuple(
@@ -65,7 +65,7 @@ bool droppedWorkerStays(const api::Worker& dropped, const ScalableApp& serving,
     if (deployment == nullptr || serving.hold.recreateStep >= api::RecreateStep::StoppingWeb) {
         return false;
     }
-    // A release that was never rolled out completely may have made it one.
+    // A release that was never rolled out completely may have made the worker a singleton.
     const bool isSingleton =
         dropped.singleton || base::viewAt(*deployment, "/spec/strategy/type") == "Recreate";
     // A worker that is yet to be created may be the same singleton under another name.
@@ -78,7 +78,8 @@ bool hasSameRoute(const api::Worker& one, const api::Worker& other) {
            one.http->path == other.http->path;
 }
 
-// When `zones` change, such a Deployment serves the outgoing release until the new ones take over.
+// Returns a web Deployment that is no longer planned. When `zones` change, it serves the outgoing
+// release until the new Deployments take over.
 const Json* leavingWebDeployment(const TierIntents& wanted, const Observed& observed) {
     for (const auto* child : childrenOf(observed, "web")) {
         const auto isPlanned = [&](const Json& object) {
@@ -137,7 +138,7 @@ std::vector<const Json*> objectsOfDroppedWorkers(const ScalableApp& serving,
                                                  const Observed& observed) {
     auto out = childrenOf(observed, "workers");
     std::erase_if(out, [&](const Json* child) {
-        // The NetworkPolicy of all HTTP workers names none of them.
+        // The NetworkPolicy that all HTTP workers share has no worker's name.
         const std::string name = child->at("metadata").at("labels").value(api::kRoleLabel, "");
         return !name.empty() && (hasWorkerNamed(serving, name) || !hasWorkerNamed(wider, name));
     });

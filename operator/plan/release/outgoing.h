@@ -1,9 +1,5 @@
-// What a release drops stays until it is rolled out, because the pods of the outgoing release need
-// it for as long as they serve.
-//
-//   if (auto wider = plan::withDroppedParts(serving, outgoing, observed)) { ... }
-//
-// Thread safety: pure functions.
+// Keeps the data tiers and workers that a release drops until that release is rolled out, because the
+// pods of the outgoing release need them for as long as they serve.
 #pragma once
 
 #include <optional>
@@ -16,29 +12,30 @@
 
 namespace plan {
 
-// No pod can depend on a tier that has never got a volume.
+// Whether a tier has never had a volume, so that no pod can depend on it.
 bool hasNeverRun(const std::vector<const base::Json*>& children);
 
-// `serving` with the data tiers and workers that only `outgoing` has, and that still exist.
-// Empty: there are none.
+// Returns `serving` with the data tiers and workers that only `outgoing` has and that still exist.
+// Returns nothing if there are none.
 std::optional<api::ScalableApp> withDroppedParts(const api::ScalableApp& serving,
                                                  api::ScalableApp outgoing,
                                                  const Observed& observed);
 
-// The objects of the workers that only `wider` has.
+// Returns the objects of the workers that only `wider` has.
 std::vector<const base::Json*> objectsOfDroppedWorkers(const api::ScalableApp& serving,
                                                        const api::ScalableApp& wider,
                                                        const Observed& observed);
 
-// False while a new worker waits for a dropped singleton to end, and is not planned yet.
+// Returns false while a new worker waits for a dropped singleton to end, and is not planned yet.
 bool allWorkersExist(const api::ScalableApp& app, const Observed& observed);
 
-// What is left to wait for, to follow "until". Empty: the tier's Deployments exist as `app` asks for
-// them, and have replaced their pods.
+// Returns what the tier's rollout still waits for, as text that follows "until". Returns an empty
+// string once the Deployments match `app` and have replaced their pods.
 std::string unfinishedRolloutOf(const Tier& tier, const api::ScalableApp& app,
                                 const Observed& observed);
 
-// A Deployment no longer counts a terminating pod, which still answers requests.
+// Whether a web pod is terminating. Such a pod still answers requests, but its Deployment no longer
+// counts it.
 bool webPodsAreDraining(const Observed& observed);
 
 }  // namespace plan

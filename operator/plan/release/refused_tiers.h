@@ -1,8 +1,4 @@
-// A release must not be bound to a server that the operator refuses to create.
-//
-//   if (plan::needsRefusedServer(app, observed)) { ... the release is held ... }
-//
-// Thread safety: a pure function.
+// Holds a release that would be bound to a server that the operator refuses to create.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -10,7 +6,7 @@
 
 namespace plan {
 
-// A Service in the bindings does not exist, and the settings of the tier that makes it are refused.
+// Whether a Service in the bindings is missing while the settings of its tier are refused.
 bool needsRefusedServer(const api::ScalableApp& app, const Observed& observed);
 
 }  // namespace plan

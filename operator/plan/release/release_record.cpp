@@ -50,7 +50,7 @@ Json variablesByName(const Json& variables) {
     return out;
 }
 
-// The members of `after` that differ, with null for those that it lacks.
+// Returns the members of `after` that differ from `before`, with null for those that `after` lacks.
 Json differingMembers(const Json& before, const Json& after) {
     auto out = Json::object();
     for (const auto& path : pathsOfBoth(before, after)) {
@@ -61,7 +61,7 @@ Json differingMembers(const Json& before, const Json& after) {
     return out;
 }
 
-// Each release has only what differs from the one before it.
+// Parses the annotation, in which each release has only its differences from the previous release.
 std::vector<RecordedRelease> parseReleases(const std::string& text) {
     const auto parsed = base::parseJson(text);
     if (!parsed || !parsed->is_array()) {
@@ -125,7 +125,8 @@ std::vector<std::string> changedSettings(const Json& before, const Json& after) 
     std::vector<std::string> out;
     for (const auto& path : paths) {
         const auto owner = path.substr(0, path.rfind('.'));
-        if (std::ranges::count(paths, owner + ".name") > 0) {  // a worker or job came or went
+        // A worker or job was added or removed.
+        if (std::ranges::count(paths, owner + ".name") > 0) {
             if (path.ends_with(".name")) {
                 out.push_back(owner);
             }

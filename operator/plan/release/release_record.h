@@ -1,10 +1,5 @@
-// The settings of the last releases, from which `release rollback` restores one.
-//
-//   auto record = plan::recordedReleases(store);
-//   plan::changedSettings(record.front().settings, plan::releaseSettings(app));   // "web.env.DEBUG"
-//
-// Values of variables do not belong in the status, so the record is an annotation of the object
-// in stored.h. Thread safety: pure functions.
+// The settings of the last releases, from which `release rollback` restores one. Values of variables do
+// not belong in the status, so the record is an annotation of the object in stored.h.
 #pragma once
 
 #include <cstdint>
@@ -23,21 +18,21 @@ struct RecordedRelease {
     base::Json settings;
 };
 
-// Keys that stand beside the settings. A change of them starts no release.
+// The keys of a record that are not settings. A change of them starts no release.
 namespace release_fact {
 inline constexpr const char* kTiers = "tiers";  // the data tiers in the spec
-// Present if the region ran no workers or no jobs, so that the record does not know them.
+// Present if the region ran no workers or no jobs, so that the record lacks their settings.
 inline constexpr const char* kStandby = "standby";
 // Present once the database has the release's migration.
 inline constexpr const char* kMigrated = "migrated";
-// Present if the release is a return that needed no migration Job.
+// Present if the release is a rollback that needed no migration Job.
 inline constexpr const char* kReturned = "returned";
 }  // namespace release_fact
 
-// All that web pods, workers and jobs need to run, by its path and in the form of the spec:
-// {"web.image": "shop:2", "workers.mail.args": ["-v"]}. Fields that are not set are missing, and each
-// worker and job has a "name". Their "replicas", "scaling" and "imagePullSecrets" serve only to create
-// them again, and are no part of a release.
+// Returns the recorded fields (api/traits.h) by path, in the form of the spec: {"web.image": "shop:2",
+// "workers.mail.args": ["-v"]}. Fields that are not set are missing, and each worker and job has a
+// "name". Their "replicas", "scaling" and "imagePullSecrets" serve only to create them again, and are
+// not part of a release.
 base::Json releaseSettings(const api::ScalableApp& app);
 
 // Returns the effect of the field behind a path of `releaseSettings`.
@@ -47,17 +42,18 @@ api::Effect effectOfSetting(const std::string& path);
 // environment, and no jobs. Version 0.3 wrote this form, and it stays until ten releases have followed.
 bool hasAllSettings(const base::Json& settings);
 
-// The paths that differ, among those that are part of a release and that both records know.
+// Returns the paths that differ, among those that are part of a release and that both records cover.
 std::vector<std::string> differingSettings(const base::Json& before, const base::Json& after);
 
-// The same for people, with the name of each variable in place of `env`. Never values.
+// Returns those paths for display, with each changed variable by name ("web.env.DEBUG"), and never a
+// value.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
 // Returns the releases in the object of stored.h, the oldest first.
 std::vector<RecordedRelease> recordedReleases(const base::Json& store);
 
-// The annotation's value. It leaves out the oldest releases beyond ten, or beyond its size limit;
-// empty: not even the last one fits.
+// Returns the annotation's value, without the oldest releases beyond ten or beyond the size limit.
+// Returns an empty string if not even the last release fits.
 std::string releasesText(std::vector<RecordedRelease> releases);
 
 }  // namespace plan

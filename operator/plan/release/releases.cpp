@@ -29,7 +29,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// With what a lost status had, and without what a copy or a standby region does not run.
+// Returns the application with the state that a lost status had, and without the programs that a copy
+// or a standby region does not run.
 ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Observed& observed) {
     auto out = app;
     for (const auto& tier : tiers()) {
@@ -66,7 +67,7 @@ HeldBy whatHoldsRelease(const ScalableApp& candidate, const Observed& observed) 
     return heldByCanary(candidate, observed) ? HeldBy::Canary : HeldBy::Nothing;
 }
 
-// The store is outdated if it could not be written.
+// Whether the recorded release has the running image. The store is outdated if it could not be written.
 bool matchesRunningImage(const ScalableApp& recorded, const Observed& observed) {
     const auto pod = webTemplate(recorded, "");
     const auto deployments = liveWebDeployments(observed);
@@ -83,7 +84,8 @@ bool webTierIsAtZero(const Observed& observed) {
     });
 }
 
-// The higher count may be meant for the candidate, as with the web tier (Hold::staysAtZero).
+// Keeps stopped workers at zero, because a higher count may be meant for the candidate. The web tier
+// does the same (Hold::staysAtZero).
 void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving) {
     for (auto& worker : serving.workers) {
         const auto before = std::ranges::find(recorded.workers, worker.name, &api::Worker::name);
@@ -93,8 +95,8 @@ void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving)
     }
 }
 
-// Pods of `replaced` may run beside those of `oldest`, so its tiers and workers have to stay too.
-// Empty: the two do not make a valid spec.
+// Returns `oldest` with the tiers and workers of `replaced`, whose pods may still run too. Returns
+// nothing if the two do not make a valid spec.
 std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
                                                 const ScalableApp& spec, ScalableApp oldest) {
     if (!replaced.rawSpec || !oldest.rawSpec) {
@@ -104,7 +106,7 @@ std::optional<ScalableApp> withPartsDroppedFrom(const ScalableApp& replaced,
     const auto addTier = [&](const char* name, auto tier) {
         if (replaced.rawSpec->contains(name) && !(spec.*tier) && !(oldest.*tier)) {
             both[name] = replaced.rawSpec->at(name);
-            oldest.*tier = replaced.*tier;  // for its default images
+            oldest.*tier = replaced.*tier;  // keeps the tier's resolved default images
         }
     };
     addTier("database", &ScalableApp::database);
@@ -184,7 +186,7 @@ void Releases::findOutgoingRelease(const ScalableApp& spec) {
     }
 }
 
-// False: it has nothing that the serving release lacks.
+// Returns false if `stored` has no part that the serving release lacks.
 bool Releases::keepPartsOf(const std::optional<ScalableApp>& stored, const ScalableApp& spec) {
     if (!stored) {
         return false;
@@ -255,7 +257,7 @@ void Releases::serveRecorded(const ScalableApp& spec, const ScalableApp& recorde
 
 std::optional<Json> Releases::store() const {
     const bool exists = releaseStoreOf(observed_) != nullptr;
-    // Recreate keeps its record there.
+    // Recreate keeps its progress in the store.
     const bool onlyForRecord = lacksServingRelease() && !exists && heldBy_ == HeldBy::Recreate;
     if ((lacksServingRelease() && !onlyForRecord) || observed_.assumeServing ||
         (!exists && liveWebDeployments(observed_).empty())) {

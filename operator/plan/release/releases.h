@@ -1,10 +1,6 @@
-// Which release serves, which is the candidate, and what holds it. It is computed once in a plan.
-//
-//   const plan::Releases releases(app, observed);
-//   tier.intents(releases.plannedBy(tier), observed);
-//
-// Without a hold both are the spec, and storing it as the serving release is the promotion.
-// Thread safety: immutable. It refers to `observed`, which must outlive it.
+// Decides once in each plan which release serves, which is the candidate, and what holds the candidate.
+// Without a hold, both releases are the spec, and storing the spec as the serving release promotes it.
+// A `Releases` refers to `observed`, which must outlive it.
 #pragma once
 
 #include <optional>
@@ -21,20 +17,21 @@ namespace plan {
 // `EarlierBackups` holds only a first release, which neither the store nor the status lists yet.
 enum class HeldBy { Nothing, EarlierBackups, Migration, RefusedTier, Canary, Recreate };
 
-// As in `heldBy` of the status.
+// Returns the holder's name as in `heldBy` of the status.
 const char* nameOf(HeldBy holder);
 
-// Empty for `Nothing`, `EarlierBackups` and `RefusedTier`.
+// Returns the holder's tier, which is empty for `Nothing`, `EarlierBackups` and `RefusedTier`.
 std::string_view tierThatHolds(HeldBy holder);
 
 class Releases {
   public:
     Releases(const api::ScalableApp& spec, const Observed& observed);
-    // The applications point to each other.
+    // Not copyable, because the applications in it point to each other.
     Releases(const Releases&) = delete;
     Releases& operator=(const Releases&) = delete;
 
-    // Until it is rolled out, this includes the data tiers and workers that it drops (outgoing.h).
+    // Returns the serving release. Until its rollout ends, it includes the parts that it drops
+    // (outgoing.h).
     const api::ScalableApp& serving() const {
         return withDropped_ ? *withDropped_ : candidate_.serving();
     }
@@ -44,16 +41,17 @@ class Releases {
     const api::ScalableApp& plannedBy(const Tier& tier) const;
 
     bool keepsDroppedParts() const { return withDropped_.has_value(); }
-    // What they wait for, to follow "until".
+    // Returns what the dropped parts wait for, as text that follows "until".
     const std::string& awaitedRollout() const { return awaitedRollout_; }
 
-    // Their objects stay unchanged, with the image and the environment of their own release.
+    // Returns the objects of the dropped workers, which keep the image and environment of their own
+    // release.
     std::vector<const base::Json*> droppedWorkers() const;
 
-    // The candidate is held, and no other release can be planned in its place (unrecorded.h).
+    // Whether the candidate is held while no other release can be planned in its place (unrecorded.h).
     bool lacksServingRelease() const { return heldBy_ != HeldBy::Nothing && !recorded_; }
 
-    // The object of stored.h. Empty before the first web Deployment.
+    // Returns the object of stored.h, or nothing before the first web Deployment exists.
     std::optional<base::Json> store() const;
 
   private:
@@ -71,7 +69,7 @@ class Releases {
     std::string outgoingText_;
     std::string awaitedRollout_;
     std::optional<api::ScalableApp> withDropped_;
-    // The rest is used only during a hold.
+    // The remaining members are used only during a hold.
     api::ScalableApp serving_;
     api::ScalableApp bound_;
     std::optional<api::ScalableApp> recorded_;

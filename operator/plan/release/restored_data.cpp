@@ -7,7 +7,7 @@
 namespace plan {
 
 std::string programsOnRestoredData(const api::ScalableApp& app) {
-    // A copy exists to try a release on the data.
+    // A copy gets no warning, because its purpose is to try a release on the data.
     if (!app.database || !app.database->restore || app.copy) {
         return "";
     }

@@ -1,9 +1,5 @@
-// A `database.restore` that was written into a complete manifest. Its migration, workers and jobs
-// start as soon as the data is back, before anybody has checked it.
-//
-//   if (const auto text = plan::programsOnRestoredData(app); !text.empty()) { ... warn ... }
-//
-// Thread safety: pure functions.
+// Warns of a `database.restore` in a complete manifest. The migration, workers and jobs then start as
+// soon as the data is restored, before anybody has checked the data.
 #pragma once
 
 #include <string>
@@ -13,10 +9,11 @@
 
 namespace plan {
 
-// The text of the warning; empty if there is none. It is meant for a new application.
+// Returns the warning's text for a new application, or an empty string if no warning is needed.
 std::string programsOnRestoredData(const api::ScalableApp& app);
 
-// Only for the first release: the steps of `restore` add the programs in a second one.
+// Warns only during the first release, because the steps of `restore` add the programs in a second
+// release.
 void warnOfRestoredData(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

@@ -11,7 +11,8 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// The spec lacks the operator's default images, and a dropped server must keep the one that it has.
+// Visits the servers' images. They are stored beside the spec, which lacks the default images, because
+// a dropped server must keep its image.
 template <class App, class Visit>
 void visitServerImages(App& app, const Visit& visit) {
     if (app.database) {
@@ -74,7 +75,7 @@ std::string servingReleaseText(const ScalableApp& serving) {
         return "";
     }
     auto stored = storedFormOf(serving, *serving.rawSpec);
-    // These always come from the present spec, and a change of them should cost no write.
+    // These fields always come from the present spec, and a change of them should cost no write.
     stored["spec"].erase("maintenance");
     stored["spec"].erase("management");
     stored["spec"]["web"].erase("replicas");

@@ -1,10 +1,6 @@
-// The ControllerRevision NAME-release, which stores the serving release and the history.
-//
-//   auto serving = plan::servingReleaseIn(plan::releaseStoreOf(observed));
-//
-// It outlasts the Deployments, the Jobs and the status. It is not a ConfigMap, because the operator
-// must not be able to change those of a team. Its `data` is immutable, so the content is in
-// annotations. Thread safety: pure functions.
+// The ControllerRevision NAME-release, which stores the serving release and the history. It outlasts
+// the Deployments, the Jobs and the status. It is not a ConfigMap, because the operator must not be
+// able to change a team's ConfigMaps. Its `data` is immutable, so the content is in annotations.
 #pragma once
 
 #include <optional>
@@ -19,27 +15,28 @@
 namespace plan {
 
 inline constexpr const char* kServingAnnotation = "scalableapp.dev/serving";
-// In the same form, the release before it, while tiers or workers of that one still run (outgoing.h).
+// The previous release in the same form, while its tiers or workers still run (outgoing.h).
 inline constexpr const char* kOutgoingAnnotation = "scalableapp.dev/outgoing";
-// Of both together. With the history's 96 kB, this stays below the 256 kB that Kubernetes allows
-// for annotations.
+// The size limit for both releases together. With the history's 96 kB, this stays below the 256 kB that
+// Kubernetes allows for annotations.
 inline constexpr size_t kLongestServingRelease = 150 << 10;
 // "Migration", "RefusedTier" or "Canary" while the spec's release is held.
 inline constexpr const char* kHeldByAnnotation = "scalableapp.dev/held-by";
 
 std::string releaseStoreName(const std::string& app);
 
-// Null: there is none.
+// Returns the store, or null if it does not exist.
 const base::Json* releaseStoreOf(const Observed& observed);
 
-// The value of kServingAnnotation. Empty if the spec is too large.
+// Returns the value of kServingAnnotation, or an empty string if the spec is too large.
 std::string servingReleaseText(const api::ScalableApp& serving);
 
-// Only the fields of the spec are valid. Empty: `store` is null or has no readable release.
+// Returns the stored release, in which only the spec's fields are valid. Returns nothing if `store` is
+// null or has no readable release.
 std::optional<api::ScalableApp> servingReleaseIn(const base::Json* store);
 std::optional<api::ScalableApp> outgoingReleaseIn(const base::Json* store);
 
-// `like` with another spec. It keeps the default images that were resolved for its servers.
+// Returns `like` with another spec, but with the default images that were resolved for its servers.
 std::optional<api::ScalableApp> withOtherSpec(const api::ScalableApp& like, const base::Json& spec);
 
 // Returns the history, the oldest release first.

@@ -94,13 +94,14 @@ void leaveWorkloadsUnchanged(const Tier& tier, const Observed& observed, TierInt
         }
     }
     std::erase_if(intents.scales, [&](const Scale& scale) { return isMissing(scale.name); });
-    // Those of Deployments and pods would apply the candidate's resources.
+    // Patches of Deployments and pods would apply the candidate's resources.
     std::erase_if(intents.patches, [](const Patch& patch) { return patch.kind != "CronJob"; });
     intents.events.clear();
 }
 
 std::vector<std::string> tiersOfUnrecordedRelease(const ScalableApp& spec) {
-    // The first two can lose a server and stay in the spec: one of two Redis sets, the embedded bucket.
+    // The first two tiers can lose a server and stay in the spec: one of two Redis sets, or the
+    // embedded bucket.
     std::vector<std::string> out{"cache", "bucket", "queue"};
     if (!spec.database) {
         out.insert(out.end(), {"database", "pooler", "backup"});

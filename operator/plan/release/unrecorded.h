@@ -1,8 +1,6 @@
-// A hold without a stored serving release: that of the first release, or one whose serving release
-// was too large to store or whose store was deleted.
-//
-// The Deployments and CronJobs then stay as they are until the hold ends.
-// Thread safety: pure functions.
+// A hold without a stored serving release. This happens for the first release, for a serving release
+// that was too large to store, and after the store was deleted. The Deployments and CronJobs then stay
+// as they are until the hold ends.
 #pragma once
 
 #include <string>
@@ -13,13 +11,14 @@
 
 namespace plan {
 
-// The spec with the port and health check of the running pods, and with the workers and jobs that exist.
+// Returns the spec with the port and health check of the running pods, and with the existing workers
+// and jobs.
 api::ScalableApp withExistingWorkloads(api::ScalableApp spec, const Observed& observed);
 
-// Takes out of a tier's intents whatever would start a pod of the candidate.
+// Removes from a tier's intents everything that would start a pod of the candidate.
 void leaveWorkloadsUnchanged(const Tier& tier, const Observed& observed, TierIntents& intents);
 
-// The tiers of which nothing may be removed, because the running pods may need it.
+// Returns the tiers from which nothing may be removed, because the running pods may need them.
 std::vector<std::string> tiersOfUnrecordedRelease(const api::ScalableApp& spec);
 
 }  // namespace plan
