@@ -62,8 +62,7 @@ void readAzure(Fields& from, Bucket& out) {
                    "Secret with the key `AZURE_STORAGE_KEY` or `AZURE_STORAGE_SAS_TOKEN`.");
 }
 
-// Refuses Google's S3 endpoint. It answers the deletion of a missing object with 404, which is an error
-// to pgBackRest.
+// Refuses Google's S3 endpoint, whose 404 for the deletion of a missing object fails pgBackRest.
 void refuseGoogleAsS3(Fields& from, const Bucket& bucket) {
     from.rule(!bucket.endpoint.contains("storage.googleapis.com"),
               "every backup fails at Google's S3 endpoint: use `gcs` instead of `s3`",

@@ -58,12 +58,11 @@ void checkValue(Fields& item, const NameValue& parameter, const ParameterGroup& 
 }
 
 void readCacheParameters(Fields& cache, std::vector<NameValue>& out) {
-    cache.list("parameters", {.most = 32, .key = "name"},
+    cache.list("parameters", out, {.most = 32, .key = "name"},
                "Redis settings. A change restarts the members one at a time. Memory, eviction, "
                "persistence and failover have their own fields; the operator manages replication, "
                "ports and credentials.",
-               [&](Fields& item) {
-                   NameValue parameter;
+               [&](Fields& item, NameValue& parameter) {
                    item.require("name",
                                 "name a Redis setting, for example `notify-keyspace-events`");
                    item.oneOf("name", parameter.name, parameterNames(), "Name of the setting.");
@@ -72,7 +71,6 @@ void readCacheParameters(Fields& cache, std::vector<NameValue>& out) {
                    for (const auto& group : parameterGroups()) {
                        checkValue(item, parameter, group);
                    }
-                   out.push_back(std::move(parameter));
                });
 }
 
@@ -102,51 +100,50 @@ void readCache(Fields& spec, std::optional<Cache>& out) {
         "/bindings/sessions.",
         [&](Fields& from, Cache& cache) {
             std::string engine = "Redis";
-            from.with(kImmediate).oneOf("engine", engine, {"Redis"}, "Cache engine.");
-            from.with(frozen(restarting(kCachePods)))
-                .text("image", cache.image, {1, 512},
-                      "Container image with Redis 7 or later and a shell.");
-            from.with(frozen(restarting(kCachePods)))
-                .oneOf("purpose", cache.purpose,
-                       {{"Cache", CachePurpose::Cache},
-                        {"Session", CachePurpose::Session},
-                        {"CacheAndSession", CachePurpose::CacheAndSession}},
-                       "Kind of data stored, which determines safe defaults for eviction and "
-                       "persistence. Sessions are stored on separate members.");
-            from.with(frozen(restarting(kCachePods)))
-                .boolean("highlyAvailable", cache.highlyAvailable,
-                         "If true, runs three members with Sentinel, and a replica takes over when "
-                         "the primary fails. If false, runs a single member.");
-            from.with(frozen(restarting(kCachePods)))
-                .integer("memoryMiB", cache.memoryMiB, 64, 262144,
-                         "Memory of each member, in MiB. Data may use 60% of it.");
-            from.with(frozen(restarting(kCachePods)))
-                .oneOf("evictionPolicy", cache.evictionPolicy,
-                       {"NoEviction", "AllKeysLRU", "AllKeysLFU", "AllKeysRandom", "VolatileLRU",
-                        "VolatileLFU", "VolatileRandom", "VolatileTTL"},
-                       "Redis eviction policy, applied when memory is full. Defaults to "
-                       "`AllKeysLRU` for a cache, and to `NoEviction` for sessions or a worker's "
-                       "`redis.lists`.");
-            from.with(kImmediate)
-                .integer("ttlSeconds", cache.ttlSeconds, 1, 31536000,
-                         "Time to live of cache entries, in seconds. Passed to the application as "
-                         "CACHE_TTL_SECONDS; Redis does not enforce it.");
-            from.with(frozen(restarting(kCachePods)))
-                .oneOf("persistence", cache.persistence,
-                       {{"None", CachePersistence::None},
-                        {"AppendOnly", CachePersistence::AppendOnly}},
-                       "Whether data is written to a volume and survives the loss of all members. "
-                       "Defaults to `None` for a cache, and to `AppendOnly` for sessions or a "
-                       "worker's "
-                       "`redis.lists`.");
-            from.with(frozen(restarting(kCachePods)))
-                .integer("failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
-                         "How long the primary may be unresponsive before Sentinel replaces it, in "
-                         "seconds. A script or command that runs longer causes a failover; a "
-                         "higher value makes the outage after a crash longer.");
-            readVolumes(from.with(kImmediate), cache.storage);
-            readCacheParameters(from.with(frozen(restarting(kCachePods))), cache.parameters);
-            readOverrides(from.with(frozen(restarting(kCachePods))), cache.overrides,
+            from[kImmediate].oneOf("engine", engine, {"Redis"}, "Cache engine.");
+            from[frozen(restarting(kCachePods))].text(
+                "image", cache.image, {1, 512},
+                "Container image with Redis 7 or later and a shell.");
+            from[frozen(restarting(kCachePods))].oneOf(
+                "purpose", cache.purpose,
+                {{"Cache", CachePurpose::Cache},
+                 {"Session", CachePurpose::Session},
+                 {"CacheAndSession", CachePurpose::CacheAndSession}},
+                "Kind of data stored, which determines safe defaults for eviction and "
+                "persistence. Sessions are stored on separate members.");
+            from[frozen(restarting(kCachePods))].boolean(
+                "highlyAvailable", cache.highlyAvailable,
+                "If true, runs three members with Sentinel, and a replica takes over when "
+                "the primary fails. If false, runs a single member.");
+            from[frozen(restarting(kCachePods))].integer(
+                "memoryMiB", cache.memoryMiB, 64, 262144,
+                "Memory of each member, in MiB. Data may use 60% of it.");
+            from[frozen(restarting(kCachePods))].oneOf(
+                "evictionPolicy", cache.evictionPolicy,
+                {"NoEviction", "AllKeysLRU", "AllKeysLFU", "AllKeysRandom", "VolatileLRU",
+                 "VolatileLFU", "VolatileRandom", "VolatileTTL"},
+                "Redis eviction policy, applied when memory is full. Defaults to "
+                "`AllKeysLRU` for a cache, and to `NoEviction` for sessions or a worker's "
+                "`redis.lists`.");
+            from[kImmediate].integer(
+                "ttlSeconds", cache.ttlSeconds, 1, 31536000,
+                "Time to live of cache entries, in seconds. Passed to the application as "
+                "CACHE_TTL_SECONDS; Redis does not enforce it.");
+            from[frozen(restarting(kCachePods))].oneOf(
+                "persistence", cache.persistence,
+                {{"None", CachePersistence::None}, {"AppendOnly", CachePersistence::AppendOnly}},
+                "Whether data is written to a volume and survives the loss of all members. "
+                "Defaults to `None` for a cache, and to `AppendOnly` for sessions or a "
+                "worker's "
+                "`redis.lists`.");
+            from[frozen(restarting(kCachePods))].integer(
+                "failoverAfterSeconds", cache.failoverAfterSeconds, 3, 60,
+                "How long the primary may be unresponsive before Sentinel replaces it, in "
+                "seconds. A script or command that runs longer causes a failover; a "
+                "higher value makes the outage after a crash longer.");
+            readVolumes(from[kImmediate], cache.storage);
+            readCacheParameters(from[frozen(restarting(kCachePods))], cache.parameters);
+            readOverrides(from[frozen(restarting(kCachePods))], cache.overrides,
                           "Additional settings for the Redis pods. Their containers are \"redis\", "
                           "\"sentinel\" and \"proxy\".");
             from.rule(cache.purpose != CachePurpose::Session || cache.evictionPolicy.empty() ||

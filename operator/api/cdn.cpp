@@ -113,11 +113,10 @@ void readSharedPageOptions(Fields& item, CdnPath& out) {
 void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
     cdn.require("paths", "say what may be cached and for how long, for example `/static/*`");
     cdn.list(
-        "paths", {.most = 32, .key = "match", .least = 1},
+        "paths", out, {.most = 32, .key = "match", .least = 1},
         "Cache rules by path. The first match applies, and requests that match no rule are passed "
         "through. A rule that an earlier rule fully covers is rejected.",
-        [&](Fields& item) {
-            CdnPath path;
+        [&](Fields& item, CdnPath& path) {
             item.requiredText(
                 "match", path.match, {1, 256}, "name the path, for example `/static/*`",
                 "Path to match, without the query string. `*` matches any characters.");
@@ -128,7 +127,6 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
             readLifetimes(item, path);
             readKey(item, path.cacheKey);
             readSharedPageOptions(item, path);
-            out.push_back(std::move(path));
         });
     cdn.rule(!out.empty(), "`paths` must have at least one item: nothing else is cached",
              kCheckedElsewhere);
@@ -137,12 +135,11 @@ void readPaths(Fields& cdn, std::vector<CdnPath>& out) {
 void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
     std::vector<CdnOrigin> origins;
     cdn.list(
-        "origins", {.most = 4, .key = "name", .least = 1},
+        "origins", origins, {.most = 4, .key = "name", .least = 1},
         "Origins, in the order in which edges try them. The next one is tried if an origin is "
         "unreachable, or returns 502, 503 or 504 for a request that is safe to repeat. Defaults to "
         "the web tier.",
-        [&](Fields& item) {
-            CdnOrigin origin;
+        [&](Fields& item, CdnOrigin& origin) {
             bool hasPort = item.find("port") != nullptr;
             item.requiredText("name", origin.name, kLabel, "name the origin; `web` is the web tier",
                               "Name of the origin. `web` is the web tier.");
@@ -164,7 +161,6 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
             item.rule(origin.host.empty() || isLowerName(origin.host, ".-"),
                       "`host` must be a host name or an IPv4 address, without scheme, port or path",
                       {"self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')", "host"});
-            origins.push_back(std::move(origin));
         });
     bool given = cdn.find("origins") != nullptr;
     cdn.rule(!given || !origins.empty(),
@@ -177,11 +173,10 @@ void readOrigins(Fields& cdn, std::vector<CdnOrigin>& out) {
 
 void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
     cdn.list(
-        "providers", {.most = 8, .key = "name"},
+        "providers", out, {.most = 8, .key = "name"},
         "Commercial CDNs for which `kubectl scalableapp export` generates configuration and "
         "weighted DNS records.",
-        [&](Fields& item) {
-            CdnProvider provider;
+        [&](Fields& item, CdnProvider& provider) {
             item.requiredText("name", provider.name, kLabel, "name the provider's configuration",
                               "Name of the configuration.");
             item.require("type", "say whose configuration it is");
@@ -204,7 +199,6 @@ void readProviders(Fields& cdn, std::vector<CdnProvider>& out) {
                 provider.domain.empty() || isLowerName(provider.domain, ".-"),
                 "`domain` must be the host name that the provider gave, without scheme or path",
                 {"self.matches('^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$')", "domain"});
-            out.push_back(std::move(provider));
         });
     bool any = std::any_of(out.begin(), out.end(),
                            [](const CdnProvider& provider) { return provider.weight > 0; });

@@ -1,5 +1,4 @@
-// The fields of `spec.cdn`: the caching edges in front of an application, and the providers for which
-// their configuration is exported.
+// The fields of `spec.cdn`: the caching edges, and the providers that get an exported configuration.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +16,7 @@ inline constexpr const char* kWebOrigin = "web";  // the application's own pods
 
 struct CacheKey {
     std::vector<std::string> headers;
-    // The query parameters in the cache key. The origin sees no others. Without a list, the whole query
-    // counts.
+    // The only query parameters that the cache key has and the origin sees. Unset: all of them.
     std::optional<std::vector<std::string>> query;
     bool operator==(const CacheKey&) const = default;
 

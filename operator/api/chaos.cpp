@@ -257,10 +257,9 @@ void readExpectations(Fields& spec, ChaosExpectations& out) {
                          "messages wait in the queue than before, in seconds.");
             from.flag("noFindings", out.noFindings,
                       "If true, a finding fails the run. By default, findings are only reported.");
-            from.list(
-                "journeys", {.most = kMaxJourneys, .key = "name"},
-                "Limits for single journeys, so that the others cannot hide their failures.",
-                [&](Fields& item) { readJourneyExpectation(item, out.journeys.emplace_back()); });
+            from.list("journeys", out.journeys, {.most = kMaxJourneys, .key = "name"},
+                      "Limits for single journeys, so that the others cannot hide their failures.",
+                      readJourneyExpectation);
             from.object(
                 "autoscaling", "Expected behavior of the web tier's autoscaler.",
                 [&](Fields& scaling) {

@@ -63,9 +63,9 @@ void readJourneyStep(Fields& from, JourneyStep& out) {
               {.least = 1, .most = 1024, .pattern = "^(/|https?://)[!-~]*$"},
               "Beginning of the path or URL that the response's `Location` header must lead to, "
               "such as `/orders/`. A lone `/` matches only the home page.");
-    from.list("capture", {.most = 4, .key = "name"},
+    from.list("capture", out.captures, {.most = 4, .key = "name"},
               "Values that later steps use. The step fails if its response lacks one.",
-              [&](Fields& item) { readCapture(item, out.captures.emplace_back()); });
+              readCapture);
 }
 
 void readJourney(Fields& from, ChaosJourney& out) {
@@ -87,13 +87,13 @@ void readJourney(Fields& from, ChaosJourney& out) {
     from.rule(!out.withinSeconds || out.closingCheck,
               "`withinSeconds` needs `closingCheck: true`: set that, or remove `withinSeconds`",
               {"!has(self.withinSeconds) || (has(self.closingCheck) && self.closingCheck)"});
-    from.list("login", {.most = 4},
+    from.list("login", out.login, {.most = 4},
               "Steps that start a session. Later journeys reuse its cookies and captured values.",
-              [&](Fields& item) { readJourneyStep(item, out.login.emplace_back()); });
+              readJourneyStep);
     from.require("steps", "list at least one step");
-    from.list("steps", {.most = 8, .least = 1},
+    from.list("steps", out.steps, {.most = 8, .least = 1},
               "The requests, in order. The journey ends at the first one that fails.",
-              [&](Fields& item) { readJourneyStep(item, out.steps.emplace_back()); });
+              readJourneyStep);
 }
 
 void addPlaceholders(std::string_view text, std::set<std::string>& out) {
@@ -156,10 +156,10 @@ void readJourneys(Fields& load, std::vector<ChaosJourney>& journeys,
                   std::vector<ChaosJourney>& closingChecks) {
     std::vector<ChaosJourney> out;
     const auto* written = load.find("journeys");
-    load.list("journeys", {.most = kMaxJourneys, .key = "name"},
+    load.list("journeys", out, {.most = kMaxJourneys, .key = "name"},
               "What visitors do, in place of one fixed request. `requestsPerSecond` counts the "
               "requests of all steps.",
-              [&](Fields& item) { readJourney(item, out.emplace_back()); });
+              readJourney);
     for (size_t i = 0; written != nullptr && i < out.size(); ++i) {
         out[i].json = base::dumpJson(written->at(i));
     }

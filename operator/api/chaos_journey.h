@@ -1,5 +1,4 @@
-// A journey in a chaos run's load: the requests of one visitor, step by step. The controller and the
-// probe both parse it with this code.
+// A journey in a chaos run's load: one visitor's requests. The controller and the probe both parse it.
 #pragma once
 
 #include <cstdint>

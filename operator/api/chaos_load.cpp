@@ -1,7 +1,6 @@
 #include "api/chaos_load.h"
 
 #include "api/fields.h"
-#include "api/tolerations.h"
 
 namespace api {
 namespace {
@@ -22,8 +21,7 @@ std::string readLoadHeaderName(Fields& item) {
     return name;
 }
 
-// All secret headers come from one Secret, because an admission rule can afford only two permission
-// checks.
+// All headers come from one Secret, because an admission rule can afford only two permission checks.
 void readSecretHeaders(Fields& from, ChaosRequest& out) {
     from.requiredText("secretName", out.secretName, {1, 253}, "name a Secret in this namespace",
                       "Name of the Secret. The experiment's author needs permission to read it.");
@@ -54,8 +52,7 @@ void readLoadRequest(Fields& from, ChaosRequest& out) {
                 [&](Fields& secret) { readSecretHeaders(secret, out); });
 }
 
-// These overrides have no service account and no patch, with which an author could run any program
-// under another identity.
+// A service account or a patch is not offered, because it could run any program as another identity.
 void readRunOverrides(Fields& load, Overrides& out) {
     load.object("overrides",
                 "Further settings of the pods that the run starts, for the policies of a cluster. "

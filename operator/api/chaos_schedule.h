@@ -13,8 +13,7 @@ namespace api {
 
 struct Problem;
 
-// A period in which no run may start, given by days of the week, dates and times of day. A field that
-// is not set does not narrow the period.
+// A period in which no run may start. A field that is not set does not narrow the period.
 struct QuietHours {
     std::string name;
     std::vector<std::string> days;  // Mon, Tue, Wed, Thu, Fri, Sat, Sun

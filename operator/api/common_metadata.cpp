@@ -21,8 +21,7 @@ struct MetadataPart {
 constexpr std::array<MetadataPart, 2> kMetadataParts{
     {{"labels", &CommonMetadata::labels}, {"annotations", &CommonMetadata::annotations}}};
 
-// Whether another controller writes this key, and would fight with the operator over it. Patroni writes
-// `status`.
+// Whether another controller would fight with the operator over this key. Patroni writes `status`.
 bool isKeyOfController(const std::string& key) {
     const std::array prefixes{"scalableapp.dev/",           "app.kubernetes.io/",
                               "apps.kubernetes.io/",        "batch.kubernetes.io/",

@@ -1,5 +1,4 @@
-// The fields of `spec.commonMetadata`: the user's labels and annotations for every object of an
-// application.
+// `spec.commonMetadata`: the user's labels and annotations for every object of an application.
 #pragma once
 
 #include "api/scalable_app.h"
@@ -16,8 +15,7 @@ void readCommonMetadata(Fields& spec, CommonMetadata& out);
 // Returns the common metadata of a whole resource that the API server has accepted.
 CommonMetadata commonMetadataOf(const base::Json& app);
 
-// Adds the labels and annotations to `metadata`. An existing key keeps its value, because it came from
-// a more specific field.
+// Adds the entries to `metadata`. An existing key came from a more specific field, and keeps its value.
 void addCommonMetadata(const CommonMetadata& common, base::Json& metadata);
 
 // Returns the entries that addCommonMetadata has added to `metadata`, with their present values.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "api/container_bounds.h"
 #include "api/names.h"
 
 namespace api {
@@ -22,7 +21,7 @@ void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
               "and volumes.");
     item.texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
     item.texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
-    readBoundedEnv(item, out.env, bounds.variables);
+    readEnv(item, out.env, kAboutEnv, bounds.variables);
     readEnvFrom(item, out.envFrom);
     readVolumeMounts(item, out.volumeMounts);
     readResources(item, out.resources, "Resource requests and limits of the container.");
@@ -32,9 +31,8 @@ void readContainer(Fields& item, Container& out, ContainerBounds bounds) {
 
 void readContainers(Fields& pod, const char* name, std::string_view about,
                     std::vector<Container>& out, ContainerBounds bounds) {
-    pod.with(kProgram).list(
-        name, out, {.most = bounds.containers, .key = "name"}, about,
-        [&](Fields& item, Container& one) { readContainer(item, one, bounds); });
+    pod[kProgram].list(name, out, {.most = bounds.containers, .key = "name"}, about,
+                       [&](Fields& item, Container& one) { readContainer(item, one, bounds); });
 }
 
 bool differentNames(const PodParts& parts) {
@@ -87,10 +85,6 @@ void readEnvFrom(Fields& container, std::vector<EnvSource>& out) {
                       "`configMapRef`",
                       {"has(self.secretRef) != has(self.configMapRef)"});
         });
-}
-
-void readFurtherContainers(Fields& pod, PodParts& out) {
-    readFurtherContainers(pod, out, {});
 }
 
 void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds) {

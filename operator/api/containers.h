@@ -48,8 +48,15 @@ struct Port {
     bool operator==(const Port&) const = default;
 };
 
+// The API server multiplies the cost of a CEL rule by the bounds of all lists around it. With these
+// defaults, the rules for the containers of 16 workers would exceed its budget.
+struct ContainerBounds {
+    size_t containers = 8;              // for init containers, and again for sidecars
+    size_t variables = kMostVariables;  // in the `env` of each container
+};
+
 void readEnvFrom(Fields& container, std::vector<EnvSource>& out);
-void readFurtherContainers(Fields& pod, PodParts& out);
+void readFurtherContainers(Fields& pod, PodParts& out, ContainerBounds bounds = {});
 void readPorts(Fields& web, std::vector<Port>& out);
 
 }  // namespace api

@@ -4,7 +4,6 @@
 
 #include "api/database_parameters.h"
 #include "api/pattern.h"
-#include "api/storage.h"
 
 namespace api {
 namespace {
@@ -26,11 +25,10 @@ bool isControl(unsigned char c) {
 
 void readParameters(Fields& database, std::vector<NameValue>& out) {
     database.list(
-        "parameters", {.most = 64, .key = "name"},
+        "parameters", out, {.most = 64, .key = "name"},
         "PostgreSQL settings. Changing one that requires a restart restarts the members one at a "
         "time.",
-        [&](Fields& item) {
-            NameValue parameter;
+        [&](Fields& item, NameValue& parameter) {
             item.require("name", "name a setting of PostgreSQL, for example `work_mem`");
             item.oneOf("name", parameter.name, allowedParameters(), "Name of the setting.");
             item.requiredText("value", parameter.value, {1, 256}, "give its value",
@@ -47,7 +45,6 @@ void readParameters(Fields& database, std::vector<NameValue>& out) {
             item.rule(parameter.name != "timezone" || looksLikeTimeZone(parameter.value),
                       "`timezone` must name a time zone, such as UTC or Europe/Berlin",
                       {"self.name != 'timezone' || self.value.matches('^[A-Za-z0-9/_+:,.<>-]*$')"});
-            out.push_back(std::move(parameter));
         });
 }
 
@@ -153,69 +150,63 @@ void readDatabase(Fields& spec, std::optional<Database>& out,
         "/bindings/database.",
         [&](Fields& from, Database& database) {
             std::string engine = "PostgreSQL";
-            from.with(kImmediate).oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
-            from.with(frozen(restarting(kDatabasePods)))
-                .text("image", database.image, {1, 512},
-                      "Container image with the binaries of PostgreSQL 14 or later. Without this "
-                      "field, existing data keeps its major version. Another major version needs "
-                      "`upgradeTo`, and another operating system may need `collationChange`.");
-            from.with(kImmediate)
-                .integer("replicas", database.replicas, 0, 4,
-                         "Number of standbys in addition to the primary. One takes over when the "
-                         "primary "
-                         "fails. With 0, the database is unavailable until its only pod is back.");
-            readMemberStorage(from.with(kImmediate), database);
+            from[kImmediate].oneOf("engine", engine, {"PostgreSQL"}, "Database engine.");
+            from[frozen(restarting(kDatabasePods))].text(
+                "image", database.image, {1, 512},
+                "Container image with the binaries of PostgreSQL 14 or later. Without this "
+                "field, existing data keeps its major version. Another major version needs "
+                "`upgradeTo`, and another operating system may need `collationChange`.");
+            from[kImmediate].integer(
+                "replicas", database.replicas, 0, 4,
+                "Number of standbys in addition to the primary. One takes over when the "
+                "primary "
+                "fails. With 0, the database is unavailable until its only pod is back.");
+            readMemberStorage(from[kImmediate], database);
             readResources(
-                from.with(frozen(restarting(kDatabasePods))), database.resources,
+                from[frozen(restarting(kDatabasePods))], database.resources,
                 "Resource requests and limits of each member, for all of its containers.");
-            from.with(kImmediate)
-                .oneOf(
-                    "durability", database.durability,
-                    {{"Synchronous", Durability::Synchronous},
-                     {"PreferSynchronous", Durability::PreferSynchronous},
-                     {"Asynchronous", Durability::Asynchronous}},
-                    "When a commit is acknowledged. `Synchronous` waits until a standby has it. "
-                    "`PreferSynchronous` does so while a standby is available. `Asynchronous` "
-                    "waits "
-                    "only for the primary, whose crash can lose up to 1 MiB of WAL plus the last "
-                    "second of writes. Defaults to `Synchronous` with two or more standbys, and to "
-                    "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
+            from[kImmediate].oneOf(
+                "durability", database.durability,
+                {{"Synchronous", Durability::Synchronous},
+                 {"PreferSynchronous", Durability::PreferSynchronous},
+                 {"Asynchronous", Durability::Asynchronous}},
+                "When a commit is acknowledged. `Synchronous` waits until a standby has it. "
+                "`PreferSynchronous` does so while a standby is available. `Asynchronous` "
+                "waits "
+                "only for the primary, whose crash can lose up to 1 MiB of WAL plus the last "
+                "second of writes. Defaults to `Synchronous` with two or more standbys, and to "
+                "`PreferSynchronous` with one, whose loss would otherwise block all writes.");
             from.rule(
                 database.replicas > 0 || database.durability != Durability::Synchronous,
                 "`durability: Synchronous` needs `replicas` of 1 or more: commits would wait "
                 "forever without a standby",
                 {"self.replicas > 0 || !has(self.durability) || self.durability != 'Synchronous'"});
-            readParameters(from.with(kImmediate), database.parameters);
-            from.with(kImmediate)
-                .text("locale", database.locale, {1, 64},
-                      "Locale for sorting and case conversion: one that the image has, such as `C` "
-                      "or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or "
-                      "later). Applies only when the database is created.");
+            readParameters(from[kImmediate], database.parameters);
+            from[kImmediate].text(
+                "locale", database.locale, {1, 64},
+                "Locale for sorting and case conversion: one that the image has, such as `C` "
+                "or `en_US.utf8`, or an ICU language tag, such as `de-DE` (PostgreSQL 15 or "
+                "later). Applies only when the database is created.");
             requirePattern(from, "locale", database.locale, "^[A-Za-z][-._@A-Za-z0-9]*$",
                            "must be the name of a locale, such as en_US.utf8 or de-DE");
-            from.with(frozen(restarting(kDatabasePods)))
-                .oneOf("collationChange", database.reindexes,
-                       {{"Refuse", false}, {"Reindex", true}},
-                       "What a member does if its image sorts text differently from the one that "
-                       "built the indexes, or if its CPU architecture reads one of them "
-                       "differently. `Refuse`: it does not start. `Reindex`: the new primary "
-                       "rebuilds them. A change replaces the members.");
-            readServiceAccount(from.with(frozen(restarting(kDatabasePods))),
-                               database.serviceAccount);
+            from[frozen(restarting(kDatabasePods))].oneOf(
+                "collationChange", database.reindexes, {{"Refuse", false}, {"Reindex", true}},
+                "What a member does if its image sorts text differently from the one that "
+                "built the indexes, or if its CPU architecture reads one of them "
+                "differently. `Refuse`: it does not start. `Reindex`: the new primary "
+                "rebuilds them. A change replaces the members.");
+            readServiceAccount(from[frozen(restarting(kDatabasePods))], database.serviceAccount);
             readDatabaseObjects(from, database.objects);
-            readTls(from.with(frozen(restarting(kDatabasePods | kPoolerPods))), database.tls);
-            readPooler(from.with(section(kImmediate)), database.parameters, database.pooler);
-            readBackup(from.with(frozen(restarting(kDatabasePods | kBucketPods))), database.backup);
-            readRestore(from.with(frozen(restarting(kDatabasePods | kBucketPods))),
-                        database.restore);
-            readImport(from.with(frozen(restarting(kDatabasePods))), database.import);
-            readUpgrade(from.with(kImmediate), database);
-            readExternal(from.with(kImmediate), external);
-            readSharding(from.with(frozen(restarting(kDatabasePods | kPoolerPods))),
-                         database.sharding);
+            readTls(from[frozen(restarting(kDatabasePods | kPoolerPods))], database.tls);
+            readPooler(from[section(kImmediate)], database.parameters, database.pooler);
+            readBackup(from[frozen(restarting(kDatabasePods | kBucketPods))], database.backup);
+            readRestore(from[frozen(restarting(kDatabasePods | kBucketPods))], database.restore);
+            readImport(from[frozen(restarting(kDatabasePods))], database.import);
+            readUpgrade(from[kImmediate], database);
+            readExternal(from[kImmediate], external);
+            readSharding(from[frozen(restarting(kDatabasePods | kPoolerPods))], database.sharding);
             checkWithSharding(from, database);
-            readOverrides(from.with(frozen(restarting(kDatabasePods | kPoolerPods))),
-                          database.overrides,
+            readOverrides(from[frozen(restarting(kDatabasePods | kPoolerPods))], database.overrides,
                           "Additional settings for the members' pods. A change replaces the "
                           "members one at a time. `serviceAccountName` cannot be set.");
             from.rule(

@@ -61,8 +61,7 @@ struct Database {
     std::optional<Import> import;
     std::optional<int64_t> upgradeTo;  // a major version of PostgreSQL
     std::optional<Sharding> sharding;
-    // Not part of the spec. True if the planner has replaced a default image that does not fit the data
-    // by the data's own image.
+    // Not part of the spec. True if the data's own image has replaced a default that does not fit.
     bool keepsImage = false;
     // Not part of the spec. The defaults for data of earlier major versions, and whether the planner
     // has chosen one of them.
@@ -72,8 +71,7 @@ struct Database {
     bool operator==(const Database&) const = default;
 };
 
-// Sets at most one of `out` and `external`, because an external database has none of the operator's
-// tiers.
+// Sets either `out` or `external`, because the operator runs no tier for an external database.
 void readDatabase(Fields& spec, std::optional<Database>& out,
                   std::optional<ExternalDatabase>& external);
 

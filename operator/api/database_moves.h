@@ -1,5 +1,4 @@
-// The fields of `spec.database.external` and `spec.database.import`, for a database that runs
-// elsewhere.
+// `spec.database.external` and `spec.database.import`, for a database that runs elsewhere.
 #pragma once
 
 #include <cstdint>

@@ -36,39 +36,37 @@ void readName(Fields& item, std::string& out, std::string_view about) {
 }  // namespace
 
 void readDatabaseObjects(Fields& database, DatabaseObjects& out) {
-    database.with(kImmediate)
-        .texts("extensions", out.extensions, 32, 63,
-               "Extensions to create in the application's database, including those that need "
-               "a superuser or preloading. The image must have them. Removing one drops nothing.");
-    database.with(kImmediate)
-        .list("databases", {.most = 16, .key = "name"},
-              "Further databases, each owned by a role of the same name. The application's pods "
-              "get DATABASE_<NAME>_URL. Removing one locks that role, and drops nothing.",
-              [&](Fields& item) {
-                  auto& one = out.databases.emplace_back();
-                  readName(item, one.name, "Name of the database and of its owner.");
-                  // Only the API server checks this rule, because the API server lets an unchanged
-                  // value pass.
-                  item.serverRule(
-                      "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro",
-                      {"!self.matches('^(all|pgbouncer|.*_ro)$')", "name"});
-                  item.texts("extensions", one.extensions, 32, 63,
-                             "Extensions to create in this database.");
-                  item.integer(
-                      "cluster", one.cluster, 0, kMostClusters - 1,
-                      "Cluster of `sharding` that this database moves to. With this field, its "
-                      "URL leads through the pooler.");
-              });
-    database.with(kImmediate)
-        .list("roles", {.most = 16, .key = "name"},
-              "Further logins to the application's database. The application's pods get "
-              "DATABASE_<NAME>_URL. Removing one locks it, and drops nothing.",
-              [&](Fields& item) {
-                  auto& one = out.roles.emplace_back();
-                  readName(item, one.name, "Name of the role.");
-                  item.oneOf("access", one.access, {"ReadOnly", "ReadWrite"},
-                             "What the role may do with the rows of the application's tables.");
-              });
+    database[kImmediate].texts(
+        "extensions", out.extensions, 32, 63,
+        "Extensions to create in the application's database, including those that need "
+        "a superuser or preloading. The image must have them. Removing one drops nothing.");
+    database[kImmediate].list(
+        "databases", {.most = 16, .key = "name"},
+        "Further databases, each owned by a role of the same name. The application's pods "
+        "get DATABASE_<NAME>_URL. Removing one locks that role, and drops nothing.",
+        [&](Fields& item) {
+            auto& one = out.databases.emplace_back();
+            readName(item, one.name, "Name of the database and of its owner.");
+            // Only the API server checks this rule, so that an unchanged value passes.
+            item.serverRule(
+                "`name` is reserved for the pooler: choose none of all, pgbouncer and *_ro",
+                {"!self.matches('^(all|pgbouncer|.*_ro)$')", "name"});
+            item.texts("extensions", one.extensions, 32, 63,
+                       "Extensions to create in this database.");
+            item.integer("cluster", one.cluster, 0, kMostClusters - 1,
+                         "Cluster of `sharding` that this database moves to. With this field, its "
+                         "URL leads through the pooler.");
+        });
+    database[kImmediate].list(
+        "roles", {.most = 16, .key = "name"},
+        "Further logins to the application's database. The application's pods get "
+        "DATABASE_<NAME>_URL. Removing one locks it, and drops nothing.",
+        [&](Fields& item) {
+            auto& one = out.roles.emplace_back();
+            readName(item, one.name, "Name of the role.");
+            item.oneOf("access", one.access, {"ReadOnly", "ReadWrite"},
+                       "What the role may do with the rows of the application's tables.");
+        });
     database.rule(
         std::ranges::none_of(out.roles,
                              [&](const DatabaseRole& role) {

@@ -1,5 +1,4 @@
-// Builds the OpenAPI schema of one object from the fields and rules that its reader declares
-// (`api::describe` in fields.h).
+// Builds the OpenAPI schema of one object from its declared fields and rules (fields.h).
 #pragma once
 
 #include <cstdint>

@@ -66,8 +66,7 @@ base::Json orNull(const Value& value) {
     return value;
 }
 
-// In an object, a later `kubectl apply` would take a null for the removal of that member, so such
-// an object stays text.
+// An object with a null stays text, because `kubectl apply` would take the null for a removal.
 base::Json objectOrText(const std::string& text) {
     auto object = base::parseJson(text);
     if (!object || base::dumpJson(*object).contains(":null")) {

@@ -65,14 +65,13 @@ class Fields {
   public:
     // Parses `object`. A value that is not an object is a problem, and reads as an empty object.
     Fields(const base::Json& object, std::string path, Problem& problem);
-    // Records the declarations in `description` instead of reading. No field is present, and each
-    // object and list is entered once.
+    // Builds `description` instead of reading. Each object and list is entered once.
     Fields(Description& description, Problem& problem);
     // Walks over the members of `parent` instead of reading. No field is present.
     Fields(Walk& walk, const Field& parent, Problem& problem);
 
-    // These set the traits of the next field that is declared. Call `with` first.
-    Fields& with(Traits traits);
+    // These set the traits of the next field that is declared. The subscript comes first.
+    Fields& operator[](Traits traits);
     Fields& naming(Names names) {
         nextTraits().names = names;
         return *this;
@@ -105,8 +104,7 @@ class Fields {
     void integer(const char* name, std::optional<int64_t>& out, int64_t least, int64_t most,
                  std::string_view about);
     void boolean(const char* name, bool& out, std::string_view about);
-    // A boolean that is false if omitted, but has no default that the API server would add to stored
-    // objects.
+    // A boolean without a default in the schema, which the API server would add to stored objects.
     void flag(const char* name, bool& out, std::string_view about);
     void oneOf(const char* name, std::string& out, const std::vector<std::string>& values,
                std::string_view about);

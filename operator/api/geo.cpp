@@ -111,10 +111,10 @@ void checkRegions(Fields& from, const Geo& geo) {
 }
 
 void readRegions(Fields& from, Geo& out) {
-    from.list("regions", {.most = 2, .key = "name", .least = 1},
+    from.list("regions", out.regions, {.most = 2, .key = "name", .least = 1},
               "The regions that share the database. One writes, and the other follows it "
               "asynchronously. Adding this field replaces the database's members one at a time.",
-              [&](Fields& item) { readRegion(item, out.regions.emplace_back()); });
+              readRegion);
     from.object("primary", "Which of `regions` takes writes.",
                 [&](Fields& primary) { readPrimary(primary, out.primary); });
     from.object("service", "How the database's write Service is exposed to the other region.",

@@ -1,5 +1,4 @@
-// The fields of `spec.geo`: this cluster's region, and the second region that has a copy of the
-// database.
+// `spec.geo`: this cluster's region, and the second region that has a copy of the database.
 #pragma once
 
 #include <cstdint>
@@ -67,8 +66,7 @@ void readGeo(Fields& spec, std::optional<Geo>& out);
 void checkWithRegions(Fields& spec, const std::optional<Geo>& geo,
                       const std::optional<Database>& database, const LoadBalancer& loadBalancer);
 
-// Declares the transition rules. They belong to the root, because they also apply when `geo` is
-// removed.
+// Declares the transition rules at the root, because they also apply when `geo` is removed.
 void protectRegions(Fields& root);
 
 }  // namespace api

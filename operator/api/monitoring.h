@@ -1,5 +1,4 @@
-// The fields of `spec.monitoring`: metrics and logs that are off by default, because turning them on
-// restarts pods.
+// `spec.monitoring`: metrics and logs that are off by default, because turning them on restarts pods.
 #pragma once
 
 #include <cstdint>

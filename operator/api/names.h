@@ -7,8 +7,7 @@ namespace api {
 
 inline constexpr const char* kLabelCel = "self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')";
 
-// Whether `name` has only lower-case letters, digits and '-', with no '-' at either end, like
-// kLabelCel.
+// Whether `name` matches kLabelCel: lower-case letters, digits and '-', with no '-' at either end.
 bool isLabel(const std::string& name);
 
 }  // namespace api

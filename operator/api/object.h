@@ -1,5 +1,4 @@
-// Reads the parts that every Kubernetes object has: its controller, its deletion and its conditions.
-// Results point into the object.
+// Reads the controller, deletion and conditions of any Kubernetes object. Results point into it.
 #pragma once
 
 #include <string_view>

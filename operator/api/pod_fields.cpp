@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "api/container_bounds.h"
-#include "api/storage.h"
-#include "api/tolerations.h"
 #include "base/quantity.h"
 
 namespace api {
@@ -103,7 +100,9 @@ bool requestsFit(const Resources& resources) {
         });
 }
 
-void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::string_view about) {
+}  // namespace
+
+void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about, size_t most) {
     from.list(
         "env", out, {.most = most, .key = "name"}, about, [&](Fields& item, EnvVar& variable) {
             item.requiredText("name", variable.name, {1, 256}, "name the variable",
@@ -137,20 +136,13 @@ void readVariables(Fields& from, std::vector<EnvVar>& out, size_t most, std::str
         });
 }
 
-}  // namespace
-
-void readEnv(Fields& from, std::vector<EnvVar>& out) {
-    readBoundedEnv(from, out, ContainerBounds().variables);
-}
-
-void readBoundedEnv(Fields& from, std::vector<EnvVar>& out, size_t most) {
-    readVariables(from, out, most,
-                  "Environment variables, as literal values or references to a pod field or to a "
-                  "Secret or ConfigMap in the same namespace.");
-}
-
-void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about) {
-    readVariables(from, out, ContainerBounds().variables, about);
+void readStorageFields(Fields& from, Storage& out) {
+    from.integer("sizeGiB", out.sizeGiB, 1, 65536,
+                 "Size of the PVC, in GiB. Can be increased if the StorageClass allows expansion, "
+                 "but never decreased.");
+    from.text("storageClassName", out.storageClassName, {.most = 253, .emptyByDefault = true},
+              "StorageClass of the PVC. Defaults to the cluster's default class. Cannot be "
+              "changed.");
 }
 
 void readStorage(Fields& tier, Storage& out, std::string_view about,
@@ -206,6 +198,30 @@ void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_vi
               });
 }
 
+void readTolerations(Fields& overrides, std::vector<Toleration>& out) {
+    overrides.list(
+        "tolerations", out, {.most = 32}, "Node taints that the pods tolerate.",
+        [&](Fields& item, Toleration& toleration) {
+            item.text("key", toleration.key, {0, 317},
+                      "Key of the taint. Empty matches all taints.");
+            item.alwaysWritten().oneOf("operator", toleration.operator_, {"Equal", "Exists"},
+                                       "How key and value are compared.");
+            item.text("value", toleration.value, {0, 63}, "Value of the taint.");
+            item.oneOf("effect", toleration.effect, {"NoSchedule", "PreferNoSchedule", "NoExecute"},
+                       "Effect of the taint. Empty matches all effects.");
+            item.integer("tolerationSeconds", toleration.tolerationSeconds, 0, 604800,
+                         "How long a `NoExecute` taint is tolerated, in seconds.");
+            item.rule(!toleration.key.empty() || toleration.operator_ == "Exists",
+                      "a toleration without `key` must have `operator: Exists`",
+                      {"(has(self.key) && self.key != '') || (has(self.operator) && self.operator "
+                       "== 'Exists')"});
+            item.rule(toleration.value.empty() || toleration.operator_ == "Equal",
+                      "`value` may not be set when `operator` is `Exists`",
+                      {"!(has(self.value) && self.value != '') || !has(self.operator) || "
+                       "self.operator == 'Equal'"});
+        });
+}
+
 void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
     tier.object("overrides", about, [&](Fields& from) {
         readLabels(from, out.labels, "Additional labels of the pods.");
@@ -220,7 +236,7 @@ void readOverrides(Fields& tier, Overrides& out, std::string_view about) {
         // Credentials change independently of releases.
         auto ofSecrets = from.inherited();
         ofSecrets.effect = std::min(ofSecrets.effect, Effect::Held);
-        readPullSecrets(from.with(ofSecrets), out.imagePullSecrets,
+        readPullSecrets(from[ofSecrets], out.imagePullSecrets,
                         "Secrets with credentials for the image registry.");
         from.jsonObject(
             "podTemplatePatch", out.podTemplatePatch, 16384,

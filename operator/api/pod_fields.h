@@ -1,5 +1,4 @@
-// The fields that all tiers of pods share: variables, resources, storage, and the `overrides` for
-// settings that no other field covers.
+// The fields that all tiers of pods share: variables, resources, storage and `overrides`.
 #pragma once
 
 #include <cstdint>
@@ -83,15 +82,27 @@ inline constexpr const char* kOverridesBesideDatabase =
     "Further settings of the pods. `nodeSelector`, `tolerations` and `imagePullSecrets` default to "
     "those in `database.overrides`.";
 
-void readEnv(Fields& from, std::vector<EnvVar>& out);
-void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about);
+inline constexpr const char* kSizeOnlyGrows =
+    "`sizeGiB` may not become smaller: volumes only grow; set at least the size that it had";
+inline constexpr const char* kClassIsFixed =
+    "`storageClassName` may not change: volumes stay where they are; set the class that it had";
+
+inline constexpr const char* kAboutEnv =
+    "Environment variables, as literal values or references to a pod field or to a Secret or "
+    "ConfigMap in the same namespace.";
+inline constexpr size_t kMostVariables = 128;
+
+void readEnv(Fields& from, std::vector<EnvVar>& out, std::string_view about = kAboutEnv,
+             size_t most = kMostVariables);
 // Declares `storage` with the description `about`. `more` declares further members.
 void readStorage(Fields& tier, Storage& out, std::string_view about,
                  const std::function<void(Fields&)>& more = {});
+// Declares only the members of `storage`, for a tier that has its own transition rules.
+void readStorageFields(Fields& from, Storage& out);
+void readTolerations(Fields& overrides, std::vector<Toleration>& out);
 void readResources(Fields& tier, Resources& out, std::string_view about);
 void readOverrides(Fields& tier, Overrides& out, std::string_view about);
-// Declares the user's annotations for an object that the operator creates, and refuses the operator's
-// own prefix.
+// Declares the user's annotations for a generated object, and refuses the operator's own prefix.
 void readAnnotations(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readLabels(Fields& from, std::vector<NameValue>& out, std::string_view about);
 void readPullSecrets(Fields& from, std::vector<std::string>& out, std::string_view about);

@@ -26,34 +26,34 @@ void readPooler(Fields& database, const std::vector<NameValue>& parameters,
         "Migrations and DATABASE_DIRECT_URL connect directly.",
         [&](Fields& from, Pooler& pooler) {
             std::string mode;
-            from.with(frozen(restarting(kPoolerPods)))
-                .oneOf("mode", mode, {kSessionMode, kTransactionMode},
-                       "How long a client keeps a server connection. `Session` supports everything "
-                       "that a direct connection does. `Transaction` serves many more clients and "
-                       "hides planned changes of the database, but erases session state, such as "
-                       "SET, LISTEN and advisory locks, after each transaction. Defaults to "
-                       "`Session`, and to `Transaction` with `sharding`.");
+            from[frozen(restarting(kPoolerPods))].oneOf(
+                "mode", mode, {kSessionMode, kTransactionMode},
+                "How long a client keeps a server connection. `Session` supports everything "
+                "that a direct connection does. `Transaction` serves many more clients and "
+                "hides planned changes of the database, but erases session state, such as "
+                "SET, LISTEN and advisory locks, after each transaction. Defaults to "
+                "`Session`, and to `Transaction` with `sharding`.");
             pooler.namesMode = !mode.empty();
             pooler.mode = pooler.namesMode ? mode : kSessionMode;
-            from.with(frozen(restarting(kPoolerPods)))
-                .integer("replicas", pooler.replicas, 1, 16, "Number of pooler pods.");
-            from.with(frozen(restarting(kPoolerPods)))
-                .integer("maxClientConnections", pooler.maxClientConnections, 1, 50000,
-                         "Maximum number of client connections to each pod.");
+            from[frozen(restarting(kPoolerPods))].integer("replicas", pooler.replicas, 1, 16,
+                                                          "Number of pooler pods.");
+            from[frozen(restarting(kPoolerPods))].integer(
+                "maxClientConnections", pooler.maxClientConnections, 1, 50000,
+                "Maximum number of client connections to each pod.");
             std::optional<int64_t> poolSize;
-            from.with(frozen(restarting(kPoolerPods)))
-                .integer("poolSize", poolSize, 1, 10000,
-                         "Maximum number of connections from each pod to the primary, and the same "
-                         "number to the standbys. Defaults to 20 in `Transaction` mode. In "
-                         "`Session` mode, the pods share `max_connections`, less a fifth or at "
-                         "least 20 for direct clients.");
+            from[frozen(restarting(kPoolerPods))].integer(
+                "poolSize", poolSize, 1, 10000,
+                "Maximum number of connections from each pod to the primary, and the same "
+                "number to the standbys. Defaults to 20 in `Transaction` mode. In "
+                "`Session` mode, the pods share `max_connections`, less a fifth or at "
+                "least 20 for direct clients.");
             pooler.namesPoolSize = poolSize.has_value();
             pooler.poolSize = poolSize.value_or(pooler.mode == kSessionMode
                                                     ? sessionPoolSize(parameters, pooler.replicas)
                                                     : kTransactionPoolSize);
-            readResources(from.with(frozen(restarting(kPoolerPods))), pooler.resources,
+            readResources(from[frozen(restarting(kPoolerPods))], pooler.resources,
                           "Resource requests and limits of each pod.");
-            readOverrides(from.with(frozen(restarting(kPoolerPods))), pooler.overrides,
+            readOverrides(from[frozen(restarting(kPoolerPods))], pooler.overrides,
                           kOverridesBesideDatabase);
         });
 }

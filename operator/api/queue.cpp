@@ -91,10 +91,9 @@ void readQueueParameters(Fields& queue, std::vector<NameValue>& out) {
         names.emplace_back(known.name);
     }
     std::sort(names.begin(), names.end());
-    queue.list("parameters", {.most = 16, .key = "name"},
+    queue.list("parameters", out, {.most = 16, .key = "name"},
                "Settings for rabbitmq.conf. A change restarts the brokers one at a time.",
-               [&](Fields& item) {
-                   NameValue parameter;
+               [&](Fields& item, NameValue& parameter) {
                    item.require("name",
                                 "name a setting of RabbitMQ, for example `max_message_size`");
                    item.oneOf("name", parameter.name, names, "Name of the setting.");
@@ -108,7 +107,6 @@ void readQueueParameters(Fields& queue, std::vector<NameValue>& out) {
                              "`value` of `log.console.level` must be debug, info, warning or error",
                              {"self.name != 'log.console.level' || self.value in ['debug', 'info', "
                               "'warning', 'error']"});
-                   out.push_back(std::move(parameter));
                });
 }
 
@@ -121,14 +119,13 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
         "receive its address and credentials as QUEUE_URL, and under /bindings/queue.",
         [&](Fields& from, Queue& queue) {
             std::string engine = "RabbitMQ";
-            from.with(kImmediate).oneOf("engine", engine, {"RabbitMQ"}, "Message broker engine.");
-            from.with(frozen(restarting(kQueuePods)))
-                .text("image", queue.image, {1, 512},
-                      "Container image with RabbitMQ 3.10 or later.");
-            from.with(frozen(restarting(kQueuePods)))
-                .integer("replicas", queue.replicas, 1, 3,
-                         "Number of brokers. Three tolerate the loss of one; a single broker is a "
-                         "single point of failure.");
+            from[kImmediate].oneOf("engine", engine, {"RabbitMQ"}, "Message broker engine.");
+            from[frozen(restarting(kQueuePods))].text(
+                "image", queue.image, {1, 512}, "Container image with RabbitMQ 3.10 or later.");
+            from[frozen(restarting(kQueuePods))].integer(
+                "replicas", queue.replicas, 1, 3,
+                "Number of brokers. Three tolerate the loss of one; a single broker is a "
+                "single point of failure.");
             from.rule(queue.replicas != 2,
                       "`replicas` must be 1 or 3: of two brokers neither has a majority alone",
                       {"self != 2", "replicas"});
@@ -136,32 +133,28 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                 "`replicas` may not become smaller: every broker has data, and a majority of them "
                 "is needed; set the number that it had",
                 {"self >= oldSelf", "replicas"});
-            readStorage(from.with(kImmediate), queue.storage, "The PVC of each broker.");
-            readResources(from.with(frozen(restarting(kQueuePods))), queue.resources,
+            readStorage(from[kImmediate], queue.storage, "The PVC of each broker.");
+            readResources(from[frozen(restarting(kQueuePods))], queue.resources,
                           "Resource requests and limits of each broker.");
             from.require("queues", "name at least one queue, for example `orders`");
-            from.with(kImmediate)
-                .list("queues", {.most = 32, .key = "name", .least = 1},
-                      "Queues to declare. Each message is stored on a majority of the brokers.",
-                      [&](Fields& item) {
-                          MessageQueue one;
-                          readName(item, one.name);
-                          readBrokerName(item, one.brokerName);
-                          item.integer(
-                              "deliveryLimit", one.deliveryLimit, 1, 1000,
-                              "Number of times a message is redelivered after `basic.reject` or "
-                              "a lost connection before it is dead-lettered. RabbitMQ 4.3 does "
-                              "not count `basic.nack`.");
-                          item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
-                                       "How long a message may wait before it is dead-lettered, in "
-                                       "seconds. 0 means no limit.");
-                          item.integer(
-                              "maxLength", one.maxLength, 1, 100000000,
-                              "Maximum number of waiting messages. Further ones are dropped, so "
-                              "a publisher without confirms can lose messages. Defaults to no "
-                              "limit.");
-                          queue.queues.push_back(std::move(one));
-                      });
+            from[kImmediate].list(
+                "queues", queue.queues, {.most = 32, .key = "name", .least = 1},
+                "Queues to declare. Each message is stored on a majority of the brokers.",
+                [&](Fields& item, MessageQueue& one) {
+                    readName(item, one.name);
+                    readBrokerName(item, one.brokerName);
+                    item.integer("deliveryLimit", one.deliveryLimit, 1, 1000,
+                                 "Number of times a message is redelivered after `basic.reject` or "
+                                 "a lost connection before it is dead-lettered. RabbitMQ 4.3 does "
+                                 "not count `basic.nack`.");
+                    item.integer("messageTTLSeconds", one.messageTTLSeconds, 0, 31536000,
+                                 "How long a message may wait before it is dead-lettered, in "
+                                 "seconds. 0 means no limit.");
+                    item.integer("maxLength", one.maxLength, 1, 100000000,
+                                 "Maximum number of waiting messages. Further ones are dropped, so "
+                                 "a publisher without confirms can lose messages. Defaults to no "
+                                 "limit.");
+                });
             from.rule(!queue.queues.empty(), "`queues` must have at least one item",
                       kCheckedElsewhere);
             from.rule(namesDiffer(queue.queues),
@@ -169,8 +162,8 @@ void readQueue(Fields& spec, std::optional<Queue>& out) {
                       {"self.all(a, !has(a.brokerName) || self.all(b, a.name == b.name || "
                        "a.brokerName != (has(b.brokerName) ? b.brokerName : b.name)))",
                        "queues"});
-            readQueueParameters(from.with(frozen(restarting(kQueuePods))), queue.parameters);
-            readOverrides(from.with(frozen(restarting(kQueuePods))), queue.overrides,
+            readQueueParameters(from[frozen(restarting(kQueuePods))], queue.parameters);
+            readOverrides(from[frozen(restarting(kQueuePods))], queue.overrides,
                           "Labels, annotations, placement, pull secrets and a patch for the "
                           "brokers' pods.");
         });

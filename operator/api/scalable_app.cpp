@@ -6,7 +6,6 @@
 #include "api/common_metadata.h"
 #include "api/fields.h"
 #include "api/selection.h"
-#include "api/worker_http.h"
 
 namespace api {
 namespace {
@@ -98,66 +97,66 @@ void readHealth(Fields& web, Health& out) {
 }
 
 void readWeb(Fields& from, Web& out) {
-    from.with(frozen(kTested))
-        .requiredText("image", out.image, {1, 512}, "name the container image of the application",
-                      "Container image. It must serve HTTP on `port` and, unless `spec.runAsUser` "
-                      "is set, have a numeric non-root USER.");
+    from[frozen(kTested)].requiredText(
+        "image", out.image, {1, 512}, "name the container image of the application",
+        "Container image. It must serve HTTP on `port` and, unless `spec.runAsUser` "
+        "is set, have a numeric non-root USER.");
     from.rule(out.image.find_first_of(" \t\r\n\v\f") == std::string::npos,
               "`image` must be an image reference without spaces, for example `shop:1`",
               {"!self.matches('[[:space:]]')", "image"});
-    from.with(frozen(kTested))
-        .texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
-    from.with(frozen(kTested))
-        .texts("args", out.args, 64, 4096, "Arguments to `command`, or to the image's entrypoint.");
-    from.with(kProgram).alwaysWritten().integer(
+    from[frozen(kTested)].texts("command", out.command, 64, 4096,
+                                "Overrides the image's entrypoint.");
+    from[frozen(kTested)].texts("args", out.args, 64, 4096,
+                                "Arguments to `command`, or to the image's entrypoint.");
+    from[kProgram].alwaysWritten().integer(
         "port", out.port, 1, 65535,
         "Port that the application listens on. Use a port above 1023, because it does not "
         "run as root.");
-    readPorts(from.with(kProgram), out.ports);
-    readEnv(from.with(frozen(kTested)), out.env);
-    readEnvFrom(from.with(frozen(kTested)), out.parts.envFrom);
-    readVolumes(from.with(kProgram), out.parts.volumes);
+    readPorts(from[kProgram], out.ports);
+    readEnv(from[frozen(kTested)], out.env);
+    readEnvFrom(from[frozen(kTested)], out.parts.envFrom);
+    readVolumes(from[kProgram], out.parts.volumes);
     readFurtherContainers(from, out.parts);
     readResources(
-        from.with(kRelease), out.resources,
+        from[kRelease], out.resources,
         "Resource requests and limits of each pod. With `autoscaling`, the CPU request defaults to "
         "100m, because utilization is measured against it. CPU and memory changes resize running "
         "pods in place if the cluster supports it, and otherwise cause a rollout.");
-    from.with(kImmediate)
-        .integer("replicas", out.replicas, 0, kMaxReplicas,
-                 "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set "
-                 "(see `status.effective`). If this field is set, `kubectl scale` can change it.");
-    from.with(kImmediate)
-        .object("autoscaling", out.autoscaling,
-                "Scales the number of pods by CPU utilization, requests in flight and time.",
-                readAutoscaling);
+    from[kImmediate].integer(
+        "replicas", out.replicas, 0, kMaxReplicas,
+        "Number of pods when `autoscaling` is not set. Defaults to 2 if neither is set "
+        "(see `status.effective`). If this field is set, `kubectl scale` can change it.");
+    from[kImmediate].object(
+        "autoscaling", out.autoscaling,
+        "Scales the number of pods by CPU utilization, requests in flight and time.",
+        readAutoscaling);
     from.rule(!(out.replicas && out.autoscaling),
               "`replicas` may not be set together with `autoscaling`: remove one of them",
               {"!(has(self.replicas) && has(self.autoscaling))"});
-    readCanary(from.with(kImmediate), out.canary);
-    from.with(kImmediate)
-        .oneOf("rollout", out.recreates, {{"RollingUpdate", false}, {"Recreate", true}},
-               "How a release replaces the previous one. `Recreate` interrupts the application: it "
-               "stops all web pods, workers and jobs, migrates, and then starts the new ones.");
+    readCanary(from[kImmediate], out.canary);
+    from[kImmediate].oneOf(
+        "rollout", out.recreates, {{"RollingUpdate", false}, {"Recreate", true}},
+        "How a release replaces the previous one. `Recreate` interrupts the application: it "
+        "stops all web pods, workers and jobs, migrates, and then starts the new ones.");
     from.rule(!(out.recreates && out.canary),
               "`canary` may not be set together with `rollout: Recreate`, because a canary runs "
               "beside the previous release: remove one of them",
               {"!has(self.canary) || self.rollout != 'Recreate'"});
-    readHealth(from.with(kRelease), out.health);
-    from.with(kRelease).alwaysWritten().integer(
+    readHealth(from[kRelease], out.health);
+    from[kRelease].alwaysWritten().integer(
         "drainSeconds", out.drainSeconds, 0, 3600,
         "How long a terminating pod keeps serving while traffic is drained from it, in "
         "seconds. It then receives SIGTERM and has 30 more seconds to exit.");
-    from.with(kHeld).integer(
+    from[kHeld].integer(
         "warmUpSeconds", out.warmUpSeconds, 1, 600,
         "How long a pod that has become ready is slower or uses more CPU than its peers, in "
         "seconds. Delays scaling up by CPU and the judgement of canaries and outliers. The "
         "load balancer prefers warm pods while they have room.");
-    from.with(kHeld).boolean(
+    from[kHeld].boolean(
         "restartOnConfigChange", out.restartOnConfigChange,
         "Whether a change to a ConfigMap that web pods or workers use triggers a rollout. "
         "Also applies to Secrets if the operator has RBAC permission to watch them.");
-    readOverrides(from.with(kProgram), out.overrides, "Additional settings for the web pods.");
+    readOverrides(from[kProgram], out.overrides, "Additional settings for the web pods.");
 }
 
 // The autoscaler of each zone keeps at least one pod.
@@ -294,64 +293,63 @@ void readRoot(Fields& root, ScalableApp& out) {
 }  // namespace
 
 void readSpec(Fields& spec, ScalableApp& out) {
-    spec.with(kImmediate)
-        .oneOf("management", out.management,
-               {{"Manage", Management::Manage}, {"Observe", Management::Observe}},
-               "`Manage` creates and repairs the application's objects. `Observe` changes nothing "
-               "and only reports status: `Paused` is True, and `Ready` is False while the cluster "
-               "differs from the spec.");
-    spec.with(kImmediate)
-        .oneOf("deletionPolicy", out.deletionPolicy,
-               {{"Retain", DeletionPolicy::Retain}, {"Delete", DeletionPolicy::Delete}},
-               "What happens to the PVCs of the database, cache and queue when their section or "
-               "the application is removed. `Retain` keeps them, and a new tier of the same name "
-               "reuses the data.");
-    spec.with(kImmediate)
-        .integer("progressDeadlineSeconds", out.progressDeadlineSeconds, 30, 86400,
-                 "How long a step towards the desired state may take before the application is "
-                 "reported as stalled, in seconds.");
-    readCommonMetadata(spec.with(kImmediate), out.commonMetadata);
-    readEnv(spec.with(frozen(kTested)), out.env,
+    spec[kImmediate].oneOf(
+        "management", out.management,
+        {{"Manage", Management::Manage}, {"Observe", Management::Observe}},
+        "`Manage` creates and repairs the application's objects. `Observe` changes nothing "
+        "and only reports status: `Paused` is True, and `Ready` is False while the cluster "
+        "differs from the spec.");
+    spec[kImmediate].oneOf(
+        "deletionPolicy", out.deletionPolicy,
+        {{"Retain", DeletionPolicy::Retain}, {"Delete", DeletionPolicy::Delete}},
+        "What happens to the PVCs of the database, cache and queue when their section or "
+        "the application is removed. `Retain` keeps them, and a new tier of the same name "
+        "reuses the data.");
+    spec[kImmediate].integer(
+        "progressDeadlineSeconds", out.progressDeadlineSeconds, 30, 86400,
+        "How long a step towards the desired state may take before the application is "
+        "reported as stalled, in seconds.");
+    readCommonMetadata(spec[kImmediate], out.commonMetadata);
+    readEnv(spec[frozen(kTested)], out.env,
             "Environment variables of every process: web, workers, migration and jobs. A variable "
             "of the same name in a process's own `env` takes precedence.");
-    readEnvFrom(spec.with(frozen(kTested)), out.envFrom);
-    spec.with(kProgram).integer(
+    readEnvFrom(spec[frozen(kTested)], out.envFrom);
+    spec[kProgram].integer(
         "runAsUser", out.runAsUser, 1, 2147483647,
         "Numeric user ID of every process: web, workers, migration and jobs. Required if "
         "the image's USER is root or a name, such as `node`.");
-    spec.with(kProgram).integer(
+    spec[kProgram].integer(
         "fsGroup", out.fsGroup, 1, 2147483647,
         "Group that owns the volumes of every process, so that each can write to a shared PVC.");
-    spec.with(kProgram).boolean(
+    spec[kProgram].boolean(
         "allowRoot", out.allowRoot,
         "Lets every process run as root, with the container runtime's default capabilities. "
         "Its pods then meet only the `baseline` Pod Security Standard.");
-    spec.with(frozen(kTested))
-        .boolean("libpqTimeouts", out.libpqTimeouts,
-                 "Gives every process the advised timeouts for PostgreSQL, through `PGSERVICE`. "
-                 "Only for drivers that are built on libpq: Go's drivers fail with it.");
+    spec[frozen(kTested)].boolean(
+        "libpqTimeouts", out.libpqTimeouts,
+        "Gives every process the advised timeouts for PostgreSQL, through `PGSERVICE`. "
+        "Only for drivers that are built on libpq: Go's drivers fail with it.");
     spec.require("web", "describe the web tier, at least its `image`");
-    spec.with(section(kRelease))
-        .object("web", "The stateless web tier. Any pod can serve any request.",
-                [&](Fields& web) { readWeb(web, out.web); });
-    readZones(spec.with(frozen(restarting(kQueuePods))), out.name, out.zones);
-    readLoadBalancer(spec.with(kImmediate), out.loadBalancer);
-    readResilience(spec.with(kImmediate), out.loadBalancer, out.resilience);
-    readCdn(spec.with(kImmediate), out.cdn);
-    readGeo(spec.with(frozen(restarting(kDatabasePods | kPoolerPods))), out.geo);
-    readDatabase(spec.with(section(kImmediate)), out.database, out.externalDatabase);
-    readCache(spec.with(section(kImmediate)), out.cache);
-    readQueue(spec.with(section(kImmediate)), out.queue);
-    readUploads(spec.with(section(kImmediate)), out.bucket);
-    readWorkers(spec.with(section(kRelease)), out.queue, out.cache, out.workers);
-    readMigration(spec.with(section(kImmediate)), out.migration);
-    readJobs(spec.with(kRelease), out.name, out.jobs);
-    readMaintenance(spec.with(kImmediate), out.maintenance);
-    readMonitoring(spec.with(section(kImmediate)), out.monitoring);
-    readCopy(spec.with(kImmediate), out.copy);
+    spec[section(kRelease)].object("web", "The stateless web tier. Any pod can serve any request.",
+                                   [&](Fields& web) { readWeb(web, out.web); });
+    readZones(spec[frozen(restarting(kQueuePods))], out.name, out.zones);
+    readLoadBalancer(spec[kImmediate], out.loadBalancer);
+    readResilience(spec[kImmediate], out.loadBalancer, out.resilience);
+    readCdn(spec[kImmediate], out.cdn);
+    readGeo(spec[frozen(restarting(kDatabasePods | kPoolerPods))], out.geo);
+    readDatabase(spec[section(kImmediate)], out.database, out.externalDatabase);
+    readCache(spec[section(kImmediate)], out.cache);
+    readQueue(spec[section(kImmediate)], out.queue);
+    readUploads(spec[section(kImmediate)], out.bucket);
+    readWorkers(spec[section(kRelease)], out.queue, out.cache, out.workers);
+    readMigration(spec[section(kImmediate)], out.migration);
+    readJobs(spec[kRelease], out.name, out.jobs);
+    readMaintenance(spec[kImmediate], out.maintenance);
+    readMonitoring(spec[section(kImmediate)], out.monitoring);
+    readCopy(spec[kImmediate], out.copy);
     std::vector<std::string> pullSecrets;
-    readPullSecrets(spec.with(frozen(restarting(kDatabasePods | kPoolerPods | kCachePods |
-                                                kQueuePods | kBucketPods))),
+    readPullSecrets(spec[frozen(restarting(kDatabasePods | kPoolerPods | kCachePods | kQueuePods |
+                                           kBucketPods))],
                     pullSecrets,
                     "Secrets with registry credentials for every pod of the application: its own, "
                     "those of its servers, and chaos probes. A change replaces the pods.");

@@ -37,8 +37,7 @@ namespace api {
 inline constexpr const char* kApiVersion = "scalableapp.dev/v1alpha1";
 inline constexpr const char* kKind = "ScalableApp";
 
-// The number of web pods without autoscaling. The schema cannot show a default that depends on other
-// fields.
+// The number of web pods without autoscaling. The schema cannot show such a conditional default.
 inline constexpr int64_t kDefaultWebReplicas = 2;
 
 struct Health {
@@ -206,8 +205,7 @@ base::Result<ScalableApp> parseScalableApp(const base::Json& object,
 // Declares the fields of the spec.
 void readSpec(Fields& spec, ScalableApp& out);
 
-// Returns the schema of the resource without its status, which operator/definitions adds. Reports
-// fields whose traits are missing.
+// Returns the schema of the resource without its status, and reports fields that lack traits.
 base::Json describeScalableApp(Problem& problem);
 
 }  // namespace api

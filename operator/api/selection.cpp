@@ -7,7 +7,7 @@ namespace api {
 namespace {
 
 // The number of frozen fields, which only falls when one is removed.
-constexpr int kFrozenFields = 0;
+constexpr int kFrozenFields = 301;
 
 template <class Value>
 base::Json walkOver(Walk& walk, const char* path, void (*declare)(Fields&, Value&), Value& value) {
@@ -57,7 +57,7 @@ void checkTraits(const std::deque<Field>& fields, Problem& problem) {
                 problem.add(std::format("spec.{}: {} (api/traits.h)", path, remedy));
             }
         };
-        require(traits.effect != Effect::Inherited, "declare its effects with `with`");
+        require(traits.effect != Effect::Inherited, "declare its effects, as in `from[kRelease]`");
         require(traits.names != Names::Nothing || !looksLikeReference(path),
                 "declare what it refers to with `naming`");
         require(isWritable ||

@@ -1,7 +1,4 @@
 // Selects fields of the spec by their traits (traits.h), and writes or copies their values.
-//
-//   static const api::Selection kHeld([](const api::Field& field) { return ...; });
-//   kHeld.copy(recorded, planned);
 #pragma once
 
 #include <deque>

@@ -43,8 +43,7 @@ struct Sharding {
 
 void readSharding(Fields& database, std::optional<Sharding>& out);
 
-// Declares the rules that depend on where the status says the data is. They belong to the whole
-// resource.
+// Declares the rules that depend on the data's place in the status, and so belong to the root.
 void protectShards(Fields& root);
 
 }  // namespace api

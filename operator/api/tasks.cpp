@@ -13,13 +13,13 @@ constexpr int64_t kDay = 86400;
 
 void readCommand(Fields& from, Traits traits, std::vector<std::string>& command,
                  std::vector<std::string>& args) {
-    from.with(traits).texts(
+    from[traits].texts(
         "command", command, 64, 4096,
         "Command to run in the application's image, instead of its entrypoint. Required "
         "unless `args` is set.");
     traits.alwaysWritten = false;
-    from.with(traits).texts("args", args, 64, 4096,
-                            "Arguments to `command`, or to the image's entrypoint.");
+    from[traits].texts("args", args, 64, 4096,
+                       "Arguments to `command`, or to the image's entrypoint.");
     from.rule(!command.empty() || !args.empty(),
               "`command` or `args` must say what is to run, for example `command: [bin/migrate]`",
               {"(has(self.command) && size(self.command) > 0) || "
@@ -27,11 +27,11 @@ void readCommand(Fields& from, Traits traits, std::vector<std::string>& command,
 }
 
 void readSettings(Fields& from, Traits traits, TaskSettings& out) {
-    readEnv(from.with(traits), out.env,
+    readEnv(from[traits], out.env,
             "Environment variables in addition to `spec.env` and `web.env`.");
-    readResources(from.with(traits), out.resources,
+    readResources(from[traits], out.resources,
                   "Resource requests and limits of the pod. Defaults to `web.resources`.");
-    readOverrides(from.with(traits), out.overrides, kOverridesBesideWeb);
+    readOverrides(from[traits], out.overrides, kOverridesBesideWeb);
 }
 
 void readGuard(Fields& migration, std::optional<MigrationGuard>& out) {
@@ -83,15 +83,15 @@ void readMigration(Fields& spec, std::optional<Migration>& out) {
                     // empty command is recorded, because it shows that the release has a migration.
                     readCommand(from, {.effect = Effect::Program, .alwaysWritten = true},
                                 migration.command, migration.args);
-                    from.with(kImmediate)
-                        .integer("timeoutSeconds", migration.timeoutSeconds, 1, kDay,
-                                 "Time after which the migration counts as failed, in seconds.");
-                    from.with(kImmediate)
-                        .oneOf("shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
-                               "With `database.sharding`: `Each` runs the command for every shard "
-                               "and then for `app`, with that database as DATABASE_URL. `Once` "
-                               "runs it once, with DATABASE_SHARD_<N>_URL for every shard.");
-                    readGuard(from.with(kImmediate), migration.guard);
+                    from[kImmediate].integer(
+                        "timeoutSeconds", migration.timeoutSeconds, 1, kDay,
+                        "Time after which the migration counts as failed, in seconds.");
+                    from[kImmediate].oneOf(
+                        "shards", migration.forEachShard, {{"Each", true}, {"Once", false}},
+                        "With `database.sharding`: `Each` runs the command for every shard "
+                        "and then for `app`, with that database as DATABASE_URL. `Once` "
+                        "runs it once, with DATABASE_SHARD_<N>_URL for every shard.");
+                    readGuard(from[kImmediate], migration.guard);
                     readSettings(from, kImmediate, migration.settings);
                 });
 }

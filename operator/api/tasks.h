@@ -1,5 +1,4 @@
-// The tasks that run to completion in the application's image: `spec.migration` before a release, and
-// the scheduled `spec.jobs`.
+// `spec.migration` and `spec.jobs`: tasks that run to completion in the application's image.
 #pragma once
 
 #include <cstdint>
@@ -56,8 +55,7 @@ void readMigration(Fields& spec, std::optional<Migration>& out);
 // Checks that `migration.guard` has a database that the operator runs, which `ownDatabase` states.
 void checkGuard(Fields& spec, const std::optional<Migration>& migration, bool ownDatabase);
 
-// The limit for the names of the application and of a job together. Both are part of a CronJob's name,
-// which may have 52 characters.
+// The limit for an application's and a job's name together, because a CronJob's name is limited to 52.
 inline constexpr size_t kLongestJobNames = 47;
 inline constexpr const char* kLongJobNames =
     "metadata.name and the name of a job must have at most 47 characters together: names of "

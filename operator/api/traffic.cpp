@@ -195,14 +195,13 @@ void readAnswer(Fields& from, StaticResponse& out) {
 }  // namespace
 
 void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out) {
-    spec.list("zones", {.most = kMaxZones, .key = "name"},
+    spec.list("zones", out, {.most = kMaxZones, .key = "name"},
               "Zones that the pods run in. Each gets a share of the pods by weight, in its own "
               "Deployment pinned to the zone. If a zone loses all its pods while the others are "
               "healthy, they take over its share until it recovers. Services route requests to web "
               "pods or edges in the same zone while it has any; a load balancer spreads them over "
               "all zones. If unset, pods are spread on a best-effort basis.",
-              [&](Fields& item) {
-                  Zone zone;
+              [&](Fields& item, Zone& zone) {
                   item.requiredText(
                       "name", zone.name, {1, kMaxNames},
                       "name the zone as its nodes do in topology.kubernetes.io/zone",
@@ -217,7 +216,6 @@ void readZones(Fields& spec, const std::string& appName, std::vector<Zone>& out)
                             {"self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')", "name"});
                   item.rule(appName.size() + zone.name.size() <= kMaxNames, kLongZoneNames,
                             kCheckedElsewhere);
-                  out.push_back(std::move(zone));
               });
     spec.rule(
         out.empty() || activeZones(out) > 0,
@@ -283,10 +281,10 @@ void readResilience(Fields& spec, const LoadBalancer& loadBalancer, Resilience& 
                 "DELETE and TRACE, within `timeoutSeconds` of the request's arrival. A pod that "
                 "does not accept the connection is skipped immediately, for every method.",
                 [&](Fields& retry) { readRetry(retry, out.retry.emplace()); });
-            from.list("rateLimits", {.most = 8},
+            from.list("rateLimits", out.rateLimits, {.most = 8},
                       "Limits for each client address, beyond which requests get status 429. The "
                       "first that matches a request applies.",
-                      [&](Fields& item) { readRateLimit(item, out.rateLimits.emplace_back()); });
+                      readRateLimit);
             from.object(
                 "degradation", "Fallback for when the web tier is unavailable.",
                 [&](Fields& degradation) {

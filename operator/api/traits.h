@@ -1,8 +1,8 @@
 // The effects of a spec field, which its declaration states. A field without traits of its own
 // inherits those of its parent, unless the parent is a section.
 //
-//   from.with(kTested).texts("args", out.args, 64, 4096, "Arguments to `command`.");
-//   from.with(restarting(kCachePods)).integer("threads", out.threads, 1, 8, "I/O threads.");
+//   from[kTested].texts("args", out.args, 64, 4096, "Arguments to `command`.");
+//   from[restarting(kCachePods)].integer("threads", out.threads, 1, 8, "I/O threads.");
 #pragma once
 
 #include <string>

@@ -16,33 +16,32 @@ void readExternalBucket(Fields& from, Uploads& out) {
 }
 
 void readOwnBucket(Fields& from, Uploads& out) {
-    from.with(frozen(restarting(kBucketPods)))
-        .text("path", out.path, {1, 64},
-              "Path under which the load balancer serves the bucket. Without the `/`, it is the "
-              "bucket's name. Changing it keeps the files.");
+    from[frozen(restarting(kBucketPods))].text(
+        "path", out.path, {1, 64},
+        "Path under which the load balancer serves the bucket. Without the `/`, it is the "
+        "bucket's name. Changing it keeps the files.");
     requirePattern(from, "path", out.path, "^/[a-z0-9][-a-z0-9]+[a-z0-9]$",
                    "must be '/' and a bucket name of 3 to 63 lower-case letters, digits or '-', "
                    "such as /uploads");
-    // The bucket policy with these prefixes has to fit into the 4 KiB that ext4 has for extended
-    // attributes.
-    from.with(frozen(restarting(kBucketPods)))
-        .texts("publicPrefixes", out.publicPrefixes, 16, 64,
-               "Folders, such as `media/`, whose files anyone may read. They cannot be listed.");
+    // The policy with these prefixes must fit into the 4 KiB that ext4 has for extended attributes.
+    from[frozen(restarting(kBucketPods))].texts(
+        "publicPrefixes", out.publicPrefixes, 16, 64,
+        "Folders, such as `media/`, whose files anyone may read. They cannot be listed.");
     from.different("publicPrefixes", out.publicPrefixes);
     requirePatternOfItems(from, "publicPrefixes", out.publicPrefixes,
                           "^([A-Za-z0-9_][-A-Za-z0-9_.]*/)+$",
                           "must be folders such as media/, without a leading '/' or a '*'");
-    from.with(kImmediate)
-        .boolean("publicEndpoint", out.publicEndpoint,
-                 "Sets BUCKET_ENDPOINT to the public URL. Use it if the application signs links "
-                 "with its only S3 client.");
+    from[kImmediate].boolean(
+        "publicEndpoint", out.publicEndpoint,
+        "Sets BUCKET_ENDPOINT to the public URL. Use it if the application signs links "
+        "with its only S3 client.");
     from.rule(out.isOwn() || from.find("publicPrefixes") == nullptr,
               "remove `publicPrefixes`: an `external` bucket has its provider's policy",
               {"!has(self.external) || !has(self.publicPrefixes)"});
-    readStorage(from.with(kImmediate), out.storage, "The PVC with the files.");
-    readResources(from.with(frozen(restarting(kBucketPods))), out.resources,
+    readStorage(from[kImmediate], out.storage, "The PVC with the files.");
+    readResources(from[frozen(restarting(kBucketPods))], out.resources,
                   "Resources of the bucket's pod.");
-    readOverrides(from.with(frozen(restarting(kBucketPods))), out.overrides,
+    readOverrides(from[frozen(restarting(kBucketPods))], out.overrides,
                   "Further settings of the bucket's pod.");
 }
 
@@ -61,12 +60,11 @@ void readUploads(Fields& spec, std::optional<Uploads>& out) {
         "An S3 bucket for the application's files. Unless it is `external`, the operator runs it "
         "in one pod on a PVC.",
         [&](Fields& from, Uploads& bucket) {
-            from.with(kImmediate)
-                .object(
-                    "external",
-                    "Binds an existing bucket instead. `path`, `publicEndpoint` and `storage` then "
-                    "have no effect.",
-                    [&](Fields& external) { readExternalBucket(external, bucket); });
+            from[kImmediate].object(
+                "external",
+                "Binds an existing bucket instead. `path`, `publicEndpoint` and `storage` then "
+                "have no effect.",
+                [&](Fields& external) { readExternalBucket(external, bucket); });
             readOwnBucket(from, bucket);
             from.rule(bucket.isOwn() ||
                           (from.find("resources") == nullptr && from.find("overrides") == nullptr),

@@ -1,5 +1,4 @@
-// The fields of `spec.bucket`: an S3 bucket for the application's files. api::Bucket is the bucket of
-// the backups.
+// `spec.bucket`: an S3 bucket for the application's files. The bucket of the backups is api::Bucket.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,4 @@
-// The volumes of the pods that run the application's programs. One item of the spec has both a volume's
-// source and its mount path.
+// The volumes of the application's own pods. One item of the spec has both a source and a mount path.
 #pragma once
 
 #include <optional>

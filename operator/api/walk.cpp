@@ -5,7 +5,7 @@
 
 namespace api {
 
-Fields& Fields::with(Traits traits) {
+Fields& Fields::operator[](Traits traits) {
     if (traits.effect == Effect::Inherited) {
         traits.effect = inherited().effect;
         traits.restarts = inherited().restarts;

@@ -1,5 +1,3 @@
-#include "api/worker_http.h"
-
 #include <algorithm>
 #include <string>
 

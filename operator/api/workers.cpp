@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include "api/container_bounds.h"
 #include "api/names.h"
-#include "api/worker_http.h"
 
 namespace api {
 namespace {
@@ -48,10 +46,9 @@ bool has(const std::optional<Queue>& queue, const std::string& name) {
 }
 
 void readCount(Fields& item, Worker& out) {
-    item.with(kCount).integer(
-        "replicas", out.replicas, 0, 1000,
-        "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
-    item.with(kProgram).boolean(
+    item[kCount].integer("replicas", out.replicas, 0, 1000,
+                         "A fixed number of pods. Defaults to 1 for a worker without `queue`.");
+    item[kProgram].boolean(
         "singleton", out.singleton,
         "Runs at most one pod at any time, for a scheduler such as Celery beat. The old "
         "pod ends before its replacement starts.");
@@ -60,7 +57,7 @@ void readCount(Fields& item, Worker& out) {
     }
     // Stored records have all of `scaling` or none of it, and the same holds for `health`.
     if (!item.writes() || out.scaling != out.defaultScaling()) {
-        readScaling(item.with(kCount), out.scaling);
+        readScaling(item[kCount], out.scaling);
     }
     bool scales = item.find("scaling") != nullptr;
     item.rule(
@@ -114,7 +111,7 @@ void readHealth(Fields& worker, WorkerHealth& out) {
 }
 
 void readRedis(Fields& worker, Worker& out) {
-    worker.with(kProgram).object(
+    worker[kProgram].object(
         "redis", "Scales a worker that takes its jobs from Redis.", [&](Fields& from) {
             from.require("lists", "name the Redis lists that hold the worker's jobs");
             from.texts(
@@ -130,8 +127,7 @@ void readRedis(Fields& worker, Worker& out) {
                 {"!has(self.redis) || !has(self.queue)"});
 }
 
-// Records whether the cache holds jobs. If there is a session store, the jobs are in that store
-// instead.
+// Records whether the cache holds jobs. With a session store, that store holds them instead.
 void markJobsInCache(const std::vector<Worker>& workers, Cache& cache) {
     const bool isCache = cache.purpose == CachePurpose::Cache;
     bool& mayHoldJobs = isCache ? cache.mayHoldJobs : cache.sessionsMayHoldJobs;
@@ -166,45 +162,43 @@ void refuseEvictedJobs(Fields& spec, const std::optional<Cache>& cache) {
 }  // namespace
 
 void readWorker(Fields& item, Worker& out) {
-    item.with(kProgram).requiredText("name", out.name, {1, 20},
-                                     "name the worker, for example `mailer`",
-                                     "Name of the worker, used in the names of its objects.");
+    item[kProgram].requiredText("name", out.name, {1, 20}, "name the worker, for example `mailer`",
+                                "Name of the worker, used in the names of its objects.");
     item.rule(isLabel(out.name),
               "`name` must consist of lower-case letters, digits or '-', and begin and end with a "
               "letter or digit",
               {kLabelCel, "name"});
-    item.with(kProgram).text("image", out.image, {0, 512},
-                             "Container image. Defaults to the web tier's image.");
-    item.with(kProgram).texts("command", out.command, 64, 4096,
-                              "Overrides the image's entrypoint.");
-    item.with(kProgram).texts("args", out.args, 64, 4096,
-                              "Arguments to `command`, or to the image's entrypoint.");
-    readEnv(item.with(kProgram), out.env);
-    readEnvFrom(item.with(kProgram), out.parts.envFrom);
-    readVolumes(item.with(kProgram), out.parts.volumes);
+    item[kProgram].text("image", out.image, {0, 512},
+                        "Container image. Defaults to the web tier's image.");
+    item[kProgram].texts("command", out.command, 64, 4096, "Overrides the image's entrypoint.");
+    item[kProgram].texts("args", out.args, 64, 4096,
+                         "Arguments to `command`, or to the image's entrypoint.");
+    readEnv(item[kProgram], out.env);
+    readEnvFrom(item[kProgram], out.parts.envFrom);
+    readVolumes(item[kProgram], out.parts.volumes);
     readFurtherContainers(item, out.parts, {.containers = 4, .variables = 32});
-    item.with(kProgram).text(
+    item[kProgram].text(
         "queue", out.queue, {1, 40},
         "Queue that the worker consumes, one of `queue.queues`. Omit it for a worker that "
         "takes its jobs from Redis or the database.");
     readRedis(item, out);
-    readResources(item.with(kRelease), out.resources,
+    readResources(item[kRelease], out.resources,
                   "Resource requests and limits of each worker pod.");
-    item.with(kRelease).alwaysWritten().integer(
+    item[kRelease].alwaysWritten().integer(
         "maxProcessingSeconds", out.maxProcessingSeconds, 1, 86400,
         "Maximum time to process one message, in seconds. A terminating worker has this "
         "long to finish.");
     readCount(item, out);
     if (!item.writes() || out.health != WorkerHealth()) {
-        readHealth(item.with(kRelease), out.health);
+        readHealth(item[kRelease], out.health);
     }
-    readWorkerHttp(item.with(kProgram), out);
-    item.with(kProgram).oneOf(
+    readWorkerHttp(item[kProgram], out);
+    item[kProgram].oneOf(
         "bindings", out.withoutBindings, {{"All", false}, {"None", true}},
         "`None` withholds the servers' passwords from the worker. It then gets no "
         "bindings, nothing of `spec.env` and `spec.envFrom`, and not the web tier's "
         "service account.");
-    readOverrides(item.with(kProgram), out.overrides, kOverridesBesideWeb);
+    readOverrides(item[kProgram], out.overrides, kOverridesBesideWeb);
 }
 
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,

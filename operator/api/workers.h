@@ -14,6 +14,8 @@
 
 namespace api {
 
+struct ScalableApp;
+
 struct WorkerScaling {
     bool external = false;  // KEDA or an autoscaler of the user's own sets the count
     int64_t minReplicas = 0;
@@ -85,9 +87,17 @@ struct Worker {
 
 void readWorker(Fields& item, Worker& out);
 
-// Declares `workers`, after the tiers that workers refer to. Also records in `cache` whether it holds
-// jobs.
+// Declares `workers`, after the tiers that they refer to. Records in `cache` whether it holds jobs.
 void readWorkers(Fields& spec, const std::optional<Queue>& queue, std::optional<Cache>& cache,
                  std::vector<Worker>& out);
+
+// Call this after the worker's other fields, which its rules read.
+void readWorkerHttp(Fields& worker, Worker& out);
+
+// Refuses routes that collide or that no request can reach. Call this last.
+void checkWorkerRoutes(Fields& spec, const ScalableApp& app);
+
+// Limits the length of the workers' Service names. Only a rule at the root sees the application's name.
+void limitWorkerServiceNames(Fields& root);
 
 }  // namespace api

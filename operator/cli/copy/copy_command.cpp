@@ -79,8 +79,7 @@ class Run {
     int print(const Draft& draft) const {
         const bool isText = globals_.output == "text";
         (isText ? std::cout : std::cerr) << commentsOn(draft, source_.app, flags_);
-        // Nobody reads a manifest that goes straight to a file or to kubectl, so a risk to the source
-        // is also printed.
+        // Nobody reads a manifest that goes to a file or to kubectl, so the risk is printed too.
         if (isText && isatty(STDOUT_FILENO) == 0 && !draft.riskToSource.empty()) {
             std::cerr << "note: " << draft.riskToSource << "\n";
         }

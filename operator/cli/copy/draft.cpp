@@ -39,8 +39,7 @@ void dropMemoryParameters(Json& database) {
                 [](const Json& one) { return kOfMemory.contains(textAt(one, "/name")); });
 }
 
-// A copy's backups go to a PVC with their own passphrase, because the source's keys can write to its
-// bucket.
+// A copy's backups go to a PVC with their own passphrase, because the source's keys can write.
 void shrinkBackups(Json& database, const Flags& flags, Draft& out) {
     keepIfAsked(database, "backup", "backups", flags, out);
     if (flags.asksFor("backups")) {

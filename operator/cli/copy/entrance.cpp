@@ -33,8 +33,7 @@ bool mayRestrictAccess(const std::string& annotation) {
     return std::regex_search(annotation, kRestricts);
 }
 
-// Replaces the source's host names by the copy's, and removes annotations that could still take the
-// source's visitors.
+// Rewrites the source's host names, and removes annotations that could still take its visitors.
 void separateAnnotations(const api::ScalableApp& source, const Flags& flags, Json& owner,
                          Draft& out) {
     static const std::regex kClaims(
@@ -123,8 +122,7 @@ base::Status setHost(const api::ScalableApp& source, const Flags& flags, Json& b
     return {};
 }
 
-// Moves the workers' routes on the source's first host to the copy's only host, and removes routes on
-// other hosts.
+// Moves the workers' routes from the source's first host to the copy's, and removes all others.
 void separateRoutes(const api::ScalableApp& source, const Flags& flags, Json& spec, Draft& out) {
     for (size_t i = 0; i < base::arrayAt(spec, "/workers").size(); ++i) {
         auto& worker = spec["workers"][i];

@@ -39,8 +39,7 @@ base::Status checkExist(kube::Client& client, const kube::ResourceType& type,
     return {};
 }
 
-// Refuses the source's own keys, which can certainly write. Only the object store knows what other keys
-// may do.
+// Refuses the source's own keys, which can write. Only the store knows what other keys may do.
 base::Status checkKeys(kube::Client& client, const api::ScalableApp& source, const Flags& flags,
                        const Draft& draft) {
     const auto given = client.get(secretType(), {namespaceOfCopy(source, flags), flags.secret}, {});

@@ -1,5 +1,4 @@
-// Checks the cluster before a copy is created, and removes a copy that has failed. Calls block on
-// requests to the API server.
+// Checks the cluster before a copy is created, and removes a failed copy. Calls block on the API server.
 #pragma once
 
 #include <string>
@@ -14,17 +13,14 @@ namespace cli::copying {
 kube::ApiResult<std::vector<base::Json>> claimsOf(kube::Client& client, const kube::ObjectKey& app,
                                                   const std::string& tier);
 
-// Checks that no application has the name or has left PVCs under it. Objects that the caller may not
-// read are ignored.
+// Checks that no application or leftover PVC has the name. Unreadable objects are ignored.
 base::Status checkNameIsFree(kube::Client& client, const kube::ObjectKey& copy);
 
-// Checks that the copy's Secrets and ConfigMaps exist, and that --secret has other keys than the
-// source's backups.
+// Checks that the Secrets and ConfigMaps exist, and that --secret lacks the source's backup keys.
 base::Status checkReferences(kube::Client& client, const api::ScalableApp& source,
                              const Flags& flags, const Draft& draft);
 
-// Deletes the application, waits until its PVCs are gone, and deletes the Secrets that were created for
-// it.
+// Deletes the application, waits until its PVCs are gone, and deletes its generated Secrets.
 base::Status removeCopy(kube::Client& client, const api::ScalableApp& copy);
 
 }  // namespace cli::copying

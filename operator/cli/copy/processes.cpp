@@ -146,8 +146,7 @@ class Separation {
             out_.leaveOut("the variable " + name + ", which has a password: --env");
             return false;
         }
-        // Matches a value, or a URL's host, that comes from other variables, which are checked
-        // separately.
+        // Matches a value or a URL's host that comes from other variables, which are checked too.
         static const std::regex kDerived(
             R"((\$\([-.\w]+\))+|[-+.:\w]+://([^/@]*@)?\$\([-.\w]+\)(:[^/@]*)?([/?].*)?)");
         if (const auto own = rewriteAddresses(value, name); own != value) {
@@ -214,8 +213,7 @@ class Separation {
         }
     }
 
-    // Labels could put a pod behind a Service of the source, and the other overrides can give it any
-    // identity.
+    // Labels could put a pod behind the source's Service, and the rest can give it any identity.
     void separateOverrides(Json& overrides) {
         for (const char* field :
              {"labels", "annotations", "serviceAccountName", "podTemplatePatch"}) {

@@ -50,8 +50,7 @@ class Program {
     bool hasSaid(const std::string& text);
     // Returns false if the deadline or an interrupt comes before the program's end.
     bool awaitEnd(base::SteadyTime deadline);
-    // Returns the program's result. An error is the program's own, or otherwise the last line of
-    // kubectl.
+    // Returns the program's result or error. Without either, the error is kubectl's last line.
     base::Result<base::Json> answer() const;
 
   private:
@@ -59,8 +58,7 @@ class Program {
     std::string said_;
 };
 
-// Runs `copies.locks`. That program also ends and cleans up when the plugin is killed, because its
-// input ends.
+// Runs `copies.locks`, which also ends and cleans up if the plugin is killed, because its input ends.
 class LockWatch {
   public:
     LockWatch(const Container& primary, const Words& databases);

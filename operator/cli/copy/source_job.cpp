@@ -18,8 +18,7 @@ using base::Json;
 using base::textAt;
 
 constexpr const char* kSourceRole = "copy";
-// How long a finished Job stays, so that the plugin can read why it failed. Its PVC has a copy of the
-// data until then.
+// How long a finished Job stays, so that its failure can be read. Its PVC keeps the data until then.
 constexpr int64_t kKeepEndedSeconds = 60;
 
 const kube::ResourceType& jobType() {

@@ -15,8 +15,7 @@ namespace {
 using base::Json;
 using base::textAt;
 
-// Whether the root cause belongs to an earlier release, whose web pods and workers run while the new
-// release is held.
+// Whether the root cause is in the pods of an earlier release, which run while the new one is held.
 bool blamesEarlierRelease(const Json& app) {
     const auto tier = rootCauseOf(app).tier;
     const auto& release = lastReleaseOf(app);

@@ -1,5 +1,4 @@
-// Decides whether a release changes the programs, so that `web.rollout: Recreate` has to stop the old
-// ones.
+// Decides whether a release changes the programs, so that `web.rollout: Recreate` must stop them.
 #pragma once
 
 #include <string>

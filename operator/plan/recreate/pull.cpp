@@ -19,8 +19,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Returns the Job that pulls one image. It has no volumes, because the serving pods may hold them, and
-// is small enough for a full node.
+// Returns a pull Job. It fits on a full node, and omits the volumes, which serving pods may hold.
 Json pullJobOf(const ScalableApp& app, Json pod, const Json& container) {
     constexpr size_t kDigits = 10;
     Json puller{{"command", Json::array({kPullCommand})},
@@ -79,8 +78,7 @@ std::optional<Cause> addPullJobs(const ScalableApp& app, std::vector<Json>& jobs
     return std::nullopt;
 }
 
-// Whether the runtime has tried to run the missing command. containerd fails to start such a container,
-// and CRI-O fails to create it.
+// Whether the missing command was tried. containerd then fails at the start, and CRI-O at creation.
 bool hasTriedToStart(const Json& pod, const std::string& container) {
     const auto* entry = api::containerStatusEntry(pod, container);
     if (entry == nullptr) {

@@ -31,8 +31,7 @@ bool hasStoppedSince(RecreateStep first, RecreateStep step) {
 
 bool isStoppedAt(RecreateStep step, const Json& object) {
     const auto tier = tierOf(object);
-    // A `run` pod that starts later is a person's response to a failed migration, and must not prolong
-    // the outage.
+    // A later `run` pod is a person's response to a failed migration, and must not prolong the outage.
     if (tier == api::kRunTier) {
         return step >= RecreateStep::FinishingJobs && step < RecreateStep::Migrating;
     }
@@ -67,8 +66,7 @@ bool setsReplicas(const Patch& patch) {
     });
 }
 
-// Restores the earlier number of web pods. The autoscaler would begin at its minimum, but the visitors
-// return all at once.
+// Restores the earlier pod count, because visitors return at once and the autoscaler would start low.
 void restoreWebPods(const ScalableApp& app, const Observed& observed, TierIntents& intents) {
     const auto before = recreateRecordIn(observed).webPods;
     for (auto& scale : intents.scales) {

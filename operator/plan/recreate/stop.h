@@ -1,5 +1,4 @@
-// The effects of the steps of `web.rollout: Recreate` on web pods, workers, jobs and load balancers.
-// Results refer to the arguments.
+// Applies the steps of `web.rollout: Recreate` to the other tiers. Results refer to the arguments.
 #pragma once
 
 #include <vector>

@@ -13,12 +13,10 @@ namespace plan {
 
 inline constexpr const char* kCanaryTier = "canary";
 
-// The release's id, on the web Deployments of an application with `web.canary`, and on the canary's
-// pods.
+// The release's id, on the canary's pods and, with `web.canary`, on the web Deployments.
 inline constexpr const char* kReleaseIdAnnotation = "scalableapp.dev/release-id";
 
-// The header with which edges mark requests that belong to no single visitor: cache fills and health
-// checks.
+// Edges set this header on requests that belong to no single visitor: cache fills and health checks.
 inline constexpr const char* kSharedRequestHeader = "X-Edge-Shared";
 
 inline constexpr const char* kReleaseWithdrawn = "ReleaseWithdrawn";
@@ -62,8 +60,7 @@ bool isNewRelease(const api::ScalableApp& app, const Observed& observed);
 // Whether the release is new, and the status does not yet record that it was accepted.
 bool heldByCanary(const api::ScalableApp& app, const Observed& observed);
 
-// Returns the verdicts that the database members pass on to the other region, in the form of
-// `status.geo.peerReleases`.
+// Returns the verdicts that the database passes to the other region's `status.geo.peerReleases`.
 std::string verdictsForOtherRegion(const api::ScalableApp& app, const Observed& observed);
 
 enum class RegionVerdict : char { Accepted = '+', Withdrawn = '-', Undecided = '?' };

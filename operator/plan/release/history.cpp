@@ -61,8 +61,7 @@ ReleaseRecord currentRecord(const ScalableApp& app, const Observed& observed) {
         releases.back().settings = std::move(settings);
         return {.releases = std::move(releases), .stored = true};
     }
-    // Without a record, the status keeps its last number. A new number would count up with every plan
-    // while nothing is applied.
+    // Without a record, the last number stays. Otherwise it would rise with every unapplied plan.
     const auto& history = app.remembered.release.history;
     const int64_t first = history.empty() ? 1 : numberOfRelease(history.back());
     releases.push_back({.number = releases.empty() ? first : releases.back().number + 1,
@@ -119,8 +118,7 @@ void closeRelease(Json& entry, const Json& next) {
     }
 }
 
-// Reopens the entry of a release whose successor was never applied, as happens while the application is
-// paused.
+// Reopens the entry of a release whose successor was never applied, as in a paused application.
 void reopenRelease(Json& entry) {
     if (api::releaseServedAt(entry).empty()) {
         entry.erase("finishedAt");

@@ -16,8 +16,7 @@ constexpr char kMarkOfTimeouts = 't';
 constexpr char kMarkOfNoTimeouts = 'n';
 constexpr const char* kUnmarkedValue = "/unmarkedLibpqTimeouts";
 
-// Returns the value of `libpqTimeouts` that has the plain digest, or nothing if the Deployment has no
-// id. The canary's id is on its pods.
+// Returns the value with the plain digest, or nothing without an id. The canary's id is on its pods.
 std::optional<bool> unmarkedValueOf(const Json& deployment) {
     const auto* pod = base::at(deployment, "/spec/template");
     if (pod == nullptr || base::viewAt(deployment, "/kind") != "Deployment") {

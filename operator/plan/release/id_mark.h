@@ -13,8 +13,7 @@
 
 namespace plan {
 
-// Reads from the Deployments which value has the plain digest, and notes it in the remembered
-// `status.canary`.
+// Notes in the remembered `status.canary` which value has the plain digest in the Deployments.
 void recoverUnmarkedValue(const Observed& observed, base::Json& record);
 
 bool timeoutsAreUnmarked(const api::ScalableApp& app);

@@ -31,8 +31,7 @@ bool mayRollOut(const api::ScalableApp& app, const Observed& observed);
 // That migration must not run again, because some tools fail on a schema that is newer than they are.
 bool returnsToMigratedRelease(const api::ScalableApp& app, const Observed& observed);
 
-// Whether a migration or a canary holds the spec's release while an earlier release has to keep
-// running.
+// Whether a migration or a canary holds the spec's release while an earlier one must keep running.
 bool previousReleaseServes(const api::ScalableApp& app);
 
 // Returns an unfinished Job or pod of a migration, or null. The given Jobs and their pods are ignored.

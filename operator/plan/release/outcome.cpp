@@ -39,8 +39,7 @@ bool workersAreRolledOut(const ScalableApp& app, const Observed& observed) {
            });
 }
 
-// Compares the Deployments with what the operator has applied, so that variables which others add do
-// not count.
+// Judges by what the operator has applied, so that variables which others add do not count.
 bool isRolledOut(const ScalableApp& app, const Observed& observed,
                  const std::vector<TierReport>& reports) {
     return workersAreRolledOut(app, observed) &&

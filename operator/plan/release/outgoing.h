@@ -15,8 +15,7 @@ namespace plan {
 // Whether a tier has never had a volume, so that no pod can depend on it.
 bool hasNeverRun(const std::vector<const base::Json*>& children);
 
-// Returns `serving` with the data tiers and workers that only `outgoing` has and that still exist.
-// Returns nothing if there are none.
+// Returns `serving` plus the existing tiers and workers that only `outgoing` has, if there are any.
 std::optional<api::ScalableApp> withDroppedParts(const api::ScalableApp& serving,
                                                  api::ScalableApp outgoing,
                                                  const Observed& observed);
@@ -34,8 +33,7 @@ bool allWorkersExist(const api::ScalableApp& app, const Observed& observed);
 std::string unfinishedRolloutOf(const Tier& tier, const api::ScalableApp& app,
                                 const Observed& observed);
 
-// Whether a web pod is terminating. Such a pod still answers requests, but its Deployment no longer
-// counts it.
+// Whether a web pod is terminating. It still answers requests, but its Deployment no longer counts it.
 bool webPodsAreDraining(const Observed& observed);
 
 }  // namespace plan

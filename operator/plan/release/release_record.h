@@ -45,8 +45,7 @@ bool hasAllSettings(const base::Json& settings);
 // Returns the paths that differ, among those that are part of a release and that both records cover.
 std::vector<std::string> differingSettings(const base::Json& before, const base::Json& after);
 
-// Returns those paths for display, with each changed variable by name ("web.env.DEBUG"), and never a
-// value.
+// Returns those paths for display, with each variable by name ("web.env.DEBUG") and without values.
 std::vector<std::string> changedSettings(const base::Json& before, const base::Json& after);
 
 // Returns the releases in the object of stored.h, the oldest first.

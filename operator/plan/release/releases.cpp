@@ -29,8 +29,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Returns the application with the state that a lost status had, and without the programs that a copy
-// or a standby region does not run.
+// Restores the state of a lost status, and drops the programs that a copy or a standby does not run.
 ScalableApp asPlanned(const ScalableApp& app, const ScalableApp& spec, const Observed& observed) {
     auto out = app;
     for (const auto& tier : tiers()) {
@@ -84,8 +83,7 @@ bool webTierIsAtZero(const Observed& observed) {
     });
 }
 
-// Keeps stopped workers at zero, because a higher count may be meant for the candidate. The web tier
-// does the same (Hold::staysAtZero).
+// Keeps stopped workers at zero, like Hold::staysAtZero. A higher count may be meant for the candidate.
 void keepStoppedWorkersAtZero(const ScalableApp& recorded, ScalableApp& serving) {
     for (auto& worker : serving.workers) {
         const auto before = std::ranges::find(recorded.workers, worker.name, &api::Worker::name);

@@ -30,8 +30,7 @@ class Releases {
     Releases(const Releases&) = delete;
     Releases& operator=(const Releases&) = delete;
 
-    // Returns the serving release. Until its rollout ends, it includes the parts that it drops
-    // (outgoing.h).
+    // Returns the serving release, with the parts that it drops (outgoing.h) until its rollout ends.
     const api::ScalableApp& serving() const {
         return withDropped_ ? *withDropped_ : candidate_.serving();
     }
@@ -44,8 +43,7 @@ class Releases {
     // Returns what the dropped parts wait for, as text that follows "until".
     const std::string& awaitedRollout() const { return awaitedRollout_; }
 
-    // Returns the objects of the dropped workers, which keep the image and environment of their own
-    // release.
+    // Returns the objects of the dropped workers, which keep their own release's image and environment.
     std::vector<const base::Json*> droppedWorkers() const;
 
     // Whether the candidate is held while no other release can be planned in its place (unrecorded.h).

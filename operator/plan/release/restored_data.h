@@ -12,8 +12,7 @@ namespace plan {
 // Returns the warning's text for a new application, or an empty string if no warning is needed.
 std::string programsOnRestoredData(const api::ScalableApp& app);
 
-// Warns only during the first release, because the steps of `restore` add the programs in a second
-// release.
+// Warns only during the first release, because `restore` adds the programs in a second one.
 void warnOfRestoredData(const api::ScalableApp& app, const Observed& observed, TierState& out);
 
 }  // namespace plan

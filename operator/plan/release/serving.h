@@ -12,8 +12,7 @@ api::ScalableApp withServingRelease(api::ScalableApp spec, const api::ScalableAp
 // Returns the spec with the data tiers that either release needs, but with its own programs.
 api::ScalableApp withDataTiersOf(api::ScalableApp spec, const api::ScalableApp& recorded);
 
-// Returns `planned` without the tiers that the candidate adds, because a new binding would restart the
-// serving pods.
+// Drops the tiers that the candidate adds, because a new binding would restart the serving pods.
 api::ScalableApp withBoundTiersOnly(api::ScalableApp planned, const api::ScalableApp& recorded);
 
 // Returns `recorded` with the spec's database. If a later candidate drops the database, it must stay as

@@ -11,8 +11,7 @@ namespace {
 using api::ScalableApp;
 using base::Json;
 
-// Visits the servers' images. They are stored beside the spec, which lacks the default images, because
-// a dropped server must keep its image.
+// Visits the servers' images. The spec lacks the defaults, and a dropped server must keep its image.
 template <class App, class Visit>
 void visitServerImages(App& app, const Visit& visit) {
     if (app.database) {

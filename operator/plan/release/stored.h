@@ -17,8 +17,7 @@ namespace plan {
 inline constexpr const char* kServingAnnotation = "scalableapp.dev/serving";
 // The previous release in the same form, while its tiers or workers still run (outgoing.h).
 inline constexpr const char* kOutgoingAnnotation = "scalableapp.dev/outgoing";
-// The size limit for both releases together. With the history's 96 kB, this stays below the 256 kB that
-// Kubernetes allows for annotations.
+// The limit for both releases. With the history's 96 kB, it fits Kubernetes' 256 kB for annotations.
 inline constexpr size_t kLongestServingRelease = 150 << 10;
 // "Migration", "RefusedTier" or "Canary" while the spec's release is held.
 inline constexpr const char* kHeldByAnnotation = "scalableapp.dev/held-by";
@@ -31,8 +30,7 @@ const base::Json* releaseStoreOf(const Observed& observed);
 // Returns the value of kServingAnnotation, or an empty string if the spec is too large.
 std::string servingReleaseText(const api::ScalableApp& serving);
 
-// Returns the stored release, in which only the spec's fields are valid. Returns nothing if `store` is
-// null or has no readable release.
+// Returns the release with only its spec's fields, or nothing if `store` is null or unreadable.
 std::optional<api::ScalableApp> servingReleaseIn(const base::Json* store);
 std::optional<api::ScalableApp> outgoingReleaseIn(const base::Json* store);
 

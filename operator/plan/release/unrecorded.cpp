@@ -100,8 +100,7 @@ void leaveWorkloadsUnchanged(const Tier& tier, const Observed& observed, TierInt
 }
 
 std::vector<std::string> tiersOfUnrecordedRelease(const ScalableApp& spec) {
-    // The first two tiers can lose a server and stay in the spec: one of two Redis sets, or the
-    // embedded bucket.
+    // Two of these can lose a server and stay in the spec: a Redis set, or the embedded bucket.
     std::vector<std::string> out{"cache", "bucket", "queue"};
     if (!spec.database) {
         out.insert(out.end(), {"database", "pooler", "backup"});

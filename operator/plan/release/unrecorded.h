@@ -11,8 +11,7 @@
 
 namespace plan {
 
-// Returns the spec with the port and health check of the running pods, and with the existing workers
-// and jobs.
+// Returns the spec with the running pods' port and health check, and the existing workers and jobs.
 api::ScalableApp withExistingWorkloads(api::ScalableApp spec, const Observed& observed);
 
 // Removes from a tier's intents everything that would start a pod of the candidate.

@@ -86,8 +86,8 @@ TEST(ReleaseFields, AreRefusedWithoutADecision) {
                     problem);
     std::string text;
     web.text("color", text, {1, 8}, "A color.");
-    web.with(api::kRelease).text("secretName", text, {1, 8}, "A Secret.");
-    web.with(api::kRelease).list("items", {.most = 1}, "Items.", [&](api::Fields& item) {
+    web[api::kRelease].text("secretName", text, {1, 8}, "A Secret.");
+    web[api::kRelease].list("items", {.most = 1}, "Items.", [&](api::Fields& item) {
         item.text("name", text, {1, 8}, "A name.");
     });
     api::checkTraits(walk.listed, problem);
