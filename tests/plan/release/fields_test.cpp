@@ -1,6 +1,7 @@
 // Every field of the spec has the effects that its declaration states.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 
@@ -19,12 +20,19 @@ namespace {
 
 using base::Json;
 
-// The path of a spec field may go on into a map or a list of texts.
+// Returns the strongest effect of a field and its members. `path` may lead into a map.
 api::Effect effectOf(std::string path) {
     while (api::declaredField(path) == nullptr) {
         path.resize(path.find_last_of(".["));
     }
-    return api::declaredField(path)->traits.effect;
+    auto out = api::declaredField(path)->traits.effect;
+    for (const auto& field : api::declaredFields()) {
+        if (field.path.starts_with(path) &&
+            field.path.find_first_of(".[", path.size()) == path.size()) {
+            out = std::max(out, field.traits.effect);
+        }
+    }
+    return out;
 }
 
 Json resourceWith(const Json& spec) {
